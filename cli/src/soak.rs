@@ -121,9 +121,9 @@ fn unanswered(world: &dyn World) -> Option<String> {
         if !world.node_status(NodeId(id)).honest {
             return None;
         }
-        let asked = &world.event_log().asked[usize::from(id)];
-        let asked = &asked[..world.asked(NodeId(id))];
-        let open = asked.iter().find(|request| request.answered.is_none());
+        let asked = &world.event_log().requests[usize::from(id)];
+        let asked = &asked[..world.request_count(NodeId(id))];
+        let open = asked.iter().find(|request| request.response.is_none());
         if let Some(request) = open {
             return Some(format!("no response: {} at {}", request.op, world.now()));
         }

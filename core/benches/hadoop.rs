@@ -57,7 +57,7 @@ const SNAPSHOT_STEPS: u64 = 10_000;
 /// Runs until nearly all tasks are done. Returns each snapshot with the time of the next.
 fn take_snapshots(world: &mut dyn World) -> Vec<(Snapshot, Time)> {
     let mut snapshots = Vec::new();
-    let done = |world: &dyn World| world.sketch(NodeId(0)).done;
+    let done = |world: &dyn World| world.summary(NodeId(0)).done;
     while done(world) < 99_000 {
         let from = world.save();
         for _ in 0..SNAPSHOT_STEPS {

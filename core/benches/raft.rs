@@ -24,7 +24,7 @@ fn run(scenario: &Scenario, responses: u64) -> Box<dyn World> {
     let done = |world: &dyn World| {
         let done = clients.clone().map(|client| {
             world
-                .sketch(quorumscope_core::engine::model::protocol::NodeId(client))
+                .summary(quorumscope_core::engine::model::protocol::NodeId(client))
                 .done
         });
         done.sum::<u64>() >= responses

@@ -122,7 +122,6 @@
 //! ```
 //!
 #![doc = include_str!("cards.md")]
-#![doc = include_str!("names.md")]
 
 /// The engine: everything that is needed to run a scenario, for any system.
 ///

@@ -61,13 +61,13 @@ fn final_state(world: &dyn World) -> String {
             .iter()
             .map(|entry| format!("{}:{}", entry.sequence, value_name(&entry.ops)));
         let entries: Vec<String> = entries.collect();
-        let summary = world.sketch(node);
+        let summary = world.summary(node);
         let _ = writeln!(
             lines,
             "r{node} in view {}, stable at {}, executed {}",
             summary.round,
             world
-                .portrait(node)
+                .details(node)
                 .fact("stable checkpoint")
                 .unwrap_or("nothing"),
             if entries.is_empty() {
@@ -103,15 +103,15 @@ struct Transcriber<'a> {
 
 impl Transcriber<'_> {
     fn add_event(&mut self, event: &Event) {
-        match &event.what {
+        match &event.kind {
             EventKind::Sent {
                 kind, to, label, ..
             } => self.sent(event, *kind, to, *label),
             EventKind::Dropped(transit, reason) => self.lost(event, transit, reason.name()),
-            EventKind::Because(rule, _) if COVERED_BY_CLAIMS.contains(&rule.name) => {
+            EventKind::RuleApplied(rule, _) if COVERED_BY_CLAIMS.contains(&rule.name) => {
                 self.line_of.insert(event.id, self.lines.len());
             }
-            EventKind::Because(rule, label) => {
+            EventKind::RuleApplied(rule, label) => {
                 if rule.name == "ask" || rule.name == "read" {
                     let name = format!("c{}#{}", event.node, label.sequence);
                     self.requests.entry(label.digest).or_insert(name);
@@ -120,27 +120,24 @@ impl Transcriber<'_> {
                 self.line(event, &text);
             }
             EventKind::Claimed(claim) => self.claimed(event, claim),
-            EventKind::Ordered(index) => {
+            EventKind::ActionStarted(index) => {
                 let action = action_to_value(&self.world.scenario().script[*index as usize]);
                 self.line(event, &format!("ORDER {action}"));
             }
-            EventKind::Lifted(index) => self.line(event, &format!("END OF ORDER {index}")),
-            EventKind::Asked { number } => {
+            EventKind::ActionEnded(index) => self.line(event, &format!("END OF ORDER {index}")),
+            EventKind::Requested { number } => {
                 self.line(event, &format!("wants c{}#{number}", event.node));
             }
             EventKind::TimerFired { timer } => self.line(event, &format!("{timer} timer runs out")),
-            EventKind::Broken {
-                promise: property,
-                witness,
-            } => {
+            EventKind::Violated { property, witness } => {
                 let property = &self.world.properties()[usize::from(*property)];
                 let witness = property.witnesses.get(*witness as usize);
                 let says = witness.map_or("", |witness| witness.says.as_str());
                 self.line(event, &format!("BROKEN {}: {says}", property.promise.name));
             }
             EventKind::WorkDone { piece } => self.line(event, &format!("is done with {piece}")),
-            EventKind::Happened => self.line(event, "acts by order"),
-            EventKind::WornOut => self.line(event, "breaks"),
+            EventKind::Scripted => self.line(event, "acts by order"),
+            EventKind::RandomCrash => self.line(event, "breaks"),
             EventKind::Repaired => self.line(event, "is repaired"),
             EventKind::Delivered(_)
             | EventKind::TimerSet { .. }
@@ -159,7 +156,9 @@ impl Transcriber<'_> {
                     value_name(ops)
                 )
             }
-            Claim::TookOver { label } => format!("takes over the state of s{}", label.sequence),
+            Claim::StateTransferred { label } => {
+                format!("takes over the state of s{}", label.sequence)
+            }
             Claim::RolledBack { to } => format!("has lost what came after s{to}"),
             Claim::Answered { op, .. } => format!("accepts the answer to {op}"),
             Claim::Entered { round, .. } => format!("is in view {round}"),
@@ -167,9 +166,11 @@ impl Transcriber<'_> {
             Claim::Failed { op, .. } => format!("gives up on {op}"),
             Claim::Worked { op } => format!("has done the work of {op}"),
             Claim::Voted { round, candidate } => format!("votes for {candidate} in view {round}"),
-            Claim::Erased { label } => format!("deletes what it had from s{} on", label.sequence),
+            Claim::Truncated { label } => {
+                format!("deletes what it had from s{} on", label.sequence)
+            }
             Claim::Reached { .. }
-            | Claim::GaveUp { .. }
+            | Claim::RoundChangeRequested { .. }
             | Claim::SetClock { .. }
             | Claim::Suspects { .. } => return,
         };
@@ -219,7 +220,7 @@ impl Transcriber<'_> {
     }
 
     fn name(&self, node: NodeId) -> String {
-        let short = self.world.scenario().cast.short(node).to_lowercase();
+        let short = self.world.scenario().membership.short(node).to_lowercase();
         let mark = if self.world.node_status(node).honest {
             ""
         } else {

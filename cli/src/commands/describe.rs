@@ -56,7 +56,7 @@ fn list(as_json: bool) -> String {
 fn whole(spec: &'static Spec, mut page: Page) -> String {
     let (name, sections) = (spec.name, sections::of(spec));
     page.heading(t(spec.title));
-    page.paragraph(t(spec.says), 0);
+    page.paragraph(t(spec.description), 0);
     page.paragraph(&format!("Source: {}.", spec.source), 0);
     let topics = topics(&sections);
     let usage = [

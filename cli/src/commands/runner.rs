@@ -111,8 +111,8 @@ impl Runner {
             read(world, &events[event_index(events, next)..]);
             next = world.events();
             // A permanent limit could evict events before they are read.
-            world.remember(1);
-            world.remember(usize::MAX);
+            world.set_event_limit(1);
+            world.set_event_limit(usize::MAX);
         })
     }
 
@@ -218,7 +218,7 @@ impl Runner {
 fn how_far(world: &dyn World) -> (f64, String) {
     let (scenario, now) = (world.scenario(), world.now());
     let nodes = (0..scenario.total_nodes()).map(NodeId);
-    let asked: u64 = nodes.map(|node| world.asked(node) as u64).sum();
+    let asked: u64 = nodes.map(|node| world.request_count(node) as u64).sum();
     let (all, by_time) = (requests(scenario), now.ms() / scenario.until.ms());
     let by_requests = asked as f64 / all as f64;
     if asked < all && by_requests > by_time {

@@ -50,9 +50,13 @@ pub fn heavy(number: u64) -> Scenario {
 /// Changes that make a scenario more expensive, as JSON pointers with new values.
 fn heavy_fields(rng: &mut SeededRng, scenario: &Scenario) -> Vec<(String, Value)> {
     let mut heavy_fields: Vec<(String, Value)> = Vec::new();
-    for role in scenario.cast.roles() {
+    for role in scenario.membership.roles() {
         let (least, most) = role.bounds;
-        let count = pick(rng, &[at_least_one(role.usual), most / 16, most / 4, most]).max(least);
+        let count = pick(
+            rng,
+            &[at_least_one(role.default_count), most / 16, most / 4, most],
+        )
+        .max(least);
         heavy_fields.push((format!("/cast/{}", role.plural), count.into()));
         let short = if role.serves { "/nodes" } else { "/clients" };
         heavy_fields.push((short.into(), count.into()));
@@ -76,7 +80,7 @@ fn heavy_fields(rng: &mut SeededRng, scenario: &Scenario) -> Vec<(String, Value)
     ));
     for parameter in scenario
         .spec
-        .knobs
+        .parameters
         .iter()
         .filter(|parameter| parameter.name.ends_with("_ms"))
     {
@@ -106,7 +110,7 @@ pub fn play(
     let mut longest = begun.elapsed();
     begun = Instant::now();
     let mut world = open(scenario);
-    world.remember(budget.events());
+    world.set_event_limit(budget.events());
     world.record(true);
     for _ in 0..steps.div_ceil(CHUNK) {
         let ended = world.run_until(Time::NEVER, CHUNK);

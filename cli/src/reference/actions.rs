@@ -82,7 +82,12 @@ pub(crate) fn accepted_fields(spec: &'static Spec, action: &Fault) -> Vec<Parame
             || is_conditional && action.uses(parameter, spec)
             || action_from_value(&probe, &Scenario::of(spec), "").is_ok()
     };
-    action.knobs.iter().copied().filter(is_accepted).collect()
+    action
+        .parameters
+        .iter()
+        .copied()
+        .filter(is_accepted)
+        .collect()
 }
 
 /// A remark on the fields of an action, if it needs one.

@@ -18,7 +18,7 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         true => "thousandths",
         false => "integer",
     };
-    match parameter.takes {
+    match parameter.value_type {
         _ if is_number_or_text(parameter) => "integer or text".into(),
         // The titles are long, and have a section of their own.
         ParameterType::Choice(names) if parameter.name == removable::SETTING => {
@@ -27,7 +27,7 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
         ParameterType::Node(NodeFilter::Any) => "node".into(),
         ParameterType::Node(NodeFilter::Corruptible) => "node that can be Byzantine".into(),
         ParameterType::Node(NodeFilter::Serving) => "server node".into(),
-        ParameterType::Node(NodeFilter::Asking) => "client node".into(),
+        ParameterType::Node(NodeFilter::Requesting) => "client node".into(),
         ParameterType::NodeOrAll => "node, or `null` for all".into(),
         ParameterType::Nodes => "list of nodes".into(),
         ParameterType::Members => "list of server nodes".into(),
@@ -54,7 +54,7 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
             "text, up to 16 characters for each name".into()
         }
         ParameterType::TEXT => format!("text, up to {MAX_CHARACTERS} characters"),
-        ParameterType::Choice(_) | ParameterType::Answer | ParameterType::Disk => {
+        ParameterType::Choice(_) | ParameterType::ByzantineChoice | ParameterType::Disk => {
             let all = choices(spec, parameter).into_iter();
             let all: Vec<String> = all.map(|(name, label)| labelled(name, &label)).collect();
             all.join(", ")
@@ -68,19 +68,19 @@ pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
 /// Whether it is the key or value of a request, which a script gives as a number or a text.
 pub(crate) fn is_number_or_text(parameter: &Parameter) -> bool {
     matches!(parameter.name, "key" | "value")
-        && !matches!(parameter.takes, ParameterType::Choice([_, ..]))
+        && !matches!(parameter.value_type, ParameterType::Choice([_, ..]))
 }
 
 /// The values of a parameter that is a choice, each with its label; none for another parameter.
 pub(crate) fn choices(spec: &Spec, parameter: &Parameter) -> Vec<(&'static str, String)> {
-    let label = |name: &str| match (parameter.takes, spec.title_of(name)) {
-        (ParameterType::Answer | ParameterType::Disk, Some(title)) => t(title).to_owned(),
+    let label = |name: &str| match (parameter.value_type, spec.title_of(name)) {
+        (ParameterType::ByzantineChoice | ParameterType::Disk, Some(title)) => t(title).to_owned(),
         _ if parameter.name == removable::SETTING => super::removable::title(spec, name).into(),
         _ => spec.choice_label(parameter.name, name),
     };
-    let names = match parameter.takes {
-        ParameterType::Choice(_) | ParameterType::Answer | ParameterType::Disk => {
-            spec.names(parameter.takes)
+    let names = match parameter.value_type {
+        ParameterType::Choice(_) | ParameterType::ByzantineChoice | ParameterType::Disk => {
+            spec.names(parameter.value_type)
         }
         _ => Vec::new(),
     };
@@ -112,13 +112,13 @@ pub fn default_and_meaning(
     parameter: &Parameter,
     siblings: &[Parameter],
 ) -> (Option<String>, String) {
-    let says = t(parameter.says);
+    let says = t(parameter.description);
     if let Some((meaning, rest)) = says.split_once(" Default: ") {
         let (default, more) = rest.split_once(". ").unwrap_or((rest, ""));
         let meaning = format!("{meaning} {more}").trim_end().to_owned();
         return (Some(default.trim_end_matches('.').into()), meaning);
     }
-    let default = match (default_value(parameter, siblings), parameter.takes) {
+    let default = match (default_value(parameter, siblings), parameter.value_type) {
         (Some(value), _) => Some(format!("`{}`", value.to_string().trim_matches('"'))),
         (None, _) if parameter.is_required() => None,
         // The one flag whose absence means true; its description does not say so.

@@ -44,7 +44,9 @@ pub fn sentence(spec: &Spec, template: &str, emphasis: &str) -> String {
 #[must_use]
 pub fn legend(spec: &Spec, emphasis: &str) -> String {
     let rules = spec.rules.iter();
-    let rules: String = rules.map(|rule| sentence(spec, rule.says, "*")).collect();
+    let rules: String = rules
+        .map(|rule| sentence(spec, rule.description, "*"))
+        .collect();
     let used = SYMBOLS
         .iter()
         .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));

@@ -91,7 +91,7 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
         };
         closed(parameters.iter().map(field).collect(), &[])
     };
-    let settings = parameters("settings", spec.knobs);
+    let settings = parameters("settings", spec.parameters);
     let workload = parameters("workload", spec.workload);
     let quorum = settings["properties"].get("quorum").cloned();
     let mut properties = json!({
@@ -118,7 +118,7 @@ fn system(spec: &'static Spec, definitions: &mut Definitions) -> Value {
 fn count(role: &Role) -> Value {
     let mut schema = types::integer(role.bounds.0.into(), role.bounds.1.into());
     schema["description"] = format!("The number of {}.", t(role.nouns())).into();
-    schema["default"] = role.usual.into();
+    schema["default"] = role.default_count.into();
     schema
 }
 

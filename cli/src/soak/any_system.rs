@@ -115,7 +115,7 @@ pub(super) fn parameters(
     spec: &'static Spec,
 ) -> impl Iterator<Item = (&'static str, &'static Parameter)> {
     let settings = spec
-        .knobs
+        .parameters
         .iter()
         .filter(|parameter| parameter.name != removable::SETTING);
     let settings = settings.map(|parameter| ("settings", parameter));
@@ -162,10 +162,10 @@ fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membershi
         },
     );
     let mut action = json!({ "do": fault.name, "at_ms": begins });
-    if fault.lasts && rng.random_ratio(2, 3) {
+    if fault.has_duration && rng.random_ratio(2, 3) {
         action["until_ms"] = rng.random_range(begins + 1..=FAULTS_END_MS + 1).into();
     }
-    for parameter in fault.knobs {
+    for parameter in fault.parameters {
         set_random_argument(rng, &mut action, parameter, spec, membership);
     }
     set_behaviour_arguments(rng, &mut action, spec, membership);
@@ -179,7 +179,7 @@ fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membershi
 pub(super) fn random_corruption(rng: &mut SeededRng, scenario: &Scenario, node: u64) -> Value {
     let behaviour = pick(rng, scenario.spec.behaviours).name;
     let mut action = json!({ "do": "corrupt", "node": node, "behaviour": behaviour });
-    set_behaviour_arguments(rng, &mut action, scenario.spec, scenario.cast);
+    set_behaviour_arguments(rng, &mut action, scenario.spec, scenario.membership);
     action
 }
 
@@ -192,7 +192,7 @@ fn set_behaviour_arguments(
     let behaviour = action["behaviour"]
         .as_str()
         .and_then(|name| spec.behaviour(name));
-    for parameter in behaviour.map_or(&[][..], |behaviour| behaviour.knobs) {
+    for parameter in behaviour.map_or(&[][..], |behaviour| behaviour.parameters) {
         set_random_argument(rng, action, parameter, spec, membership);
     }
 }
@@ -220,7 +220,7 @@ pub(super) fn value(
 ) -> Value {
     let total = u64::from(membership.total());
     let is = |meaning| declared::means(spec.name, parameter.name, meaning);
-    match parameter.takes {
+    match parameter.value_type {
         ParameterType::Node(among) => {
             let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
             match candidates.is_empty() {
@@ -258,7 +258,7 @@ pub(super) fn value(
             .random_range(1..=u64::from(membership.servers().max(1)))
             .into(),
         ParameterType::Flag => rng.random_ratio(1, 2).into(),
-        ParameterType::Kinds => json!([random_name(rng, spec, parameter.takes)]),
+        ParameterType::Kinds => json!([random_name(rng, spec, parameter.value_type)]),
         ParameterType::TEXT if parameter.name == "body" => json!({ "type": "echo", "echo": 1 }),
         ParameterType::TEXT => pick(rng, &["a", "b", "c", "a b\nb c"]).into(),
         takes => random_name(rng, spec, takes),

@@ -96,12 +96,12 @@ fn random_fields(spec: &'static Spec, seed: u64) -> Vec<Field> {
         });
     }
     for (object, parameter) in any_system::parameters(spec) {
-        let voids_guarantees = !parameter.breaks.is_empty();
+        let voids_guarantees = !parameter.voids_guarantees.is_empty();
         if voids_guarantees {
             continue;
         }
         let is_mode = matches!(
-            parameter.takes,
+            parameter.value_type,
             ParameterType::Flag | ParameterType::Choice([_, ..])
         );
         if is_mode || rng.random_ratio(1, 2) {
@@ -122,7 +122,7 @@ fn random_fields(spec: &'static Spec, seed: u64) -> Vec<Field> {
 /// A moderate value for a parameter that takes a duration or numbers.
 fn quantity(rng: &mut SeededRng, parameter: &Parameter) -> Option<Value> {
     let is_share = parameter.name.ends_with("_per_mille");
-    Some(match (parameter.takes, parameter.usual) {
+    Some(match (parameter.value_type, parameter.default_value) {
         (ParameterType::Span | ParameterType::Period, DefaultValue::Ms(ms @ 1..)) => {
             rng.random_range(ms.div_ceil(2)..=2 * ms).into()
         }
@@ -160,11 +160,11 @@ fn check(scenario: &Scenario) -> Option<String> {
         if let Some(witness) = status.witnesses.first().filter(|_| is_guaranteed) {
             return Some(format!("{name}: {}", witness.says));
         }
-        if name == declared::decision_property(world.scenario().spec.name) && !status.judged {
+        if name == declared::decision_property(world.scenario().spec.name) && !status.checked {
             return Some(format!("{name}: still open at {}", world.now()));
         }
         // For example, elections with fixed timeouts can split the vote forever.
-        may_stall |= name == "progress" && assumptions.by_votes && !is_guaranteed;
+        may_stall |= name == "progress" && assumptions.uses_quorums && !is_guaranteed;
     }
     open_request(&*world).filter(|_| !may_stall)
 }
@@ -174,10 +174,11 @@ fn open_request(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let requests = scenario.workload.number("requests")?;
     (scenario.servers()..scenario.total_nodes()).find_map(|id| {
-        let issued = &world.event_log().asked[usize::from(id)][..world.asked(NodeId(id))];
+        let issued =
+            &world.event_log().requests[usize::from(id)][..world.request_count(NodeId(id))];
         let ended = issued
             .iter()
-            .filter(|request| request.answered.is_some() || request.failed.is_some());
+            .filter(|request| request.response.is_some() || request.failed.is_some());
         let ended = ended.count() as i64;
         (ended < requests).then(|| format!("client {id} completed {ended} of {requests} requests"))
     })
@@ -209,10 +210,10 @@ mod tests {
     #[test]
     fn every_choice_and_flag_is_drawn() {
         for spec in systems::known() {
-            for (object, parameter) in
-                any_system::parameters(spec).filter(|(_, parameter)| parameter.breaks.is_empty())
+            for (object, parameter) in any_system::parameters(spec)
+                .filter(|(_, parameter)| parameter.voids_guarantees.is_empty())
             {
-                let values = match parameter.takes {
+                let values = match parameter.value_type {
                     ParameterType::Choice(names) => names.iter().map(|name| json!(name)).collect(),
                     ParameterType::Flag => vec![json!(true)],
                     _ => Vec::new(),

@@ -25,7 +25,7 @@ pub(super) struct Cluster {
 impl Cluster {
     fn quorums(&self) -> Quorums {
         let mut scenario = Scenario::of(self.spec);
-        scenario.cast = scenario.cast.with(0, self.nodes as u16);
+        scenario.membership = scenario.membership.with(0, self.nodes as u16);
         scenario.votes()
     }
 
@@ -224,7 +224,10 @@ fn byzantine_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
         .filter(|one| one.by != NodeFilter::Serving)
         .collect();
     // Only a system with behaviours for clients lets them be Byzantine.
-    if !applicable.iter().any(|one| one.by == NodeFilter::Asking) {
+    if !applicable
+        .iter()
+        .any(|one| one.by == NodeFilter::Requesting)
+    {
         return None;
     }
     let behaviour = pick(rng, &applicable);
@@ -240,7 +243,7 @@ fn byzantine_replica(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &
         .filter(|_| rng.random_ratio(1, 3));
     let applicable = cluster.spec.behaviours.iter().copied();
     let applicable: Vec<_> = applicable
-        .filter(|one| one.by != NodeFilter::Asking)
+        .filter(|one| one.by != NodeFilter::Requesting)
         .collect();
     let behaviour = equivocation.unwrap_or_else(|| pick(rng, &applicable));
     corruption(rng, cluster, (node, behaviour), camps)
@@ -254,12 +257,12 @@ fn corruption(
     camps: &Value,
 ) -> Value {
     let mut action = json!({ "do": "corrupt", "node": node, "behaviour": behaviour.name });
-    for parameter in behaviour.knobs {
+    for parameter in behaviour.parameters {
         if rng.random_ratio(1, 2) {
             continue;
         }
         let count = rng.random_range(1..=cluster.nodes);
-        action[parameter.name] = match parameter.takes {
+        action[parameter.name] = match parameter.value_type {
             ParameterType::Groups => camps.clone(),
             ParameterType::Flag => true.into(),
             ParameterType::Nodes => some(rng, count, cluster.total().min(Op::MARKED.into())).into(),

@@ -39,7 +39,7 @@ pub(super) fn scenario(plan: Plan, spec: &'static Spec, seed: u64) -> Scenario {
 
 /// Whether a system has pBFT's optimizations, whose settings the scenarios draw by name.
 pub(super) fn has_optimizations(spec: &Spec) -> bool {
-    let has_setting = |name| spec.knobs.iter().any(|setting| setting.name == name);
+    let has_setting = |name| spec.parameters.iter().any(|setting| setting.name == name);
     has_setting("tentative") && has_setting("read_only")
 }
 
@@ -129,7 +129,7 @@ fn settings(rng: &mut SeededRng, spec: &'static Spec) -> Value {
     // The other settings keep their defaults, since some of their values give up liveness.
     let mut settings = json!({});
     for (_, setting) in parameters(spec).filter(|(object, _)| *object == "settings") {
-        settings[setting.name] = match (setting.name, setting.takes) {
+        settings[setting.name] = match (setting.name, setting.value_type) {
             ("batch", _) => rng.random_range(1..=3).into(),
             (name, _) if name.ends_with("timeout_ms") => rng.random_range(50..=700).into(),
             (_, ParameterType::Choice(names)) => pick(rng, names).into(),

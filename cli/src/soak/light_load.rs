@@ -88,7 +88,7 @@ fn script(rng: &mut SeededRng, nodes: u64, scale: u64) -> Value {
 
 /// The settings after which a node gives up on another.
 fn timeouts(scenario: &Scenario) -> impl Iterator<Item = (&'static str, Span)> {
-    let names = scenario.spec.knobs.iter().map(|it| it.name);
+    let names = scenario.spec.parameters.iter().map(|it| it.name);
     names
         .filter(|it| it.ends_with("timeout_ms") || it.starts_with("election_"))
         .filter_map(|it| Some((it, scenario.settings.span(it)?)))

@@ -51,10 +51,10 @@ fn simpler(scenario: &Scenario) -> Vec<Scenario> {
             }
         });
     }
-    for parameter in scenario.spec.knobs {
+    for parameter in scenario.spec.parameters {
         with(&|s| {
             let reset = s.spec.with(&s.settings, parameter.name, None);
-            if (s.spec.check)(&reset, &s.cast).is_ok() {
+            if (s.spec.check)(&reset, &s.membership).is_ok() {
                 s.settings = reset;
             }
         });

@@ -63,8 +63,8 @@ fn descriptions_fit_a_terminal_and_contain_no_raw_templates() {
 fn actions_and_behaviours_are_listed_with_their_fields() {
     for spec in systems::known() {
         let fitting = actions::of(spec);
-        let fitting = fitting.map(|action| (action.name, action.knobs));
-        let behaviours = spec.behaviours.iter().map(|one| (one.name, one.knobs));
+        let fitting = fitting.map(|action| (action.name, action.parameters));
+        let behaviours = spec.behaviours.iter().map(|one| (one.name, one.parameters));
         let topics: [(_, Vec<_>); 2] = [
             ("actions", fitting.collect()),
             ("behaviours", behaviours.collect()),
@@ -107,7 +107,9 @@ fn fields_are_accepted_where_they_are_listed() {
             assert!(!names.is_empty(), "{rest}");
             for name in names {
                 let role = spec.roles.iter().find(|role| role.plural == name);
-                let value = role.filter(|_| part == "cast").map(|role| role.usual);
+                let value = role
+                    .filter(|_| part == "cast")
+                    .map(|role| role.default_count);
                 let document = json!({ "protocol": spec.name, part: { name: value } });
                 let problem = Scenario::from_value(&document).err();
                 assert_eq!(problem, None, "{document}");
@@ -120,7 +122,10 @@ fn fields_are_accepted_where_they_are_listed() {
 fn the_system_its_properties_and_its_rules_cite_their_sources() {
     for spec in systems::known() {
         let text = unwrapped(&printed(&["describe", spec.name]));
-        let properties = spec.promises.iter().flat_map(|one| [one.says, one.source]);
+        let properties = spec
+            .properties
+            .iter()
+            .flat_map(|one| [one.description, one.source]);
         let rules = spec.rules.iter().map(|rule| rule.source);
         for expected in properties.chain(rules).chain([spec.source]) {
             assert!(text.contains(expected), "{}: {expected}", spec.name);
@@ -241,7 +246,7 @@ fn assert_succeeds(mut scenario: Scenario) {
         while !world.run_until(Time::NEVER, 1 << 20) {}
         assert_eq!(no_effect::warnings(&*world), [], "{run}");
         assert!(stall(&*world).is_none(), "{run}");
-        for request in issued_requests(&*world).filter(|it| it.answered.is_none()) {
+        for request in issued_requests(&*world).filter(|it| it.response.is_none()) {
             let (failed, _) = request.failed.expect(&run);
             let times = || scenario.script.iter().map(|it| it.at);
             let meets_fault = times().any(|at| at <= failed) && times().any(|at| at >= request.at);
@@ -252,7 +257,7 @@ fn assert_succeeds(mut scenario: Scenario) {
             verdicts.iter().any(|it| it.status == Status::Holds),
             "{run}"
         );
-        for (property, verdict) in spec.promises.iter().zip(verdicts) {
+        for (property, verdict) in spec.properties.iter().zip(verdicts) {
             let name = property.name;
             let is_provided = !not_guaranteed.iter().any(|it| it == name);
             assert_ne!(verdict.status, Status::Violated, "{name} of {run}");

@@ -127,7 +127,7 @@ fn every_preset_has_a_short_summary_without_templates() {
         assert_eq!(text.matches("VIOLATED").count(), broken, "{text}");
         assert!(!(1..=2).contains(&omitted(text)), "{text}");
         let spec = preset.scenario().spec;
-        for property in spec.promises {
+        for property in spec.properties {
             assert!(text.contains(&spec.property_title(property.name)), "{text}");
         }
         lines += text.lines().count();

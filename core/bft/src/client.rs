@@ -44,7 +44,7 @@ impl Client {
     #[must_use]
     pub fn new<S>(context: &NodeContext<S>, timeout: Span) -> Self {
         Self {
-            membership: context.cast,
+            membership: context.membership,
             quorums: context.quorums,
             timeout,
             session: Session::default(),

@@ -35,7 +35,7 @@ impl Service {
             state: 0,
             last_replies: vec![
                 LastReply::default();
-                usize::from(context.cast.clients()) * concurrency
+                usize::from(context.membership.clients()) * concurrency
             ],
             servers: context.quorums.n,
             concurrency,

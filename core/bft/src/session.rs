@@ -149,7 +149,7 @@ impl Session {
             )
         });
         NodeDetails {
-            sketch: summary,
+            summary,
             waiting: waiting.map(ToString::to_string).collect(),
             facts: results.map(|fact| (text!("result"), fact)).collect(),
             ..NodeDetails::default()

@@ -1,5 +1,5 @@
 //! Parts of a `Spec`: message kinds, and the lies that every protocol with proposals and votes can
-//! tell. `Protocol::lie` gets the names of the lies.
+//! tell. `Protocol::false_messages` gets the names of the lies.
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};

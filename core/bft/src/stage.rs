@@ -94,7 +94,7 @@ pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
     const MAX_COUNTABLE: u32 = 5;
     let mut row = world.votes_row(node);
     // A narrow card then has better use for its text: which votes these are.
-    if let (Row::Arc { of, text, .. }, Some(votes)) = (&mut row, world.sketch(node).votes)
+    if let (Row::Arc { of, text, .. }, Some(votes)) = (&mut row, world.summary(node).votes)
         && *of <= MAX_COUNTABLE
     {
         text.short = votes.kind.into();
@@ -113,7 +113,7 @@ pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
 /// The matching replies that a client holds, and its latest request.
 #[must_use]
 pub fn client_card(world: &dyn World, node: NodeId) -> Card {
-    let (mut card, summary) = (world.default_card(node), world.sketch(node));
+    let (mut card, summary) = (world.default_card(node), world.summary(node));
     if summary.phase == "retrying" {
         card.tag = Text::from(t!("retrying")).toned(Tone::Warn);
     }
@@ -152,7 +152,7 @@ pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) ->
 #[must_use]
 pub fn client_principal(world: &dyn World, node: NodeId) -> Principal {
     let mut principal = Principal::of_row(latest_request(world, node));
-    if let Some(votes) = world.sketch(node).votes {
+    if let Some(votes) = world.summary(node).votes {
         principal.level = principal
             .level
             .max(votes.held.min(votes.needed) as f32 / votes.needed.max(1) as f32);
@@ -161,7 +161,7 @@ pub fn client_principal(world: &dyn World, node: NodeId) -> Principal {
 }
 
 fn latest_request(world: &dyn World, node: NodeId) -> Row {
-    let summary = world.sketch(node);
+    let summary = world.summary(node);
     let (waits, mut cells) = (summary.slot > 0, Vec::new());
     let number = if waits { summary.slot } else { summary.done };
     if number > 0 {

@@ -25,7 +25,7 @@ pub(crate) fn traitors(scenario: &Scenario) -> u32 {
 
 /// The recipient of a unicast send.
 pub(crate) const fn recipient(event: &Event) -> Option<NodeId> {
-    match event.what {
+    match event.kind {
         EventKind::Sent {
             to: Recipients::One(node),
             ..

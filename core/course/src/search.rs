@@ -72,7 +72,7 @@ impl Entry {
                 chapter.map_or(("", ""), |chapter| (chapter.title, chapter.summary))
             }
             Self::Preset(_, preset) => (preset.title, preset.story),
-            Self::Setting(_, parameter) => (parameter.title, parameter.says),
+            Self::Setting(_, parameter) => (parameter.title, parameter.description),
         }
     }
 
@@ -150,7 +150,7 @@ fn entries() -> impl Iterator<Item = Entry> {
     });
     let settings = systems::LISTED.iter().flat_map(|system| {
         let spec = systems::find(system.name).into_iter();
-        let parameters = spec.flat_map(|spec| spec.knobs.iter().chain(spec.workload));
+        let parameters = spec.flat_map(|spec| spec.parameters.iter().chain(spec.workload));
         let titled = parameters.filter(|parameter| !parameter.title.is_empty());
         titled.map(move |parameter| Entry::Setting(system, parameter))
     });

@@ -52,7 +52,7 @@ pub const SETTING: Parameter = Parameter::setting(
 /// Whether a system has the setting.
 #[must_use]
 pub fn is_offered(spec: &Spec) -> bool {
-    spec.knobs.iter().any(|it| it.name == SETTING.name)
+    spec.parameters.iter().any(|it| it.name == SETTING.name)
 }
 
 /// Whether the setting is on.
@@ -98,7 +98,7 @@ pub fn require_auditor(scenario: &Scenario) -> Result<(), Problem> {
 pub fn enabled(scenario: &Scenario) -> Result<Scenario, ValidationError> {
     let on = Some(Value::Flag(true));
     let settings = scenario.spec.with(&scenario.settings, SETTING.name, on);
-    check(&settings, &scenario.cast)?;
+    check(&settings, &scenario.membership)?;
     Ok(Scenario {
         settings,
         ..scenario.clone()

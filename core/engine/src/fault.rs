@@ -43,27 +43,21 @@ pub struct Fault {
     /// Its noun phrase for narration, such as "the crash".
     pub noun: &'static str,
     /// Its effect on the run, in one sentence.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// The sentence for an action with these arguments: a template for
     /// [`say`](crate::text::template::say). Its fields are the parameters, and a few more that
     /// [`sentence()`] adds.
-    #[doc(alias = "start_template")]
-    pub tells: fn(&Args) -> &'static str,
+    pub start_template: fn(&Args) -> &'static str,
     /// The template for the end of such an action; empty if it has no duration.
-    #[doc(alias = "end_template")]
-    pub ends: fn(&Args) -> &'static str,
+    pub end_template: fn(&Args) -> &'static str,
     /// Which family it belongs to.
     pub family: Family,
     /// Its parameters.
-    #[doc(alias = "parameters")]
-    pub knobs: &'static [Parameter],
+    pub parameters: &'static [Parameter],
     /// Whether it has a duration, so that it can be given an end time and be healed.
-    #[doc(alias = "has_duration")]
-    pub lasts: bool,
+    pub has_duration: bool,
     /// Whether it applies to a system; if not, the parser rejects it and menus hide it.
-    #[doc(alias = "applies_to")]
-    pub fits: fn(&Spec) -> bool,
+    pub applies_to: fn(&Spec) -> bool,
     /// Rejects arguments that are valid individually but not in combination.
     pub check: fn(&Args) -> Result<(), ValidationError>,
     /// Applies it to the network, and returns what the simulation must do to nodes.
@@ -95,26 +89,27 @@ pub struct Behaviour {
     /// A title for menus.
     pub title: &'static str,
     /// What the Byzantine node does, in one sentence.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// Which of the corruptible nodes can have it.
     pub by: NodeFilter,
     /// Its parameters.
-    #[doc(alias = "parameters")]
-    pub knobs: &'static [Parameter],
+    pub parameters: &'static [Parameter],
     /// Turns the arguments into a plan that the simulation executes.
     pub plan: fn(&Scope<'_>) -> crate::network::ByzantinePlan,
 }
 
 impl Fault {
     setters! {
-        name => name: &'static str,
-        title => title: &'static str,
-        noun => noun: &'static str,
-        description => says: &'static str,
-        start_template => tells: fn(&Args) -> &'static str,
-        parameters => knobs: &'static [Parameter],
-        applies_to => fits: fn(&Spec) -> bool,
+        name: &'static str,
+        title: &'static str,
+        noun: &'static str,
+        description: &'static str,
+        start_template: fn(&Args) -> &'static str,
+        parameters: &'static [Parameter],
+        applies_to: fn(&Spec) -> bool,
+    }
+
+    setters! {
         validator => check: fn(&Args) -> Result<(), ValidationError>,
     }
 
@@ -122,7 +117,7 @@ impl Fault {
     #[doc(hidden)]
     #[must_use]
     pub fn targets_message(&self) -> bool {
-        self.knobs
+        self.parameters
             .iter()
             .any(|parameter| parameter.name == "message")
     }
@@ -138,9 +133,9 @@ impl Behaviour {
         Self {
             name,
             title: name,
-            says: "",
+            description: "",
             by: NodeFilter::Serving,
-            knobs: &[],
+            parameters: &[],
             plan,
         }
     }
@@ -154,16 +149,19 @@ impl Behaviour {
     }
 
     setters! {
-        title => title: &'static str,
-        description => says: &'static str,
+        title: &'static str,
+        description: &'static str,
+        parameters: &'static [Parameter],
+    }
+
+    setters! {
         nodes => by: NodeFilter,
-        parameters => knobs: &'static [Parameter],
     }
 
     /// What the Byzantine node does, as a phrase that follows "it".
     #[must_use]
     pub fn predicate_phrase(&self) -> String {
-        let first = t(self.says).split(". ").next().unwrap_or_default();
+        let first = t(self.description).split(". ").next().unwrap_or_default();
         sentence::lower(first.trim_end_matches('.'))
     }
 }
@@ -174,11 +172,9 @@ pub struct Scope<'a> {
     /// Its arguments.
     pub args: &'a Args,
     /// Its index in the script.
-    #[doc(alias = "action_index")]
-    pub order: u32,
+    pub action_index: u32,
     /// The nodes and their roles.
-    #[doc(alias = "membership")]
-    pub cast: &'a Membership,
+    pub membership: &'a Membership,
     /// The current time.
     pub now: Time,
     /// The specification of the simulated system, for resolving names to indices.

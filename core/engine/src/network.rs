@@ -66,8 +66,7 @@ pub struct PacketFate {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
     /// It is delivered now.
-    #[doc(alias = "Delivered")]
-    Taken,
+    Delivered,
     /// It waits in the receive buffer until this instant.
     Waits(Time),
     /// It is lost.
@@ -164,7 +163,7 @@ impl Network {
 
     /// Adds a link rule.
     pub fn add_link_rule(&mut self, rule: LinkRule) {
-        self.unused.add(rule.order);
+        self.unused.add(rule.action);
         self.rules.add(self.seed, rule);
         self.refresh_flags();
     }
@@ -254,8 +253,8 @@ impl Network {
     /// Recomputes the cached flags that are read for every message.
     fn refresh_flags(&mut self) {
         let at = |wanted| move |queue: &Queue| queue.at == wanted;
-        self.buffers = self.keeps_buffers || self.queues.iter().any(at(QueueAt::Entrance));
-        let leaving = self.queues.iter().any(at(QueueAt::Exit));
+        self.buffers = self.keeps_buffers || self.queues.iter().any(at(QueueAt::Ingress));
+        let leaving = self.queues.iter().any(at(QueueAt::Egress));
         self.fault_free = self.rules.is_empty()
             && self.partitions.is_empty()
             && self.silenced.is_empty()
@@ -279,7 +278,7 @@ impl Network {
         for queue in self
             .queues
             .iter_mut()
-            .filter(|q| q.is_at(packet.from, QueueAt::Exit))
+            .filter(|q| q.is_at(packet.from, QueueAt::Egress))
         {
             self.unused.remove(queue.action);
             match queue.enqueue(now + fate.extra) {
@@ -323,7 +322,7 @@ impl Network {
         let queued = self
             .queues
             .iter()
-            .any(|queue| queue.is_at(from, QueueAt::Exit));
+            .any(|queue| queue.is_at(from, QueueAt::Egress));
         let touched = |&to: &NodeId| {
             let packet = Packet {
                 from,
@@ -353,10 +352,10 @@ impl Network {
     /// Decides the fate of a packet that arrives now; `waited` if it comes out of the buffer.
     pub fn arrive(&mut self, now: Time, packet: &Packet, waited: bool) -> Arrival {
         if waited || self.spares(packet.from, packet.to) {
-            return Arrival::Taken;
+            return Arrival::Delivered;
         }
         let mut until = now;
-        let inward = |queue: &&mut Queue| queue.is_at(packet.to, QueueAt::Entrance);
+        let inward = |queue: &&mut Queue| queue.is_at(packet.to, QueueAt::Ingress);
         for queue in self.queues.iter_mut().filter(inward) {
             self.unused.remove(queue.action);
             match queue.enqueue(until) {
@@ -367,7 +366,7 @@ impl Network {
         if until > now {
             return Arrival::Waits(until);
         }
-        Arrival::Taken
+        Arrival::Delivered
     }
 
     /// Whether a partition, a link failure or total loss blocks the link from `from` to `to`.
@@ -447,7 +446,7 @@ impl Network {
     pub fn heal(&mut self, now: Time) -> Vec<u32> {
         self.keep_readings(now, |_| true);
         let rules = std::mem::take(&mut self.rules);
-        let rules = rules.iter().map(|rule| rule.order);
+        let rules = rules.iter().map(|rule| rule.action);
         self.effective_partitions.clear();
         let partitions = self.partitions.drain(..).map(|partition| partition.action);
         let queues = self.queues.drain(..).map(|queue| queue.action);

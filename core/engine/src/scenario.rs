@@ -89,8 +89,7 @@ pub struct Scenario {
     /// The system that runs.
     pub spec: &'static Spec,
     /// How many nodes play each of its roles.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
     /// The random seed; at most 2^53 - 1, so that every JSON parser represents it exactly.
     pub seed: u64,
     /// The latency model.
@@ -124,7 +123,7 @@ impl Scenario {
     pub fn of(spec: &'static Spec) -> Self {
         Self {
             spec,
-            cast: Membership::with_default_counts(spec.roles),
+            membership: Membership::with_default_counts(spec.roles),
             seed: 1,
             latency: Latency::default(),
             workload: defaults(spec.workload),
@@ -172,7 +171,7 @@ impl Scenario {
     #[doc(hidden)]
     pub fn properties(&self) -> impl DoubleEndedIterator<Item = &'static Property> + Clone + use<> {
         let audited = registry::accountability_of(self).map_or(&[][..], |it| it.properties);
-        self.spec.promises.iter().chain(audited).copied()
+        self.spec.properties.iter().chain(audited).copied()
     }
 
     /// The quorum sizes in force, if the system uses quorums.
@@ -180,7 +179,7 @@ impl Scenario {
     pub fn quorums(&self) -> Option<Quorums> {
         self.spec
             .quorums
-            .map(|count| count(&self.settings, &self.cast))
+            .map(|count| count(&self.settings, &self.membership))
     }
 
     /// The quorum sizes given to the nodes; unanimity if the system uses no quorums.
@@ -210,18 +209,18 @@ impl Scenario {
     /// The number of servers, that is, of nodes other than clients; they are numbered first.
     #[must_use]
     pub const fn servers(&self) -> u16 {
-        self.cast.servers()
+        self.membership.servers()
     }
 
     /// The number of clients.
     #[must_use]
     pub const fn clients(&self) -> u16 {
-        self.cast.clients()
+        self.membership.clients()
     }
 
     /// The total number of nodes.
     #[must_use]
     pub const fn total_nodes(&self) -> u16 {
-        self.cast.total()
+        self.membership.total()
     }
 }

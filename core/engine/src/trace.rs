@@ -43,8 +43,7 @@ pub struct Event {
     /// The event that led to it, or [`NO_CAUSE`].
     pub cause: EventId,
     /// The kind of event, with its data.
-    #[doc(alias = "kind")]
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The index of event `id` in a slice of consecutive events, clamped to `0..=events.len()`.
@@ -102,36 +101,28 @@ pub enum EventKind {
         piece: &'static str,
     },
     /// A scripted event occurred at the node.
-    #[doc(alias = "Scripted")]
-    Happened,
+    Scripted,
     /// The node's machine failed in a random crash.
-    #[doc(alias = "RandomCrash")]
-    WornOut,
+    RandomCrash,
     /// The node's machine was repaired and is up again.
     Repaired,
     /// A rule of the protocol applied.
-    #[doc(alias = "RuleApplied")]
-    Because(&'static Rule, Label),
+    RuleApplied(&'static Rule, Label),
     /// The node reports a state change to the property checkers.
     Claimed(Claim),
     /// The script action at this index took effect.
-    #[doc(alias = "ActionStarted")]
-    Ordered(u32),
+    ActionStarted(u32),
     /// The script action at this index expired or was healed.
-    #[doc(alias = "ActionEnded")]
-    Lifted(u32),
+    ActionEnded(u32),
     /// The workload submitted a request to a client.
-    #[doc(alias = "Requested")]
-    Asked {
+    Requested {
         /// The request's number.
         number: u32,
     },
     /// A property was violated.
-    #[doc(alias = "Violated")]
-    Broken {
+    Violated {
         /// Index of the property.
-        #[doc(alias = "property")]
-        promise: u8,
+        property: u8,
         /// Index of the witness among that property's violations.
         witness: u32,
     },
@@ -153,8 +144,7 @@ pub struct Transit {
     /// When it was sent.
     pub sent: Time,
     /// Whether a Byzantine sender made it differ from what the protocol prescribes.
-    #[doc(alias = "forged")]
-    pub lie: bool,
+    pub forged: bool,
 }
 
 /// The recipients of a message.

@@ -41,8 +41,7 @@ pub struct InFlight {
     /// The message's ID, sender, recipient and send time.
     pub transit: Transit,
     /// When it will arrive; [`Time::NEVER`] while something holds it back.
-    #[doc(alias = "arrives_at")]
-    pub lands: Time,
+    pub arrives_at: Time,
     /// Why it will be lost at that time instead of delivered, if it will.
     pub lost: Option<DropReason>,
     /// Whether it has arrived and is queued in the recipient's receive buffer, or waits for the
@@ -91,11 +90,9 @@ pub struct NodeStatus {
     /// The part of `ahead` that comes from setting the clock rather than from drift.
     pub set_ahead: i64,
     /// How many copies of it run: 1, or one for each group that it equivocates to.
-    #[doc(alias = "twins")]
-    pub faces: u8,
+    pub twins: u8,
     /// The start and the deadline of its pending timeout, if any.
-    #[doc(alias = "pending_timeout")]
-    pub waits: Option<(Time, Time)>,
+    pub pending_timeout: Option<(Time, Time)>,
 }
 
 /// A part of a server that handles one message at a time.
@@ -147,7 +144,7 @@ pub fn open(scenario: &Scenario) -> Box<dyn World> {
 /// All requests issued so far, grouped by node.
 pub fn issued_requests(world: &dyn World) -> impl Iterator<Item = &RequestRecord> {
     let nodes = (0..world.nodes()).map(|index| NodeId(index as u16));
-    nodes.flat_map(|node| &world.event_log().asked[node.index()][..world.asked(node)])
+    nodes.flat_map(|node| &world.event_log().requests[node.index()][..world.request_count(node)])
 }
 
 /// A running simulation.
@@ -181,12 +178,10 @@ pub trait World: Any {
     fn nodes(&self) -> usize;
 
     /// A node's summary. An equivocating node runs several instances; this describes the first.
-    #[doc(alias = "summary")]
-    fn sketch(&self, node: NodeId) -> NodeSummary;
+    fn summary(&self, node: NodeId) -> NodeSummary;
 
     /// A node's full observable state; for an equivocating node, that of its first instance.
-    #[doc(alias = "details")]
-    fn portrait(&self, node: NodeId) -> NodeDetails;
+    fn details(&self, node: NodeId) -> NodeDetails;
 
     /// Only the `Facts` part of a node's observable state, which can be much cheaper to compute.
     fn facts(&self, node: NodeId) -> Facts;
@@ -269,8 +264,7 @@ pub trait World: Any {
 
     /// Limits the event log to `max` events; on overflow the older half is evicted. Evicted events
     /// are recorded again when that part of the run is replayed.
-    #[doc(alias = "set_event_limit")]
-    fn remember(&mut self, max: usize);
+    fn set_event_limit(&mut self, max: usize);
 
     /// How many events have happened.
     fn events(&self) -> u64;
@@ -293,8 +287,7 @@ pub trait World: Any {
     fn executed(&self, node: NodeId) -> Vec<&Executed>;
 
     /// How many requests client `node` has made so far.
-    #[doc(alias = "request_count")]
-    fn asked(&self, node: NodeId) -> usize;
+    fn request_count(&self, node: NodeId) -> usize;
 
     /// How many requests of the workload client `node` has yet to make.
     #[doc(hidden)]

@@ -330,5 +330,5 @@ pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
 #[doc(hidden)]
 #[must_use]
 pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
-    Violation::leading(world).map(|it| (it.property.gravity, it.witness.at))
+    Violation::leading(world).map(|it| (it.property.severity, it.witness.at))
 }

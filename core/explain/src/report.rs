@@ -58,13 +58,13 @@ fn measurements(world: &dyn World) -> Fields<'_> {
     if let Some(findings) = world.audit_report() {
         report.insert("accountability".into(), Part::Ready(findings));
     }
-    for (role, nodes) in scenario.cast.role_ranges() {
+    for (role, nodes) in scenario.membership.role_ranges() {
         let nodes = Part::Nodes(world, role, nodes.map(NodeId).collect());
         report.insert(role.plural.into(), nodes);
     }
     // After a step back, the scenario also lists the services of the future.
-    let services = scenario.cast.services().map(NodeId);
-    let used = Vec::from_iter(services.filter(|node| world.sketch(*node).done > 0));
+    let services = scenario.membership.services().map(NodeId);
+    let used = Vec::from_iter(services.filter(|node| world.summary(*node).done > 0));
     if !used.is_empty() {
         report.insert("services".into(), Part::Nodes(world, &Role::SERVICE, used));
     }
@@ -154,8 +154,8 @@ fn node<'a>(world: &'a dyn World, id: NodeId, role: &Role) -> Fields<'a> {
     if role.serves {
         node.insert("executed".into(), Part::Executed(world.executed(id)));
     }
-    if role.asks {
-        let list = &world.event_log().asked[id.index()][..world.asked(id)];
+    if role.issues_requests {
+        let list = &world.event_log().requests[id.index()][..world.request_count(id)];
         node.insert("requests".into(), Part::Requests(list, world.now()));
     }
     node
@@ -165,9 +165,9 @@ fn server(world: &dyn World, id: NodeId, node: &mut Value) {
     let status = world.node_status(id);
     node["honest"] = status.honest.into();
     node["up"] = status.up.into();
-    node["view"] = world.sketch(id).round.into();
+    node["view"] = world.summary(id).round.into();
     let reported = world.scenario().spec.reported;
-    let details = (!reported.is_empty()).then(|| world.portrait(id));
+    let details = (!reported.is_empty()).then(|| world.details(id));
     for name in reported {
         let fact = details.as_ref().and_then(|details| details.fact(name));
         let fact = fact.and_then(|fact| fact.parse::<u64>().ok());
@@ -182,7 +182,7 @@ fn executed(entry: &Executed) -> Value {
 }
 
 fn request(asked: &RequestRecord, now: Time) -> Value {
-    let answer = asked.answered.filter(|(at, _)| *at <= now);
+    let answer = asked.response.filter(|(at, _)| *at <= now);
     json!({
         "number": asked.op.number,
         "sent_at_ms": asked.at.ms(),
@@ -195,7 +195,7 @@ fn request(asked: &RequestRecord, now: Time) -> Value {
 fn property((status, verdict): (&PropertyStatus, Verdict)) -> Value {
     let property = status.promise;
     let first = status.witnesses.first();
-    json!({ "name": property.name, "holds": status.holds(), "judged": status.judged,
+    json!({ "name": property.name, "holds": status.holds(), "judged": status.checked,
         "status": verdict.status.name(), "reason": verdict.status.reason(),
         "guaranteed": verdict.given.is_guaranteed(), "why_not_guaranteed": verdict.given.why_not(),
         "witness": first.map(|witness| self::witness(witness, property)) })

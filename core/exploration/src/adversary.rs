@@ -33,14 +33,11 @@ pub struct SearchOutcome {
     /// How many executions were run to the end.
     pub tried: u64,
     /// How many of them violate a further property.
-    #[doc(alias = "violating")]
-    pub won: u64,
+    pub violating: u64,
     /// The explored fraction of the search tree, from 0 to 1.
-    #[doc(alias = "explored_fraction")]
-    pub part: f64,
+    pub explored_fraction: f64,
     /// Whether the search has stopped; if `part` is below 1, it reached the execution limit.
-    #[doc(alias = "finished")]
-    pub over: bool,
+    pub finished: bool,
 }
 
 impl AdversarySearch {
@@ -49,7 +46,8 @@ impl AdversarySearch {
     #[must_use]
     pub fn new(world: &dyn World) -> Option<Self> {
         let scenario = world.scenario();
-        let candidates = (scenario.spec.tries)(&scenario.settings, &scenario.cast);
+        let candidates =
+            (scenario.spec.adversary_choices)(&scenario.settings, &scenario.membership);
         if candidates.is_empty() || world.awaited().is_empty() {
             return None;
         }
@@ -72,7 +70,7 @@ impl AdversarySearch {
 
     /// Continues the search until it ends or `more` returns `false`.
     pub fn resume(&mut self, more: &mut dyn FnMut() -> bool) {
-        while !self.outcome.over {
+        while !self.outcome.finished {
             self.finish();
             self.backtrack();
             if !more() {
@@ -100,7 +98,7 @@ impl AdversarySearch {
             });
         }
         self.outcome.tried += 1;
-        self.outcome.won += u64::from(violation_count(&*self.world) > self.violation_count);
+        self.outcome.violating += u64::from(violation_count(&*self.world) > self.violation_count);
     }
 
     /// The choices worth trying for the first intercepted message.
@@ -122,12 +120,12 @@ impl AdversarySearch {
         {
             self.forks.pop();
         }
-        self.outcome.part = self.explored_fraction();
+        self.outcome.explored_fraction = self.explored_fraction();
         let Some(fork) = self.forks.last_mut() else {
-            self.outcome.over = true;
+            self.outcome.finished = true;
             return;
         };
-        self.outcome.over = self.outcome.tried >= MAX_EXECUTIONS;
+        self.outcome.finished = self.outcome.tried >= MAX_EXECUTIONS;
         self.world.load(&fork.before);
         self.world.answer(fork.choices[fork.next]);
         fork.next += 1;

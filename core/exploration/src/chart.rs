@@ -102,7 +102,7 @@ impl Sweeping {
     fn slice(&mut self) {
         let next = &self.runs[self.measurements.len()];
         let mut run = self.current.take().unwrap_or_else(|| Execution::new(next));
-        if !run.advance() && !(self.sweep.enough)(run.world()) {
+        if !run.advance() && !(self.sweep.can_stop)(run.world()) {
             self.current = Some(run);
             return;
         }

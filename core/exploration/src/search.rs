@@ -101,7 +101,7 @@ impl Search {
         let Some(rule) = rules.iter().find(|rule| Some(rule.name) == removed) else {
             return self;
         };
-        let mut properties = self.scenario.spec.promises.iter().copied();
+        let mut properties = self.scenario.spec.properties.iter().copied();
         self.protected = properties.find(|it| it.name == rule.property);
         let has_default_faults = self.faults == FaultModel::tolerated(&self.scenario);
         self.setup.extend(setup::apply(&mut self.scenario, rule));

@@ -56,7 +56,7 @@ pub const DEFAULT_SEEDS: u64 = 20;
 pub const VIOLATIONS: Metric = Metric {
     name: "violations",
     title: "Runs with a violation",
-    says: "The fraction of runs that violate at least one property.",
+    description: "The fraction of runs that violate at least one property.",
     unit: Unit::Share,
     measure: |world| Some(world.properties().iter().any(|it| !it.holds()).into()),
 };

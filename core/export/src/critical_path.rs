@@ -141,8 +141,8 @@ impl<'a> Paths<'a> {
         for event in events {
             if let EventKind::Sent { .. }
             | EventKind::Delivered(_)
-            | EventKind::Ordered(_)
-            | EventKind::Repaired = event.what
+            | EventKind::ActionStarted(_)
+            | EventKind::Repaired = event.kind
                 && let Some(list) = by_node.get_mut(event.node.index())
             {
                 list.push(event);
@@ -158,12 +158,12 @@ impl<'a> Paths<'a> {
     /// The path of a request; `None` if it has no response, or its events are not in the log.
     #[must_use]
     pub fn of(&self, record: &RequestRecord) -> Option<CriticalPath> {
-        let (op, from, (to, _)) = (record.op, record.at, record.answered?);
+        let (op, from, (to, _)) = (record.op, record.at, record.response?);
         let at_client = |at| (during(self.events, at, at).iter()).filter(|it| it.node == op.client);
         let issued =
-            at_client(from).find(|it| it.what == EventKind::Asked { number: op.number })?;
+            at_client(from).find(|it| it.kind == EventKind::Requested { number: op.number })?;
         let response = at_client(to).find(|it| {
-            matches!(it.what, EventKind::Claimed(Claim::Answered { op: it, .. }) if it.number == op.number)
+            matches!(it.kind, EventKind::Claimed(Claim::Answered { op: it, .. }) if it.number == op.number)
         })?;
         let request = Request::new(self, op, issued, response);
         let mut segments = walk::segments(&request);
@@ -183,7 +183,7 @@ impl<'a> Paths<'a> {
     /// The input of the step in which an event happened.
     fn input(&self, event: &Event) -> Option<&'a Event> {
         let mut chain = self.world.event_log().causal_chain(event.cause);
-        chain.find(|it| !matches!(it.what, EventKind::Because(..)))
+        chain.find(|it| !matches!(it.kind, EventKind::RuleApplied(..)))
     }
 
     /// The events of the step that an input triggered.
@@ -202,7 +202,7 @@ impl<'a> Paths<'a> {
     /// Whether a delivered message was sent because a timer expired.
     fn is_timed(&self, delivery: &Event) -> bool {
         let input = self.trigger(delivery);
-        input.is_some_and(|it| matches!(it.what, EventKind::TimerFired { .. }))
+        input.is_some_and(|it| matches!(it.kind, EventKind::TimerFired { .. }))
     }
 }
 
@@ -214,7 +214,7 @@ fn during(events: &[Event], from: Time, to: Time) -> &[Event] {
 
 /// The kind and the label of the message that an event sends.
 const fn sent(event: &Event) -> Option<(u8, Label)> {
-    match event.what {
+    match event.kind {
         EventKind::Sent { kind, label, .. } => Some((kind, label)),
         _ => None,
     }
@@ -222,7 +222,7 @@ const fn sent(event: &Event) -> Option<(u8, Label)> {
 
 /// The message that an event delivers.
 const fn delivered(event: &Event) -> Option<&Transit> {
-    match &event.what {
+    match &event.kind {
         EventKind::Delivered(transit) => Some(transit),
         _ => None,
     }

@@ -136,7 +136,7 @@ impl Bar {
                 .take_while(|mark| mark.at == at)
                 .filter(|mark| mark.node == Some(stay.node));
             let mark = own.find(|mark| match (mark.kind, mark.bounds_stay) {
-                (MarkKind::Sign(Kind::Order), _) => !is_start,
+                (MarkKind::Sign(Kind::Action), _) => !is_start,
                 (_, enters) => enters == Some(is_start),
             })?;
             if mark.bounds_stay.take().is_some() {

@@ -52,12 +52,12 @@ pub fn is_requested(link: &str) -> bool {
 #[must_use]
 pub const fn reveals_fault(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Dropped(..)
-            | EventKind::Ordered(_)
-            | EventKind::Lifted(_)
-            | EventKind::Broken { .. }
-            | EventKind::WornOut
+            | EventKind::ActionStarted(_)
+            | EventKind::ActionEnded(_)
+            | EventKind::Violated { .. }
+            | EventKind::RandomCrash
             | EventKind::Repaired
             | EventKind::Claimed(Claim::RolledBack { .. })
     )

@@ -96,7 +96,7 @@ pub const CLIENT_NAMES: &[&str] = &["critical-path-csv"];
 #[must_use]
 pub fn supports(spec: &Spec, format: &str) -> bool {
     if CLIENT_NAMES.contains(&format) {
-        return spec.roles.iter().any(|role| role.asks);
+        return spec.roles.iter().any(|role| role.issues_requests);
     }
     spec.uses.events || !LOGICAL_NAMES.contains(&format)
 }

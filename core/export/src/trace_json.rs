@@ -11,7 +11,7 @@ pub fn event(event: &Event, spec: &Spec) -> Value {
     let cause = (event.cause != NO_CAUSE).then_some(event.cause);
     let mut line = json!({ "event": event.id, "at_ms": event.at.ms(), "node": event.node,
         "cause": cause });
-    if let (Value::Object(line), Value::Object(more)) = (&mut line, what(&event.what, spec)) {
+    if let (Value::Object(line), Value::Object(more)) = (&mut line, what(&event.kind, spec)) {
         line.extend(more);
     }
     line
@@ -50,7 +50,7 @@ fn what(what: &EventKind, spec: &Spec) -> Value {
         }
         EventKind::TimerCancelled { timer } => json!({ "what": "timer-cancelled", "timer": timer }),
         EventKind::TimerFired { timer } => json!({ "what": "timer-fired", "timer": timer }),
-        EventKind::Because(rule, label) => about(
+        EventKind::RuleApplied(rule, label) => about(
             "because",
             *label,
             json!({ "rule": rule.name, "source": rule.source }),
@@ -60,16 +60,13 @@ fn what(what: &EventKind, spec: &Spec) -> Value {
             json!({ "what": "work-begun", "piece": piece, "until_ms": until.ms() })
         }
         EventKind::WorkDone { piece } => json!({ "what": "work-done", "piece": piece }),
-        EventKind::Happened => json!({ "what": "happened" }),
-        EventKind::WornOut => json!({ "what": "worn-out" }),
+        EventKind::Scripted => json!({ "what": "happened" }),
+        EventKind::RandomCrash => json!({ "what": "worn-out" }),
         EventKind::Repaired => json!({ "what": "repaired" }),
-        EventKind::Ordered(index) => json!({ "what": "ordered", "script": index }),
-        EventKind::Lifted(index) => json!({ "what": "lifted", "script": index }),
-        EventKind::Asked { number } => json!({ "what": "asked", "number": number }),
-        EventKind::Broken {
-            promise: property,
-            witness,
-        } => {
+        EventKind::ActionStarted(index) => json!({ "what": "ordered", "script": index }),
+        EventKind::ActionEnded(index) => json!({ "what": "lifted", "script": index }),
+        EventKind::Requested { number } => json!({ "what": "asked", "number": number }),
+        EventKind::Violated { property, witness } => {
             json!({ "what": "broken", "promise": property, "witness": witness })
         }
     }
@@ -100,10 +97,10 @@ fn claim(claim: &Claim, spec: &Spec) -> Value {
             let value = (!ops.is_empty()).then(|| value_name(ops));
             about(spec.words.done, *label, json!({ "value": value }))
         }
-        Claim::TookOver { label } => about("transferred", *label, json!({})),
+        Claim::StateTransferred { label } => about("transferred", *label, json!({})),
         Claim::RolledBack { to } => json!({ "what": "rolled-back", "sequence": to }),
-        Claim::GaveUp { round, alone } => {
-            json!({ "what": "gave-up", "view": round, "alone": alone })
+        Claim::RoundChangeRequested { round, timed_out } => {
+            json!({ "what": "gave-up", "view": round, "alone": timed_out })
         }
         Claim::Entered { round, .. } => json!({ "what": "entered", "view": round }),
         Claim::Answered { op, result, .. } => {
@@ -126,7 +123,7 @@ fn claim(claim: &Claim, spec: &Spec) -> Value {
         Claim::Voted { round, candidate } => {
             json!({ "what": "voted", "view": round, "candidate": candidate })
         }
-        Claim::Erased { label } => about("erased", *label, json!({})),
+        Claim::Truncated { label } => about("erased", *label, json!({})),
     }
 }
 

@@ -19,7 +19,7 @@ pub(crate) mod spelling;
 /// Reads the value of a parameter from one line of text.
 pub(crate) fn read(parameter: &Parameter, spec: &Spec, text: &str) -> Result<Value, String> {
     let field = parameter.name;
-    Ok(match parameter.takes {
+    Ok(match parameter.value_type {
         ParameterType::Span
         | ParameterType::Period
         | ParameterType::Number { .. }

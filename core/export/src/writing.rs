@@ -53,7 +53,7 @@ impl Writing {
         world.record(true);
         if let Way::Lines(..) = format.write {
             // Events that have been written can be evicted.
-            world.remember(MAX_HELD);
+            world.set_event_limit(MAX_HELD);
         }
         Ok(Self {
             world,

@@ -157,7 +157,7 @@ fn settings(
     // Skip the setting `broken`: with a rule removed, a protocol has no guarantees to test.
     let is_correct = |parameter: &&Parameter| parameter.name != removable::SETTING;
     let all = spec
-        .knobs
+        .parameters
         .iter()
         .filter(is_correct)
         .map(place)
@@ -239,13 +239,13 @@ fn action_of(
     behaviour: Option<&'static Behaviour>,
 ) -> BoxedStrategy<Value> {
     let is_byzantine = fault
-        .knobs
+        .parameters
         .iter()
-        .any(|parameter| parameter.takes == ParameterType::Behaviour);
+        .any(|parameter| parameter.value_type == ParameterType::Behaviour);
     let more = behaviour
         .filter(|_| is_byzantine)
-        .map_or(&[][..], |lie| lie.knobs);
-    let parameters = fault.knobs.iter().chain(more);
+        .map_or(&[][..], |lie| lie.parameters);
+    let parameters = fault.parameters.iter().chain(more);
     let parameters: Vec<_> = parameters
         .map(|parameter| value(parameter, behaviour, spec, membership))
         .collect();
@@ -260,7 +260,7 @@ fn action_of(
 }
 
 fn times(fault: &Fault, latest: u64) -> impl Strategy<Value = Map<String, Value>> + use<> {
-    let lasts = if fault.lasts {
+    let lasts = if fault.has_duration {
         any::<bool>().boxed()
     } else {
         Just(false).boxed()
@@ -283,7 +283,7 @@ fn value(
     membership: Membership,
 ) -> BoxedStrategy<Option<(String, Value)>> {
     let total = membership.total();
-    let values: BoxedStrategy<Value> = match parameter.takes {
+    let values: BoxedStrategy<Value> = match parameter.value_type {
         ParameterType::Node(among) => one_node(membership, among),
         ParameterType::NodeOrAll => one_node(membership, NodeFilter::Any),
         ParameterType::Votes => (1..=membership.servers().max(1))
@@ -319,8 +319,8 @@ fn value(
                 .prop_map(Value::from)
                 .boxed(),
         },
-        ParameterType::Answer | ParameterType::Disk | ParameterType::Choice(_) => {
-            select(spec.names(parameter.takes))
+        ParameterType::ByzantineChoice | ParameterType::Disk | ParameterType::Choice(_) => {
+            select(spec.names(parameter.value_type))
                 .prop_map(Value::from)
                 .boxed()
         }

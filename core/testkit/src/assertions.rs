@@ -42,7 +42,7 @@ pub fn sent(world: &dyn World, kind: &str) -> u64 {
 /// How many operations of a client failed.
 #[must_use]
 pub fn failed(world: &dyn World, client: u16) -> usize {
-    let asked = &world.event_log().asked[usize::from(client)];
+    let asked = &world.event_log().requests[usize::from(client)];
     asked.iter().filter(|asked| asked.failed.is_some()).count()
 }
 
@@ -88,7 +88,7 @@ pub fn assert_guarantees_in(
 
 /// Not generic, so that proptest's runner is compiled once for all test programs.
 fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32, exempt: &[&str]) {
-    let applied = vec![Cell::new(0); spec.promises.len()];
+    let applied = vec![Cell::new(0); spec.properties.len()];
     let mut rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
     let mut left = cases;
     // Where no corrupted message can be parsed, corruption is only another kind of loss.
@@ -117,7 +117,7 @@ fn check_guarantees(spec: &Spec, scenarios: &BoxedStrategy<Scenario>, cases: u32
         });
         outcome.unwrap_or_else(|failure| panic!("{failure}"));
         rng = runner.rng().clone();
-        let counts = spec.promises.iter().zip(&applied);
+        let counts = spec.properties.iter().zip(&applied);
         let rare: Vec<_> = counts
             .map(|(property, count)| (property.name, count.get()))
             .filter(|(name, count)| *count < MIN_CASES && !exempt.contains(name))

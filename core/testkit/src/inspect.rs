@@ -45,8 +45,8 @@ pub fn labels(world: &dyn World) -> Vec<String> {
 
 /// The latency of each answered request, in milliseconds.
 pub fn latencies(world: &dyn World) -> Vec<f64> {
-    let asked = world.event_log().asked.iter().flatten();
-    let spans = asked.filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()));
+    let asked = world.event_log().requests.iter().flatten();
+    let spans = asked.filter_map(|asked| Some(asked.response?.0.since(asked.at).ms()));
     spans.collect()
 }
 

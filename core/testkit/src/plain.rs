@@ -42,6 +42,6 @@ fn compare<P: Protocol>(document: &Value) {
     assert_eq!(plain.sent(), world.stats().total_sent(), "{document}");
     for node in (0..scenario.total_nodes()).map(NodeId) {
         let state = plain.node(node).sketch();
-        assert_eq!(state, world.sketch(node), "{node} of {document}");
+        assert_eq!(state, world.summary(node), "{node} of {document}");
     }
 }

@@ -81,7 +81,7 @@ impl Protocol for Node {
         "timeout"
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+    fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         match (lie, msg) {
             ("wrong-echo", Msg::Pong(op, said)) => vec![Msg::Pong(*op, said ^ (bits | 1))],
             _ => vec![msg.clone()],
@@ -99,7 +99,7 @@ impl Node {
             1
         };
         let turn = first.wrapping_add(*tries).wrapping_sub(1);
-        let servers = self.context.cast.count(spec::SERVERS);
+        let servers = self.context.membership.count(spec::SERVERS);
         *tries = tries.wrapping_add(1);
         out.because(&spec::ASK, label(op));
         let server = turn % u32::from(servers.max(1));

@@ -32,7 +32,11 @@ pub(super) fn documents() -> impl Iterator<Item = Scenario> {
     ];
     let behaviours = systems::first().behaviours.iter();
     let byzantine = behaviours.map(|one| {
-        let node = if one.by == NodeFilter::Asking { 4 } else { 0 };
+        let node = if one.by == NodeFilter::Requesting {
+            4
+        } else {
+            0
+        };
         json!({ "do": "corrupt", "node": node, "behaviour": one.name })
     });
     let models = [

@@ -57,7 +57,7 @@ fn annotations_round_trip_and_change_no_trace() {
         let times = Vec::from_iter(notes.iter().map(|note| (note.at, note.pause)));
         assert_eq!(times, [(Time::ZERO, false), (Time(30_500), true)]);
         assert_eq!(notes[1].text, AWKWARD.join("\n"));
-        assert_eq!(scenario.cast.name(NodeId(0)), AWKWARD[0]);
+        assert_eq!(scenario.membership.name(NodeId(0)), AWKWARD[0]);
         assert_eq!(read(&scenario.to_value()), scenario, "{name}");
         let link = link::fragment(&scenario, &LinkExtras::default()).unwrap();
         assert_eq!(link::open(&link).unwrap().0, scenario, "{name}");
@@ -130,7 +130,7 @@ fn request_names_replace_numbers_and_change_no_run() {
         let name = |number| names.compact(&Op::plain(client, number, false).to_string());
         assert_eq!([name(1), name(2), name(3)], ["pay A", "no", "m3"]);
         assert_eq!(source::scenario(&yaml::write(&named)).unwrap(), named);
-        assert_eq!(named.cast.with(0, 7).request_names().count(), 2);
+        assert_eq!(named.membership.with(0, 7).request_names().count(), 2);
         assert_eq!(named.unannotated(), parse(json!([])).unwrap());
         for wrong in [
             json!(["a", "a"]),

@@ -33,7 +33,7 @@ pub(crate) fn opening(spec: &'static Spec) -> Scenario {
 /// The behaviours in a system's menu.
 fn menu(spec: &Spec) -> impl Iterator<Item = &'static str> + use<> {
     let all = spec.behaviours.iter();
-    all.filter(|it| it.by != NodeFilter::Asking)
+    all.filter(|it| it.by != NodeFilter::Requesting)
         .map(|it| it.name)
 }
 
@@ -59,7 +59,7 @@ fn every_behaviour_in_every_menu_deviates() {
         let small = opening(spec);
         let large = with_servers(
             &small,
-            small.cast.count(0).max(7).min(spec.roles[0].bounds.1),
+            small.membership.count(0).max(7).min(spec.roles[0].bounds.1),
         );
         for behaviour in menu(spec) {
             for (plain, count) in [(&small, 1), (&large, 1), (&large, 2), (&large, 3)] {
@@ -92,7 +92,7 @@ fn declarations_name_behaviours_of_their_system() {
 fn the_order_of_the_settings_does_not_matter() {
     for spec in listed() {
         let plain = opening(spec);
-        let more = (plain.cast.count(0) + 3).min(spec.roles[0].bounds.1);
+        let more = (plain.membership.count(0) + 3).min(spec.roles[0].bounds.1);
         for behaviour in menu(spec) {
             let direct = with_traitors(&with_servers(&plain, more), 2, behaviour);
             for former in menu(spec) {
@@ -145,8 +145,8 @@ fn an_occasion_leaves_the_users_faults_and_settings_alone() {
         let attacked = with_traitors(&own, 1, behaviour);
         assert!(attacked.script.ends_with(&own.script), "{behaviour}");
         assert_eq!(
-            (attacked.cast, &attacked.settings),
-            (own.cast, &own.settings)
+            (attacked.membership, &attacked.settings),
+            (own.membership, &own.settings)
         );
         assert_eq!(with_traitors(&attacked, 0, behaviour), own, "{behaviour}");
     }
@@ -202,8 +202,8 @@ fn within_the_bound_no_occasion_voids_a_guarantee_or_stalls() {
                 let given = guarantee(world.as_ref(), property);
                 assert!(given.is_guaranteed(), "{which}: {given:?}");
             }
-            let mut asked = world.event_log().asked.iter().flatten();
-            assert!(asked.all(|it| it.answered.is_some()), "{which}");
+            let mut asked = world.event_log().requests.iter().flatten();
+            assert!(asked.all(|it| it.response.is_some()), "{which}");
         }
     }
 }

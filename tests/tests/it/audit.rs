@@ -35,7 +35,7 @@ fn findings(world: &dyn World) -> Value {
 
 fn status(world: &dyn World, name: &str) -> Option<(bool, bool)> {
     let found = world.properties().iter().find(|it| it.promise.name == name);
-    found.map(|it| (it.judged, it.holds()))
+    found.map(|it| (it.checked, it.holds()))
 }
 
 /// A statement with what a report says of it, and nothing about who holds it.
@@ -156,7 +156,7 @@ fn the_audit_changes_no_event_and_adds_nothing_to_a_run_without_it() {
         let (with, without) = (run(&scenario), run(&plain));
         assert_eq!(with.trace_hash(), without.trace_hash());
         assert!(status(&*with, "no-false-accusation").is_some());
-        assert_eq!(without.properties().len(), plain.spec.promises.len());
+        assert_eq!(without.properties().len(), plain.spec.properties.len());
         let report = without_outcome(&*without);
         assert!(report["accountability"].is_null() && report["metrics"]["culprits"].is_null());
     }

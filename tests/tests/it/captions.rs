@@ -61,7 +61,7 @@ fn eventual_consistency_waits_for_the_replicas_and_only_timestamps_let_the_last_
                 { "at_ms": 10, "do": "write" }, { "at_ms": 200, "do": "read" }] })
     };
     for (ms, verdict) in [(400, "regular yes."), (1000, "eventual yes")] {
-        let says = chart(&store::SYSTEM, "history", &*at(&document("own"), ms)).says;
+        let says = chart(&store::SYSTEM, "history", &*at(&document("own"), ms)).caption;
         assert!(says.contains(verdict), "{says}");
     }
     for (stamp, wins) in [("own", false), ("clock", true)] {
@@ -81,7 +81,7 @@ fn the_entry_of_a_leader_in_the_minority_is_not_called_committed() {
             { "at_ms": 500, "do": "partition", "groups": [[0, 1, 5], [2, 3, 4, 6]], "until_ms": 1800 },
             { "at_ms": 550, "do": "request", "client": 6 },
             { "at_ms": 1350, "do": "request", "client": 5 }] });
-    let says = |ms| chart(&raft::SYSTEM, "logs", &*at(&document, ms)).says;
+    let says = |ms| chart(&raft::SYSTEM, "logs", &*at(&document, ms)).caption;
     assert_eq!(
         says(1750),
         "Committed up to index 4. 2 servers store conflicting, uncommitted entries."
@@ -102,9 +102,9 @@ fn a_lost_block_keeps_its_column() {
     let lost = matrix.columns.iter().filter(|column| column.note == "lost");
     assert_eq!((matrix.columns.len(), lost.count()), (8, 2));
     assert!(
-        plot.says.starts_with("2 of 8 blocks have no"),
+        plot.caption.starts_with("2 of 8 blocks have no"),
         "{}",
-        plot.says
+        plot.caption
     );
 }
 

@@ -103,7 +103,7 @@ fn cites_sections_that_exist(spec: &Spec) {
         .rules
         .iter()
         .map(|rule: &&Rule| (rule.name, rule.source));
-    let properties = spec.promises.iter();
+    let properties = spec.properties.iter();
     let properties = properties.map(|property: &&Property| (property.name, property.source));
     let errors: Vec<String> = rules
         .chain(properties)

@@ -44,15 +44,15 @@ fn changes(base: &Scenario) -> Vec<(String, Value)> {
     for (index, role) in base.spec.roles.iter().enumerate() {
         all.push((
             format!("/cast/{}", role.plural),
-            json!(base.cast.count(index) + 1),
+            json!(base.membership.count(index) + 1),
         ));
     }
     for (section, parameters) in [
-        ("settings", base.spec.knobs),
+        ("settings", base.spec.parameters),
         ("workload", base.spec.workload),
     ] {
         for parameter in parameters {
-            let values = match parameter.takes {
+            let values = match parameter.value_type {
                 ParameterType::Flag => vec![json!(false), json!(true)],
                 ParameterType::Choice(names) => names.iter().map(|name| json!(name)).collect(),
                 _ if parameter.name.ends_with("timeout_ms") => vec![json!(15)],
@@ -72,7 +72,7 @@ fn changed(base: &Scenario, pointer: &str, value: &Value) -> Option<Scenario> {
             .as_object_mut()?
             .retain(|key, _| key != "nodes" && key != "clients");
         for (index, role) in base.spec.roles.iter().enumerate() {
-            document["cast"][role.plural] = base.cast.count(index).into();
+            document["cast"][role.plural] = base.membership.count(index).into();
         }
     }
     let keys = pointer.split('/').skip(1);

@@ -97,7 +97,7 @@ fn the_corpus_has_every_feature_of_this_version() {
     let has = |pattern: &str| corpus.iter().any(|entry| entry.document.contains(pattern));
     let faults = actions::ALL
         .iter()
-        .filter(|fault| (fault.fits)(systems::first()))
+        .filter(|fault| (fault.applies_to)(systems::first()))
         .map(|fault| format!("\"do\":\"{}\"", fault.name));
     let named = systems::first().behaviours.iter();
     let behaviours = named.map(|behaviour| format!("\"behaviour\":\"{}\"", behaviour.name));

@@ -59,7 +59,7 @@ fn every_server_of_every_system_handles_one_message_at_a_time() {
         for event in log
             .events
             .iter()
-            .filter(|it| matches!(it.what, EventKind::Delivered(_)))
+            .filter(|it| matches!(it.kind, EventKind::Delivered(_)))
         {
             let waits = log.waits(event.id);
             let Some(last) = last.get_mut(event.node.index()) else {
@@ -126,7 +126,7 @@ const SLOW_UPLINK: &str = "latency=10&bandwidth_mbit=1&request_bytes=872&request
 fn proposal_arrivals(world: &dyn World) -> Vec<f64> {
     let events = world.event_log().events.iter();
     let proposals = events.filter(
-        |it| matches!(it.what, EventKind::Delivered(it) if it.kind == 1 && it.label.view == 0),
+        |it| matches!(it.kind, EventKind::Delivered(it) if it.kind == 1 && it.label.view == 0),
     );
     proposals.map(|it| it.at.ms()).collect()
 }

@@ -150,7 +150,7 @@ fn a_run_of_any_size_can_be_searched() {
     for system in LISTED {
         let mut scenario = read(&json!({ "protocol": system.name, "until_ms": 0 }));
         for (index, role) in scenario.spec.roles.iter().enumerate() {
-            scenario.cast = scenario.cast.with(index, role.bounds.0);
+            scenario.membership = scenario.membership.with(index, role.bounds.0);
         }
         for until in [0, 500] {
             let mut document = scenario.canonical();
@@ -201,7 +201,7 @@ fn a_stopped_clock_is_no_violation_of_liveness() {
         { "do": "isolate", "node": 1, "until_ms": 4200 }, slow(0), slow(2200)]);
     let document = json!({ "until_ms": 29_300, "workload": { "requests": 1 }, "script": script });
     let world = run(&read(&document));
-    assert!(world.event_log().asked[4][0].answered.is_none());
+    assert!(world.event_log().requests[4][0].response.is_none());
     assert_eq!(broken(&*world), [""; 0]);
 }
 

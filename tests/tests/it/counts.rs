@@ -42,7 +42,7 @@ fn count(text: &str) -> Option<(u32, u32)> {
 fn the_headline_and_the_reason_count_the_same_voters() {
     let (mut compared, mut differing) = (0, Vec::new());
     for scenario in defaults() {
-        let voters = scenario.cast.count(0);
+        let voters = scenario.membership.count(0);
         let crashes = (voters / 2..voters).map(|it| json!({"do": "crash", "node": it}));
         let isolate = |node: u16| json!({"do": "isolate", "node": node});
         let mut others = vec![

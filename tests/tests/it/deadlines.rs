@@ -169,9 +169,9 @@ fn counts(world: &dyn World) -> (Vec<u64>, usize, usize) {
     let rules = log
         .events
         .iter()
-        .filter(|it| matches!(it.what, EventKind::Because(..)));
+        .filter(|it| matches!(it.kind, EventKind::RuleApplied(..)));
     let failed = log
-        .asked
+        .requests
         .iter()
         .flat_map(|it| it.iter())
         .filter(|it| it.failed.is_some());

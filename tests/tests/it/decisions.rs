@@ -123,7 +123,7 @@ fn the_chart_has_a_family_or_all_systems_and_only_relatives_share_a_style() {
         for (index, one) in keys.iter().enumerate() {
             for other in &keys[..index] {
                 let is_shared = own.is_empty() && family(one.name).contains(&other.name);
-                assert_eq!(one.look == other.look, is_shared, "{one:?} {other:?}");
+                assert_eq!(one.style == other.style, is_shared, "{one:?} {other:?}");
             }
         }
     }

@@ -39,7 +39,7 @@ fn assert_same(one: &dyn World, other: &dyn World) -> Result<(), TestCaseError> 
     for node in replicas(one) {
         prop_assert_eq!(one.executed(node), other.executed(node));
     }
-    prop_assert_eq!(&one.event_log().asked, &other.event_log().asked);
+    prop_assert_eq!(&one.event_log().requests, &other.event_log().requests);
     prop_assert_eq!(&one.event_log().decided, &other.event_log().decided);
     Ok(())
 }
@@ -107,7 +107,7 @@ fn batched_delivery_equals_single_stepping() {
                 |world: &dyn World| (world.now(), world.trace_hash(), world.in_flight_count());
             assert_eq!(state(&*fast), state(&*slow), "scenario {seed}");
             for node in replicas(&*fast) {
-                assert_eq!(fast.portrait(node), slow.portrait(node), "scenario {seed}");
+                assert_eq!(fast.details(node), slow.details(node), "scenario {seed}");
             }
         }
         assert!(

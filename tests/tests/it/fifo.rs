@@ -19,7 +19,7 @@ fn arrivals(document: &Value) -> String {
         .event_log()
         .events
         .iter()
-        .filter_map(|event| match &event.what {
+        .filter_map(|event| match &event.kind {
             EventKind::Delivered(transit) => {
                 Some(format!("{}@{}", transit.message.0, event.at.ms()))
             }
@@ -99,7 +99,7 @@ fn a_held_message_blocks_its_channel_until_the_last_hold_ends() {
     let endless = three_messages(&[hold(&["record"], 0, 99_000)]);
     assert_eq!(arrivals(&endless), "1@10");
     let (world, mut waiting) = (run(&read(&endless)), Vec::new());
-    world.in_flight(&mut |flight| waiting.push(flight.lands));
+    world.in_flight(&mut |flight| waiting.push(flight.arrives_at));
     assert_eq!(
         (waiting, world.in_flight_count()),
         (vec![Time::NEVER; 2], 2)

@@ -68,7 +68,7 @@ fn differ(one: &dyn World, other: &dyn World, is_added: bool) -> bool {
         let roles = world.scenario().spec.roles.iter();
         let nodes = roles.flat_map(|it| report[it.plural].as_array().unwrap().clone());
         let states: Value = nodes.map(|mut it| it["state"].take()).collect();
-        let verdicts = world.properties().iter().map(|it| (it.judged, it.holds()));
+        let verdicts = world.properties().iter().map(|it| (it.checked, it.holds()));
         let verdicts: Vec<_> = verdicts.collect();
         json!([
             states,

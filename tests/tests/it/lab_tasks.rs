@@ -173,8 +173,8 @@ fn a_failing_test_is_announced_and_then_loses_its_needless_faults() {
     assert_eq!(given.script.len(), 6);
     assert!(shrunk.script.len() <= 2 && shrunk.until < Time(2_000_000));
     assert_eq!(
-        (shrunk.cast, &shrunk.workload),
-        (given.cast, &given.workload)
+        (shrunk.membership, &shrunk.workload),
+        (given.membership, &given.workload)
     );
     assert_eq!(first_violation(shrunk), Some(outcome.stop));
     assert!(

@@ -235,8 +235,8 @@ impl Court {
                 .map(story::Story::start)
                 .find(|at| *at > story.start());
             let wear = run.events().iter().find(|event| {
-                use quorumscope_core::engine::trace::EventKind::{Repaired, WornOut};
-                event.at > story.start() && matches!(event.what, WornOut | Repaired)
+                use quorumscope_core::engine::trace::EventKind::{RandomCrash, Repaired};
+                event.at > story.start() && matches!(event.kind, RandomCrash | Repaired)
             });
             let end = later.into_iter().chain(wear.map(|event| event.at)).min();
             // The first beat copies the script.
@@ -262,7 +262,8 @@ impl Court {
                 .iter()
                 .position(|role| role.plural == demo.sliders[0].name);
             let is_subject = cure.is_none_or(|role| {
-                scenario.cast.count(role) == 0 || scenario.cast.role_index(table.node) == role
+                scenario.membership.count(role) == 0
+                    || scenario.membership.role_index(table.node) == role
             });
             assert!(is_subject, "{} fails node {}", demo.name, table.node);
         }

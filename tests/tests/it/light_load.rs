@@ -44,7 +44,7 @@ fn a_queue_of_repair_traffic_does_not_switch_the_liveness_check_off() {
     let world = run(&scenario);
     let mut properties = world.properties().iter();
     let progress = properties.find(|it| it.promise.name == "progress").unwrap();
-    assert!(progress.judged && progress.holds());
+    assert!(progress.checked && progress.holds());
     assert!(
         FaultAssumptions::of(&*world)
             .guarantee(progress.promise)

@@ -97,12 +97,12 @@ fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
 /// requests to a restarting one.
 fn is_served(world: &dyn World) -> bool {
     let clients = (world.scenario().servers()..world.scenario().total_nodes()).map(NodeId);
-    let mut histories = clients.map(|it| &world.event_log().asked[it.index()]);
+    let mut histories = clients.map(|it| &world.event_log().requests[it.index()]);
     histories.all(|all| {
         let mut last = all[all.len() * 2 / 3..].iter();
         all.iter()
-            .all(|it| it.answered.is_some() || it.failed.is_some())
-            && last.any(|it| !it.op.read && it.answered.is_some())
+            .all(|it| it.response.is_some() || it.failed.is_some())
+            && last.any(|it| !it.op.read && it.response.is_some())
     })
 }
 
@@ -203,7 +203,7 @@ fn the_time_bound_allows_for_many_faulty_leaders_in_a_row() {
         // Short timeouts that double twelve times; the others do not grow that fast.
         if system
             .spec
-            .knobs
+            .parameters
             .iter()
             .any(|it| it.name == "view_timeout_ms")
         {

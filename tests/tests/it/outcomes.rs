@@ -62,7 +62,7 @@ pub(crate) fn first_screen() -> impl Strategy<Value = Scenario> {
         let scenario = attack::with_servers(&Scenario { seed, ..base }, n);
         let scenario = with_latency(&scenario, Span::from_ms(mean));
         let mut behaviours = scenario.spec.behaviours.to_vec();
-        behaviours.retain(|it| it.by != NodeFilter::Asking);
+        behaviours.retain(|it| it.by != NodeFilter::Requesting);
         if behaviours.is_empty() {
             return scenario;
         }
@@ -265,8 +265,8 @@ fn the_other_systems_have_their_own_reasons() {
 #[test]
 fn a_violation_of_agreement_lists_two_quorums_in_every_system() {
     for base in explained() {
-        let properties = base.spec.promises.iter().rev();
-        let agreement = properties.max_by_key(|it| it.gravity).unwrap().name;
+        let properties = base.spec.properties.iter().rev();
+        let agreement = properties.max_by_key(|it| it.severity).unwrap().name;
         let presets = systems::presets_of(base.spec.name).iter();
         let presets = presets.filter(|preset| preset.expects.breaks.contains(&agreement));
         let rules = systems::removable_rules(base.spec.name).iter();
@@ -288,15 +288,15 @@ fn alarms(scenario: &Scenario) -> Vec<&'static str> {
     let world = recorded(scenario);
     // Timers expire while the first request waits for the first election, at any latency.
     let mut servers = (0..scenario.servers()).map(NodeId);
-    let responses = issued_requests(world.as_ref()).filter_map(|it| Some(it.answered?.0));
-    let start = match servers.any(|node| open(scenario).sketch(node).leads) {
+    let responses = issued_requests(world.as_ref()).filter_map(|it| Some(it.response?.0));
+    let start = match servers.any(|node| open(scenario).summary(node).leads) {
         true => Time::ZERO,
         false => responses.min().unwrap_or(Time::ZERO),
     };
     let events = world.event_log().events.iter().filter(|it| it.at > start);
-    let alarms = events.filter_map(|it| match it.what {
-        EventKind::TimerFired { timer } if scenario.spec.alarms.contains(&timer) => Some(timer),
-        EventKind::Because(rule, _) if rule.name == "late" => Some(rule.name),
+    let alarms = events.filter_map(|it| match it.kind {
+        EventKind::TimerFired { timer } if scenario.spec.timeouts.contains(&timer) => Some(timer),
+        EventKind::RuleApplied(rule, _) if rule.name == "late" => Some(rule.name),
         _ => None,
     });
     alarms.collect()

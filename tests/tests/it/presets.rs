@@ -12,8 +12,8 @@ use quorumscope_tests::sample;
 use quorumscope_tests::{broken, run};
 
 fn answered(world: &dyn World) -> usize {
-    let asked = world.event_log().asked.iter().flatten();
-    asked.filter(|asked| asked.answered.is_some()).count()
+    let asked = world.event_log().requests.iter().flatten();
+    asked.filter(|asked| asked.response.is_some()).count()
 }
 
 /// The highest view of an honest replica.
@@ -21,7 +21,7 @@ fn view(world: &dyn World) -> u32 {
     let replicas = (0..world.scenario().servers()).map(NodeId);
     let honest = replicas.filter(|node| world.node_status(*node).honest);
     honest
-        .map(|node| world.sketch(node).round)
+        .map(|node| world.summary(node).round)
         .max()
         .unwrap_or(0)
 }
@@ -66,7 +66,7 @@ fn every_preset_meets_its_expectations() {
 #[ignore = "slow tier"]
 fn agreement_violations_do_not_depend_on_the_seed() {
     let has_agreement = |preset: &&Preset| {
-        let mut properties = preset.scenario().spec.promises.iter();
+        let mut properties = preset.scenario().spec.properties.iter();
         properties.any(|property| property.name == "agreement")
     };
     for preset in presets::known().into_iter().filter(has_agreement) {

@@ -75,7 +75,7 @@ fn every_fault_behaviour_and_latency_is_drawn() {
     let named = |name: fn(&FaultInjection) -> Option<&'static str>| -> BTreeSet<&str> {
         script_actions().filter_map(name).collect()
     };
-    let fits = |fault: &&&Fault| (fault.fits)(systems::first());
+    let fits = |fault: &&&Fault| (fault.applies_to)(systems::first());
     let all_faults: BTreeSet<_> = actions::ALL
         .iter()
         .filter(fits)
@@ -171,7 +171,7 @@ fn state_loss_still_counts_after_a_clean_restart() {
     let restart = |at, keeps| json!({ "at_ms": at, "do": "restart", "node": 0, "keeps": keeps });
     let forgot = |script: serde_json::Value| {
         let world = run(&read(&json!({ "script": script })));
-        FaultAssumptions::of(world.as_ref()).forgetful
+        FaultAssumptions::of(world.as_ref()).state_loss_count
     };
     assert_eq!(forgot(json!([restart(100, "everything")])), 0);
     let both = json!([restart(100, "nothing"), restart(900, "everything")]);

@@ -20,7 +20,11 @@ fn the_list_starts_with_the_default_and_names_all_presets() {
 fn reasons_follow_the_request_path() {
     for spec in systems() {
         let name = spec.name;
-        let place = |reason: &Reason| spec.path.iter().position(|kind| *kind == reason.kind);
+        let place = |reason: &Reason| {
+            spec.normal_path
+                .iter()
+                .position(|kind| *kind == reason.kind)
+        };
         let places: Vec<_> = reasons_of(name).iter().map(place).collect();
         assert!(
             places.is_sorted() && !places.contains(&None),
@@ -53,8 +57,9 @@ fn each_declared_meaning_names_something_of_the_right_type() {
     for system in ALL {
         let spec = system.spec;
         for &(name, meaning) in declared::meanings(spec.name) {
-            let type_in = |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.takes);
-            let setting = type_in(spec.knobs);
+            let type_in =
+                |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.value_type);
+            let setting = type_in(spec.parameters);
             let is_numbers = matches!(setting, Some(ParameterType::Numbers { .. }));
             let mut actions = spec.extensions().actions.iter();
             let exists = match meaning {
@@ -66,9 +71,9 @@ fn each_declared_meaning_names_something_of_the_right_type() {
                 }
                 Meaning::Capacity => spec.roles.iter().any(|role| role.plural == name),
                 Meaning::Problem => type_in(spec.workload).is_some(),
-                Meaning::Cosmetic => actions.any(|it| type_in(it.knobs).is_some()),
+                Meaning::Cosmetic => actions.any(|it| type_in(it.parameters).is_some()),
                 Meaning::Termination | Meaning::AgreementOnMessages => {
-                    spec.promises.iter().any(|it| it.name == name)
+                    spec.properties.iter().any(|it| it.name == name)
                 }
                 Meaning::OpeningSpeed => system.presets.iter().any(|it| it.name == name),
                 Meaning::MainMetric => system.metrics.iter().any(|it| it.name == name),
@@ -90,7 +95,7 @@ fn each_declared_meaning_names_something_of_the_right_type() {
 #[test]
 fn a_listed_system_without_an_explainer_declares_each_timeout() {
     for spec in ALL.iter().map(|system| system.spec) {
-        for setting in spec.knobs {
+        for setting in spec.parameters {
             let is_due = setting.title.to_lowercase().ends_with("timeout")
                 && !declared::explains_outcomes(spec.name);
             let is_declared = declared::means(spec.name, setting.name, Meaning::Timeout);

@@ -28,13 +28,13 @@ fn every_system_offers_exactly_its_rules() {
     for spec in specs() {
         let rules = removable_rules(spec.name);
         assert!(!rules.is_empty(), "{}", spec.name);
-        let mut parameters = spec.knobs.iter();
+        let mut parameters = spec.parameters.iter();
         let parameter = parameters
             .find(|parameter| parameter.name == removable::SETTING)
             .unwrap();
         let mut names = vec![removable::NONE];
         names.extend(rules.iter().map(|rule| rule.name));
-        assert_eq!(spec.names(parameter.takes), names);
+        assert_eq!(spec.names(parameter.value_type), names);
         let distinct = |text: fn(&RemovableRule) -> &'static str| {
             rules.iter().map(text).collect::<BTreeSet<_>>().len() == rules.len()
         };
@@ -51,7 +51,7 @@ fn every_rule_has_its_texts_and_a_property_of_its_system() {
         assert!(!rule.source.is_empty(), "{rule:?}");
         let is_url = rule.bug.starts_with("https://") && !rule.bug.contains(' ');
         assert!(rule.bug.is_empty() || is_url, "{rule:?}");
-        let mut properties = spec.promises.iter();
+        let mut properties = spec.properties.iter();
         assert!(properties.any(|it| it.name == rule.property), "{rule:?}");
     }
 }

@@ -10,13 +10,13 @@ use quorumscope_tests::sample;
 /// The spellings of one more node in a role that give another run than the slider.
 fn deviations(name: &str, before: &Scenario, role: usize) -> Vec<String> {
     let plural = before.spec.roles[role].plural;
-    let count = before.cast.count(role) + 1;
+    let count = before.membership.count(role) + 1;
     let (slid, problems) = link::read_over(before, &[(plural.into(), count.to_string())]);
-    if !problems.is_empty() || slid.cast.count(role) != count {
+    if !problems.is_empty() || slid.membership.count(role) != count {
         return Vec::new();
     }
     // Only the slider places an attack's traitors anew.
-    let kept = resized(before, slid.cast, &[]).0;
+    let kept = resized(before, slid.membership, &[]).0;
     let has_traitors = before.byzantine_by(Time::ZERO).next().is_some();
     let mut texts = vec![
         format!("?preset={name}&{plural}={count}"),

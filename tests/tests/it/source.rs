@@ -352,10 +352,10 @@ fn every_role_setting_and_workload_field_is_accepted_where_it_is_listed() {
         };
         for role in spec.roles {
             for key in [role.name, role.plural, role.noun(), role.nouns()] {
-                with("cast", key, role.usual.into());
+                with("cast", key, role.default_count.into());
             }
         }
-        for (section, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+        for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
             for parameter in parameters {
                 let default = parameter.default(&defaults(parameters));
                 let default = default.map_or(Value::Null, |value| write_value(&value));

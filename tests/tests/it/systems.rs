@@ -87,13 +87,13 @@ fn observed_events(scenario: &Scenario, except: Option<NodeId>) -> Vec<(Time, No
         ..*transit
     };
     let normalize = |what: &EventKind| match what {
-        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Sent { .. } => None,
+        EventKind::ActionStarted(_) | EventKind::ActionEnded(_) | EventKind::Sent { .. } => None,
         EventKind::Delivered(transit) => Some(EventKind::Delivered(unnumbered(transit))),
         EventKind::Dropped(transit, why) => Some(EventKind::Dropped(unnumbered(transit), *why)),
         what => Some(what.clone()),
     };
     others
-        .filter_map(|event| Some((event.at, event.node, normalize(&event.what)?)))
+        .filter_map(|event| Some((event.at, event.node, normalize(&event.kind)?)))
         .collect()
 }
 
@@ -163,8 +163,8 @@ fn node_details_agree_with_summary_and_facts() {
         for seconds in 0..10 {
             world.run_until(Time::ZERO + Span::from_ms(seconds * 400), u64::MAX);
             for node in (0..scenario.total_nodes()).map(NodeId) {
-                let details = world.portrait(node);
-                prop_assert_eq!(details.sketch, world.sketch(node));
+                let details = world.details(node);
+                prop_assert_eq!(details.summary, world.summary(node));
                 prop_assert_eq!(details.facts, world.facts(node));
             }
         }
@@ -238,19 +238,19 @@ fn every_kind_rule_and_claim_that_is_named_occurs() {
     for spec in systems() {
         let kinds = spec.kinds.iter().map(|kind| kind.name);
         let rules = spec.rules.iter().map(|rule| rule.name);
-        let claims = spec.promises.iter().flat_map(|property| property.hears);
+        let claims = spec.properties.iter().flat_map(|property| property.claims);
         let mut missing: BTreeSet<String> = kinds.chain(rules).map(String::from).collect();
         missing.extend(claims.map(|filter| format!("{filter:?}")));
         let mut look_through = |scenario: &Scenario| {
             let world = recorded(scenario);
             for event in &world.event_log().events {
-                let name = match &event.what {
+                let name = match &event.kind {
                     EventKind::Sent { kind, .. } => {
                         world.kinds()[usize::from(*kind)].name.to_owned()
                     }
-                    EventKind::Because(rule, _) => rule.name.to_owned(),
+                    EventKind::RuleApplied(rule, _) => rule.name.to_owned(),
                     EventKind::Claimed(claim) => format!("{:?}", ClaimFilter::of(claim)),
-                    EventKind::Asked { .. } => format!("{:?}", ClaimFilter::Asked),
+                    EventKind::Requested { .. } => format!("{:?}", ClaimFilter::Requested),
                     _ => continue,
                 };
                 missing.remove(&name);
@@ -280,7 +280,7 @@ fn omitted_settings_take_their_defaults_and_round_trip() {
         let (opened, _) = link::open(&format!("?protocol={}", spec.name)).expect("a good link");
         assert_eq!(opened, defaults);
         for (parameters, args) in [
-            (spec.knobs, &defaults.settings),
+            (spec.parameters, &defaults.settings),
             (spec.workload, &defaults.workload),
         ] {
             for parameter in parameters {
@@ -307,7 +307,10 @@ fn every_setting_round_trips_through_documents_and_links() {
     for spec in systems() {
         let defaults = Scenario::of(spec);
         // Random scenarios remove no rule; `removable.rs` tries each.
-        let settings = spec.knobs.iter().filter(|it| it.name != removable::SETTING);
+        let settings = spec
+            .parameters
+            .iter()
+            .filter(|it| it.name != removable::SETTING);
         for parameter in settings.chain(spec.workload) {
             let other = |scenario: &Scenario| {
                 let value = value_of(scenario, parameter);
@@ -336,7 +339,7 @@ fn every_setting_round_trips_through_documents_and_links() {
 fn run_unviolated(scenario: &Scenario) -> Box<dyn World> {
     let (world, spec) = (run(scenario), scenario.spec);
     assert_eq!(broken(&*world), [""; 0], "{}", spec.name);
-    assert_eq!(world.properties().len(), spec.promises.len());
+    assert_eq!(world.properties().len(), spec.properties.len());
     world
 }
 
@@ -345,8 +348,9 @@ fn a_default_run_checks_its_guaranteed_properties() {
     for spec in systems() {
         let world = run_unviolated(&Scenario::of(spec));
         let assumptions = FaultAssumptions::with_byzantine(world.scenario(), 0);
-        let unchecked = world.properties().iter().filter(|it| !it.judged);
-        let guaranteed = unchecked.filter(|it| (it.promise.given)(&assumptions).is_guaranteed());
+        let unchecked = world.properties().iter().filter(|it| !it.checked);
+        let guaranteed =
+            unchecked.filter(|it| (it.promise.guarantee)(&assumptions).is_guaranteed());
         assert_eq!(
             Vec::from_iter(guaranteed.map(|it| it.promise.name)),
             expected(spec.name).unchecked_without_faults,
@@ -362,7 +366,7 @@ fn a_property_without_evidence_is_unchecked() {
         let crash = |node| json!({ "do": "crash", "node": node });
         let script: Value = (0..Scenario::of(spec).servers()).map(crash).collect();
         let world = run_unviolated(&read(&json!({ "protocol": spec.name, "script": script })));
-        let checked = world.properties().iter().filter(|it| it.judged);
+        let checked = world.properties().iter().filter(|it| it.checked);
         assert_eq!(
             Vec::from_iter(checked.map(|it| it.promise.name)),
             expected(spec.name).checked_without_servers,
@@ -374,15 +378,24 @@ fn a_property_without_evidence_is_unchecked() {
 
 /// The names and descriptions in a spec, by category.
 fn descriptions(spec: &Spec) -> [(&'static str, Vec<(&'static str, &'static str)>); 7] {
-    let kinds = spec.kinds.iter().map(|one| (one.name, one.story));
-    let rules = spec.rules.iter().map(|one| (one.name, one.says));
-    let stages = spec.stages.iter().map(|one| (one.name, one.says));
-    let parameters = spec.knobs.iter().map(|one| (one.name, one.says));
-    let behaviours = spec.behaviours.iter().map(|one| (one.name, one.says));
-    let properties = spec.promises.iter().map(|one| (one.name, one.says));
+    let kinds = spec.kinds.iter().map(|one| (one.name, one.description));
+    let rules = spec.rules.iter().map(|one| (one.name, one.description));
+    let stages = spec.stages.iter().map(|one| (one.name, one.description));
+    let parameters = spec
+        .parameters
+        .iter()
+        .map(|one| (one.name, one.description));
+    let behaviours = spec
+        .behaviours
+        .iter()
+        .map(|one| (one.name, one.description));
+    let properties = spec
+        .properties
+        .iter()
+        .map(|one| (one.name, one.description));
     let metrics = quorumscope_core::systems::metrics_of(spec.name)
         .iter()
-        .map(|one| (one.name, one.says));
+        .map(|one| (one.name, one.description));
     [
         ("kinds", kinds.collect()),
         ("rules", rules.collect()),
@@ -413,7 +426,7 @@ fn spec_entries_have_unique_names_and_descriptions() {
             serves.is_sorted_by(|one, next| one >= next),
             "{name}: roles"
         );
-        let said = [spec.title, spec.says, spec.source];
+        let said = [spec.title, spec.description, spec.source];
         assert!(said.iter().all(|text| !text.is_empty()), "{name}");
     }
 }
@@ -453,7 +466,7 @@ fn sweep_caption(preset: &str) -> String {
     assert!(!runs.is_over(), "it stops where there is no more time");
     runs.resume(&mut || true);
     assert!(runs.is_over());
-    runs.plot().says
+    runs.plot().caption
 }
 
 #[test]

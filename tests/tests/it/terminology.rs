@@ -13,24 +13,33 @@ fn texts(system: &System) -> Vec<String> {
     let usual = Scenario::of(spec);
     let mut all: Vec<String> = Vec::new();
     let mut add = |texts: &[&str]| all.extend(texts.iter().map(|text| plain(text)));
-    add(&[spec.title, spec.says, spec.asks, spec.no_lies]);
+    add(&[
+        spec.title,
+        spec.description,
+        spec.question,
+        spec.why_no_false_messages,
+    ]);
     for role in spec.roles {
         add(&[role.title, role.noun(), role.nouns()]);
     }
     for kind in spec.kinds {
-        add(&[kind.title, kind.one, kind.story, kind.news]);
+        add(&[kind.title, kind.one, kind.description, kind.narration]);
     }
-    for parameter in spec.knobs.iter().chain(spec.workload) {
-        add(&[parameter.title, parameter.says, parameter.breaks]);
+    for parameter in spec.parameters.iter().chain(spec.workload) {
+        add(&[
+            parameter.title,
+            parameter.description,
+            parameter.voids_guarantees,
+        ]);
     }
-    for property in spec.promises {
-        add(&[&spec.property_title(property.name), property.says]);
+    for property in spec.properties {
+        add(&[&spec.property_title(property.name), property.description]);
     }
     for rule in systems::removable_rules(spec.name) {
         add(&[rule.term, rule.title, rule.rule, rule.hint]);
     }
     for behaviour in spec.behaviours {
-        add(&[behaviour.title, behaviour.says]);
+        add(&[behaviour.title, behaviour.description]);
     }
     for preset in system.presets {
         add(&[preset.title, preset.story, preset.watch]);
@@ -38,12 +47,12 @@ fn texts(system: &System) -> Vec<String> {
     system
         .reasons
         .iter()
-        .for_each(|reason| add(&[&(reason.says)(&usual)]));
+        .for_each(|reason| add(&[&(reason.explanation)(&usual)]));
     system
         .metrics
         .iter()
-        .for_each(|metric| add(&[metric.title, metric.says]));
-    spec.rules.iter().for_each(|rule| add(&[rule.says]));
+        .for_each(|metric| add(&[metric.title, metric.description]));
+    spec.rules.iter().for_each(|rule| add(&[rule.description]));
     all
 }
 
@@ -109,14 +118,14 @@ fn no_two_properties_or_values_of_a_system_share_a_display_name() {
     };
     for spec in systems::ALL.iter().map(|system| system.spec) {
         distinct(
-            spec.promises
+            spec.properties
                 .iter()
                 .map(|one| spec.property_title(one.name))
                 .collect(),
         );
         distinct(spec.roles.iter().map(Role::prefix).collect());
-        for parameter in spec.knobs {
-            if let ParameterType::Choice(values) = parameter.takes {
+        for parameter in spec.parameters {
+            if let ParameterType::Choice(values) = parameter.value_type {
                 distinct(
                     values
                         .iter()
@@ -133,7 +142,7 @@ fn display_names_leave_identifiers_alone() {
     let scenario =
         Scenario::parse(r#"{ "protocol": "hadoop", "cast": { "workers": 3 } }"#).unwrap();
     let (membership, master) = (
-        &scenario.cast,
+        &scenario.membership,
         quorumscope_core::engine::model::protocol::NodeId(0),
     );
     assert_eq!(

@@ -107,9 +107,13 @@ fn every_field_passes_through_every_entry() {
 fn n_is_the_size_of_the_main_role() {
     for spec in systems::known() {
         let (base, role) = (Scenario::of(spec), spec.main_role());
-        let n = base.cast.count(role) + 1;
+        let n = base.membership.count(role) + 1;
         let changed = linked(&format!("protocol={}&n={n}", spec.name));
-        assert!(changed.cast.has_sizes_of(&base.cast.with(role, n)));
+        assert!(
+            changed
+                .membership
+                .has_sizes_of(&base.membership.with(role, n))
+        );
         assert_eq!(swept(&base, "n", &n.to_string()), changed);
         assert!(allows("n", &base, &changed), "{}", spec.name);
         assert_eq!(
@@ -126,7 +130,7 @@ fn links_and_files_resize_a_preset_alike() {
             let query = format!("preset={}&n={n}", preset.name);
             let read = link::open(&format!("?{query}")).ok().map(|it| it.0);
             assert_eq!(read, source::scenario(&as_file(&query)).ok(), "{query}");
-            assert!(read.is_none_or(|it| it.cast.count(it.spec.main_role()) == n));
+            assert!(read.is_none_or(|it| it.membership.count(it.spec.main_role()) == n));
         }
     }
     let base = file("protocol: raft\nn: 3\ntimeouts_ms: [200, 300, 400]");
@@ -206,7 +210,11 @@ fn with_each_field(given: &Scenario) -> Vec<Scenario> {
     let mut all = vec![given.clone()];
     for field in top_level::ALL {
         if let Some(role) = field.role(given.spec) {
-            all.push(attack::with_count(given, role, given.cast.count(role) + 1));
+            all.push(attack::with_count(
+                given,
+                role,
+                given.membership.count(role) + 1,
+            ));
         } else if let Some(value) = sample(field.name)
             .filter(|_| field.name != "script" && field.value_type != FieldType::System)
         {

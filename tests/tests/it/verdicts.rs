@@ -75,7 +75,7 @@ fn every_system_reports_states_and_consistent_verdicts() {
             world.run_until(until, u64::MAX);
             let (report, name) = (without_outcome(world.as_ref()), system.spec.name);
             assert_eq!(report["stalled"], Value::Null, "{name}");
-            for role in scenario.cast.roles() {
+            for role in scenario.membership.roles() {
                 for node in report[role.plural].as_array().into_iter().flatten() {
                     let state = node["state"].as_object();
                     assert!(state.is_some_and(|it| !it.is_empty()), "{name}: {node}");

@@ -134,7 +134,7 @@ impl Evidence {
         let scenario = world.scenario();
         let servers = (0..scenario.servers()).map(NodeId);
         Some(Self {
-            cast: scenario.cast,
+            cast: scenario.membership,
             until: world.now(),
             is_signed: audit.is_signed(),
             witnesses,
@@ -149,8 +149,8 @@ impl Evidence {
 
 /// The short names of some nodes: `R1, R3`.
 #[must_use]
-pub fn names(cast: &Membership, nodes: Servers) -> String {
-    Vec::from_iter(nodes.iter().map(|node| cast.short(node))).join(", ")
+pub fn names(membership: &Membership, nodes: Servers) -> String {
+    Vec::from_iter(nodes.iter().map(|node| membership.short(node))).join(", ")
 }
 
 /// The proofs in the pool. Without signatures, what single witnesses know.

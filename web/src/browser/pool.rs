@@ -39,7 +39,7 @@ fn engine_instances(document: &Value) -> usize {
     let scenario = Scenario::from_value(&document["scenario"]).ok();
     match scenario.filter(|it| it.spec.is_programmable()) {
         Some(_) if document["vary"].is_array() => MAX_SERVERS,
-        Some(scenario) => scenario.cast.servers().into(),
+        Some(scenario) => scenario.membership.servers().into(),
         None => 0,
     }
 }

@@ -114,7 +114,7 @@ fn opening(system: &str) -> Present {
     let opening = Opening::of(system);
     let scenario = opening_run(quorumscope_core::systems::find(system).expect(system));
     let mut session = Session::open(&scenario);
-    session.seek(Time(opening.still_ms * 1_000));
+    session.seek(Time(opening.thumbnail_ms * 1_000));
     session.continue_move(&mut || true);
     session.present(Span::ZERO)
 }

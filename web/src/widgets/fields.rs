@@ -56,7 +56,7 @@ pub(crate) fn moving<T: 'static>(
 pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
     let scenario = &context.view.scenario;
     let role = &scenario.spec.roles[index];
-    let alone = role.serves && scenario.cast.serving().0 == role.noun();
+    let alone = role.serves && scenario.membership.serving().0 == role.noun();
     // The role that forms quorums is labelled n, as in the formulas.
     let voters = alone
         && (scenario.spec.quorums.is_some()
@@ -67,10 +67,10 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
         t(role.title).into()
     };
     let id = if alone { "nodes" } else { role.plural };
-    let value = f64::from(scenario.cast.count(index));
+    let value = f64::from(scenario.membership.count(index));
     let (min, max) = (f64::from(role.bounds.0), f64::from(role.bounds.1));
     // A role whose default is already large gets its whole range.
-    let logarithmic = f64::from(role.usual) > SLIDER_NODES / 2.0;
+    let logarithmic = f64::from(role.default_count) > SLIDER_NODES / 2.0;
     let reach = if logarithmic {
         max
     } else if role.serves {

@@ -68,7 +68,7 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     let all = [
         (!condition.up, t!("crashed")),
         (!condition.honest && all_seen, t!("Byzantine")),
-        (condition.faces > 1 && all_seen, t!("equivocating")),
+        (condition.twins > 1 && all_seen, t!("equivocating")),
         (condition.slow > 0, t!("slowed")),
         (suspicions > 0, suspected.as_deref().unwrap_or_default()),
         (actor.is_paused, t!("paused")),

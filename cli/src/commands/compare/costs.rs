@@ -91,7 +91,7 @@ impl Costs {
             return Ok(None);
         };
         let timers = Vec::from_iter(
-            spec.knobs
+            spec.parameters
                 .iter()
                 .map(|it| timeouts::Timeout::new(it.name, 0)),
         );

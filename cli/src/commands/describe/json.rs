@@ -16,44 +16,43 @@ use serde_json::{Value, json};
 pub(super) fn of(spec: &'static Spec) -> Value {
     let roles = spec.roles.iter().map(|role| {
         json!({ "name": role.name, "title": capital(t(role.noun())), "plural": role.plural,
-            "least": role.bounds.0, "most": role.bounds.1, "usual": role.usual, "asks": role.asks,
+            "least": role.bounds.0, "most": role.bounds.1, "usual": role.default_count, "asks": role.issues_requests,
             "serves": role.serves, "corruptible": role.corruptible })
     });
     let behaviours = spec.behaviours.iter().map(|one| {
         let by = spec.roles.iter().filter(|role| role.allows(one.by));
-        json!({ "name": one.name, "title": t(one.title), "says": t(one.says),
-            "knobs": parameters(spec, one.knobs), "by": by.map(|role| role.name).collect::<Value>() })
+        json!({ "name": one.name, "title": t(one.title), "says": t(one.description),
+            "knobs": parameters(spec, one.parameters), "by": by.map(|role| role.name).collect::<Value>() })
     });
     let actions = accepted(spec).map(|one| {
-        json!({ "name": one.name, "title": t(one.title), "says": t(one.says), "lasts": one.lasts,
+        json!({ "name": one.name, "title": t(one.title), "says": t(one.description), "lasts": one.has_duration,
             "knobs": parameters(spec, &accepted_fields(spec, one)) })
     });
-    let kinds = spec
-        .kinds
-        .iter()
-        .map(|kind| json!({ "name": kind.name, "title": t(kind.title), "says": t(kind.story) }));
+    let kinds = spec.kinds.iter().map(
+        |kind| json!({ "name": kind.name, "title": t(kind.title), "says": t(kind.description) }),
+    );
     let rules = spec.rules.iter().map(|rule| {
         let mut entry = json!(rule);
-        entry["says"] = sentence(spec, rule.says, "").into();
+        entry["says"] = sentence(spec, rule.description, "").into();
         entry["term"] = spec.rule_term(rule.name).into();
         entry
     });
     let stages = spec.stages.iter().map(|one| {
         json!({ "name": one.name, "title": capital(t(spec.word(one.name))),
-            "says": sentence(spec, one.says, ""), "firm": one.firm })
+            "says": sentence(spec, one.description, ""), "firm": one.is_final })
     });
-    let promises = spec.promises.iter().map(|one| {
-        json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.says),
+    let promises = spec.properties.iter().map(|one| {
+        json!({ "name": one.name, "title": spec.property_title(one.name), "says": t(one.description),
             "source": one.source })
     });
     let metrics = systems::metrics_of(spec.name)
         .iter()
-        .map(|one| json!({ "name": one.name, "title": t(one.title), "says": t(one.says) }));
+        .map(|one| json!({ "name": one.name, "title": t(one.title), "says": t(one.description) }));
     let removable_rules = systems::removable_rules(spec.name).iter().map(removable);
     json!({
-        "name": spec.name, "title": t(spec.title), "says": t(spec.says), "source": spec.source,
+        "name": spec.name, "title": t(spec.title), "says": t(spec.description), "source": spec.source,
         "roles": roles.collect::<Value>(),
-        "settings": parameters(spec, spec.knobs),
+        "settings": parameters(spec, spec.parameters),
         "removable_rules": removable_rules.collect::<Value>(),
         "workload": parameters(spec, spec.workload),
         "actions": actions.collect::<Value>(),
@@ -81,7 +80,7 @@ fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
     let entry = |parameter: &Parameter| {
         let takes = type_of(spec, parameter).replace('`', "");
         let mut entry =
-            json!({ "name": parameter.name, "says": t(parameter.says), "takes": takes });
+            json!({ "name": parameter.name, "says": t(parameter.description), "takes": takes });
         if !parameter.title.is_empty() {
             entry["title"] = t(parameter.title).into();
         }
@@ -96,8 +95,8 @@ fn parameters(spec: &'static Spec, parameters: &[Parameter]) -> Value {
         if parameter.is_required() {
             entry["required"] = true.into();
         }
-        if !parameter.breaks.is_empty() {
-            entry["breaks"] = t(parameter.breaks).into();
+        if !parameter.voids_guarantees.is_empty() {
+            entry["breaks"] = t(parameter.voids_guarantees).into();
         }
         let from = derived_from(parameter, parameters);
         if !from.is_empty() {

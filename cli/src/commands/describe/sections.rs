@@ -97,7 +97,7 @@ fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Entry 
     let (facts, meaning) = parameter_texts(spec, parameter, siblings);
     let mut entry = entry(parameter.name, t(parameter.title), &meaning);
     entry.summary += &format!(": {facts}");
-    if !parameter.breaks.is_empty() {
+    if !parameter.voids_guarantees.is_empty() {
         entry
             .remarks
             .push("It voids the system's guarantees.".into());
@@ -150,7 +150,7 @@ fn membership(spec: &Spec) -> Section {
             ),
         };
         let mut entry = entry(role.plural, &capital(t(role.nouns())), &numbers);
-        let ((min, max), default) = (role.bounds, role.usual);
+        let ((min, max), default) = (role.bounds, role.default_count);
         entry.summary += &match min == max {
             true => format!(": always {min}"),
             false => format!(": {min} to {max}; default: {default}"),
@@ -158,7 +158,7 @@ fn membership(spec: &Spec) -> Section {
         entry
     });
     let roles = spec.roles.iter();
-    let counts = roles.map(|role| format!("{}: {}", role.plural, role.usual));
+    let counts = roles.map(|role| format!("{}: {}", role.plural, role.default_count));
     let introduction = format!(
         "The fields of `cast`: how many nodes have each role. Nodes are numbered from 0, in the \
          order below. Example: `cast: {{ {} }}`.",
@@ -168,7 +168,7 @@ fn membership(spec: &Spec) -> Section {
 }
 
 fn settings(spec: &Spec) -> Section {
-    let parameters = spec.knobs;
+    let parameters = spec.parameters;
     let entries = parameters
         .iter()
         .map(|parameter| setting(spec, parameter, parameters));
@@ -228,9 +228,9 @@ fn actions(spec: &'static Spec) -> Section {
         value.is_ok_and(|value| action_from_value(&value, &scenario, "").is_ok())
     };
     let action = |action: &Fault| {
-        let mut entry = entry(action.name, t(action.title), t(action.says));
+        let mut entry = entry(action.name, t(action.title), t(action.description));
         entry.fields = fields(spec, &accepted_fields(spec, action));
-        if action.lasts {
+        if action.has_duration {
             let says = "ms; default: never. When it ends.";
             entry.fields.push(("until_ms", says.into()));
         }
@@ -264,8 +264,8 @@ fn node_references(spec: &Spec) -> String {
 
 fn behaviours(spec: &Spec) -> Section {
     let behaviour = |one: &&Behaviour| {
-        let mut entry = entry(one.name, t(one.title), t(one.says));
-        entry.fields = fields(spec, one.knobs);
+        let mut entry = entry(one.name, t(one.title), t(one.description));
+        entry.fields = fields(spec, one.parameters);
         let able = spec.roles.iter();
         let able = able.filter(|role| role.corruptible && role.allows(one.by));
         let able: Vec<&str> = able.map(|role| role.plural).collect();
@@ -276,8 +276,11 @@ fn behaviours(spec: &Spec) -> Section {
         "The values of `behaviour` in the action `corrupt`. A behaviour's fields go into the same \
          script entry.",
     );
-    if !spec.no_lies.is_empty() {
-        introduction += &format!(" None of them forges messages: {}.", t(spec.no_lies));
+    if !spec.why_no_false_messages.is_empty() {
+        introduction += &format!(
+            " None of them forges messages: {}.",
+            t(spec.why_no_false_messages)
+        );
     }
     let topics = &["behaviours", "behaviors", "byzantine"];
     let entries = spec.behaviours.iter().map(behaviour);
@@ -286,7 +289,7 @@ fn behaviours(spec: &Spec) -> Section {
 
 fn kinds(spec: &Spec) -> Section {
     let entries = spec.kinds.iter().map(|kind| {
-        let purpose = format!("{}.", capital(t(kind.story)));
+        let purpose = format!("{}.", capital(t(kind.description)));
         entry(kind.name, t(kind.title), &purpose)
     });
     let introduction = "The values of `kinds` in script actions, and of `messages` in a report.";
@@ -299,8 +302,8 @@ fn kinds(spec: &Spec) -> Section {
 }
 
 fn properties(spec: &Spec) -> Section {
-    let entries = spec.promises.iter().map(|one| {
-        let entry = entry(one.name, &spec.property_title(one.name), t(one.says));
+    let entries = spec.properties.iter().map(|one| {
+        let entry = entry(one.name, &spec.property_title(one.name), t(one.description));
         cited(entry, one.source)
     });
     let introduction = "Each run is checked against these, and its report gives the verdicts.";
@@ -309,7 +312,7 @@ fn properties(spec: &Spec) -> Section {
 
 fn metrics(spec: &Spec) -> Section {
     let entries = systems::metrics_of(spec.name).iter();
-    let entries = entries.map(|one| entry(one.name, t(one.title), t(one.says)));
+    let entries = entries.map(|one| entry(one.name, t(one.title), t(one.description)));
     let introduction = "The fields of `metrics` in a report.";
     section(&["metrics"], "Metrics", introduction, entries)
 }
@@ -319,7 +322,7 @@ fn rules(spec: &Spec) -> Section {
         let entry = entry(
             rule.name,
             spec.rule_term(rule.name),
-            &sentence(spec, rule.says, ""),
+            &sentence(spec, rule.description, ""),
         );
         cited(entry, rule.source)
     });
@@ -331,7 +334,7 @@ fn rules(spec: &Spec) -> Section {
 fn stages(spec: &Spec) -> Section {
     let entries = spec.stages.iter().map(|stage| {
         let title = capital(t(spec.word(stage.name)));
-        entry(stage.name, &title, &sentence(spec, stage.says, ""))
+        entry(stage.name, &title, &sentence(spec, stage.description, ""))
     });
     let introduction = "The stages that a trace records for a value at a node. Single letters \
         stand for numbers.";

@@ -97,7 +97,7 @@ fn object(key: &'static str, fields: Vec<Item>) -> Vec<Item> {
 
 fn membership(spec: &Spec) -> Item {
     let roles = spec.roles.iter();
-    let counts = roles.map(|role| field(role.plural, "", scalar(role.usual)));
+    let counts = roles.map(|role| field(role.plural, "", scalar(role.default_count)));
     let comment = "How many nodes have each role. Nodes are numbered from 0, in this order.";
     field("cast", comment, Content::Object(counts.collect()))
 }
@@ -110,7 +110,9 @@ fn workload(spec: &Spec) -> Vec<Item> {
     let item = |parameter: &Parameter| {
         let mut item = setting(spec, parameter, spec.workload);
         // A default of one request marks a system whose requests are long jobs.
-        if parameter.name == REQUESTS.name && !matches!(parameter.usual, DefaultValue::Number(1)) {
+        if parameter.name == REQUESTS.name
+            && !matches!(parameter.default_value, DefaultValue::Number(1))
+        {
             item.content = scalar(REQUEST_COUNT);
         }
         item
@@ -121,25 +123,25 @@ fn workload(spec: &Spec) -> Vec<Item> {
 /// The first few settings at their defaults. Settings with a derived default are skipped: once
 /// written out, they would no longer follow the setting that they derive from.
 fn settings(spec: &'static Spec) -> Vec<Item> {
-    let shown = |parameter: &&Parameter| match parameter.usual {
-        _ if parameter.name == "quorum" || !parameter.breaks.is_empty() => false,
+    let shown = |parameter: &&Parameter| match parameter.default_value {
+        _ if parameter.name == "quorum" || !parameter.voids_guarantees.is_empty() => false,
         _ if Scenario::of(spec).default_timeout(parameter.name).is_some() => false,
         DefaultValue::Of(_) => false,
         DefaultValue::Nothing => matches!(
-            parameter.takes,
+            parameter.value_type,
             ParameterType::Number { .. } | ParameterType::Votes
         ),
         _ => true,
     };
-    let parameters = spec.knobs.iter().filter(shown).take(SETTINGS);
+    let parameters = spec.parameters.iter().filter(shown).take(SETTINGS);
     parameters
-        .map(|parameter| setting(spec, parameter, spec.knobs))
+        .map(|parameter| setting(spec, parameter, spec.parameters))
         .collect()
 }
 
 /// A parameter at its default, with its choices or the first sentence of its description.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Item {
-    let (says, default) = (t(parameter.says), default_value(parameter, siblings));
+    let (says, default) = (t(parameter.description), default_value(parameter, siblings));
     let names = choices(spec, parameter).into_iter().map(|(name, _)| name);
     let names = names.collect::<Vec<_>>().join(", ");
     let mut comment = match names.is_empty() {
@@ -178,9 +180,12 @@ fn story(spec: &'static Spec) -> Story {
         (t(role.noun()), nodes.end.saturating_sub(1))
     });
     let liar = spec.behaviours.first();
-    let liar = liar.filter(|_| spec.no_lies.is_empty() && !spec.is_programmable());
+    let liar = liar.filter(|_| spec.why_no_false_messages.is_empty() && !spec.is_programmable());
     // Isolate the leader only if the system always has one: elected, or as a dedicated role.
-    let has_own_role = spec.roles.first().is_some_and(|role| role.usual == 1);
+    let has_own_role = spec
+        .roles
+        .first()
+        .is_some_and(|role| role.default_count == 1);
     let Words { leads, follows, .. } = spec.words;
     let is_brief = is_brief(spec);
     let fault = declared::starter_fault(spec.name);
@@ -188,7 +193,7 @@ fn story(spec: &'static Spec) -> Story {
     match (leads.filter(|_| is_isolated), liar) {
         (Some(leader), _) if !is_brief => isolated_leader(t(leader), follows.map(t)),
         _ if spec.uses.events => message(),
-        (None, Some(behaviour)) => byzantine(noun, node, behaviour.name, t(behaviour.says)),
+        (None, Some(behaviour)) => byzantine(noun, node, behaviour.name, t(behaviour.description)),
         _ if fault == Some("slow") => slow(noun, node),
         _ if fault == Some("crash") => crash(noun, node, 2000, None),
         // Without timers, a run is over after a few message delays.

@@ -78,7 +78,10 @@ fn opinions<'a>(
     let line = |target| {
         let holders = each.iter().filter(|it| it.1.contains(target));
         let holders = names(audit, holders.map(|it| it.0).collect());
-        format!("{} {verb} {holders}", audit.scenario().cast.name(target))
+        format!(
+            "{} {verb} {holders}",
+            audit.scenario().membership.name(target)
+        )
     };
     all.without(settled).iter().map(line).collect()
 }
@@ -94,6 +97,6 @@ fn add_lines(sheet: &mut Sheet, label: &str, lines: &[String]) {
 }
 
 fn names(audit: &Audit<'_>, nodes: Servers) -> String {
-    let cast = audit.scenario().cast;
-    listed(nodes.iter().map(|node| cast.short(node)), ", ")
+    let membership = audit.scenario().membership;
+    listed(nodes.iter().map(|node| membership.short(node)), ", ")
 }

@@ -87,9 +87,9 @@ impl Moments {
     /// Reads the next events of a run, or its initial state if there were none yet.
     pub(super) fn read(&mut self, world: &dyn World, events: &[Event]) {
         if world.events() == 0 && self.leader.is_none() {
-            let membership = &world.scenario().cast;
+            let membership = &world.scenario().membership;
             let mut servers = (0..membership.servers()).map(NodeId);
-            self.leader = servers.find(|node| world.sketch(*node).leads);
+            self.leader = servers.find(|node| world.summary(*node).leads);
             // Omit the initial leader if it is the only node of its role.
             if let Some(node) = self
                 .leader
@@ -121,18 +121,23 @@ impl Moments {
     /// Converts an event to a `Moment`; `None` if it is routine or is merged into an earlier
     /// `Moment`.
     fn notable(&mut self, world: &dyn World, event: &Event) -> Option<Moment> {
-        match &event.what {
-            EventKind::Ordered(index) => {
+        match &event.kind {
+            EventKind::ActionStarted(index) => {
                 // Without clients, rounds are steps of one algorithm, and no terms of office.
-                let has_terms = world.scenario().spec.roles.iter().any(|role| role.asks);
+                let has_terms = world
+                    .scenario()
+                    .spec
+                    .roles
+                    .iter()
+                    .any(|role| role.issues_requests);
                 if has_terms && event.at > Time::ZERO {
                     self.leader = None;
                 }
                 self.action = Some((event.id, self.stored.len()));
                 Some(Moment::Began(*index as usize, None))
             }
-            EventKind::Lifted(index) => Some(Moment::Ended(*index as usize)),
-            EventKind::Asked { number } => {
+            EventKind::ActionEnded(index) => Some(Moment::Ended(*index as usize)),
+            EventKind::Requested { number } => {
                 let (_, place) = self.action.filter(|(id, _)| *id == event.cause)?;
                 if let (_, Moment::Began(_, request)) = &mut self.stored[place] {
                     request.get_or_insert((event.node, *number));
@@ -141,12 +146,12 @@ impl Moments {
                 }
                 None
             }
-            EventKind::WornOut => {
+            EventKind::RandomCrash => {
                 self.leader.take_if(|leader| *leader == event.node);
                 Some(Moment::Machine(event.node, false))
             }
             EventKind::Repaired => Some(Moment::Machine(event.node, true)),
-            EventKind::Because(rule, label)
+            EventKind::RuleApplied(rule, label)
                 if declared::timeline(world.scenario().spec.name)
                     .rules
                     .contains(&rule.name) =>
@@ -183,9 +188,9 @@ impl Moments {
                     self.stored[place].1 = Moment::Scripted(by, claim.clone());
                     return None;
                 }
-                let is_final = spec.stages.get(usize::from(stage))?.firm;
+                let is_final = spec.stages.get(usize::from(stage))?.is_final;
                 declared::timeline(spec.name).stages.contains(&stage)
-                    || is_final && !spec.roles.iter().any(|role| role.asks)
+                    || is_final && !spec.roles.iter().any(|role| role.issues_requests)
             }
             _ => false,
         };

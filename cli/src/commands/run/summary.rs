@@ -86,7 +86,7 @@ fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
         }
     }
     let roles = scenario
-        .cast
+        .membership
         .role_ranges()
         .filter(|(_, nodes)| !nodes.is_empty());
     let nodes = listed(

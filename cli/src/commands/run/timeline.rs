@@ -52,7 +52,7 @@ pub(super) fn entries(
         let others = group[1..]
             .iter()
             .filter_map(|(_, moment)| Some(on_node(moment)?.0));
-        let others = Fields::new(&scenario.cast).nodes("others", &others.collect::<Vec<_>>());
+        let others = Fields::new(&scenario.membership).nodes("others", &others.collect::<Vec<_>>());
         if let Some(text) = words(world, *at, first, no_effect) {
             add(
                 *at,
@@ -87,7 +87,7 @@ fn reason(no_effect: NoEffect<'_>, index: usize) -> Option<&str> {
 /// Describes a notable event in a sentence; `None` if the system defines no text for it.
 fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) -> Option<String> {
     let scenario = world.scenario();
-    let name = |node: NodeId| capital(&scenario.cast.name(node));
+    let name = |node: NodeId| capital(&scenario.membership.name(node));
     let action = |index: usize, over| {
         let said = sentence(scenario.script.get(index)?, scenario, None, over);
         Some(said.text).filter(|text| !text.is_empty())
@@ -112,15 +112,19 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
         }
         Moment::Scripted(node, ref claim) => claimed(scenario, &[node], claim)?,
         Moment::Applied(node, rule, label) => {
-            let who = Fields::new(&scenario.cast).nodes("who", &[node]);
-            say(rule.says, &scenario.spec.labelled(who, rule.about, label)).text
+            let who = Fields::new(&scenario.membership).nodes("who", &[node]);
+            say(
+                rule.description,
+                &scenario.spec.labelled(who, rule.about, label),
+            )
+            .text
         }
         Moment::Machine(node, true) => format!("{} is repaired.", name(node)),
         Moment::Machine(node, false) => format!("{} crashes at random.", name(node)),
         Moment::Response(request, first) => {
             let asked = asked(world, request)?;
             let op = Operations::of(world).name(asked.op);
-            let took = duration(asked.answered?.0.since(asked.at));
+            let took = duration(asked.response?.0.since(asked.at));
             let which = if first { "First" } else { "Next" };
             format!("{which} response ({op}) after {took}.")
         }
@@ -128,7 +132,7 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
 }
 
 fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
-    let (spec, membership) = (scenario.spec, &scenario.cast);
+    let (spec, membership) = (scenario.spec, &scenario.membership);
     // Most systems have a sentence only for the nodes that follow a new leader.
     if !spec.sentences.entered.contains("{leader}") {
         let fields = Fields::new(membership)
@@ -145,7 +149,10 @@ fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
 }
 
 fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String> {
-    let (spec, who) = (scenario.spec, Fields::new(&scenario.cast).nodes("who", who));
+    let (spec, who) = (
+        scenario.spec,
+        Fields::new(&scenario.membership).nodes("who", who),
+    );
     let said = match *claim {
         Claim::Suspects { node, on: true } => say(spec.sentences.suspects, &who.node("node", node)),
         Claim::Suspects { node, on: false } => say(spec.sentences.trusts, &who.node("node", node)),
@@ -157,7 +164,7 @@ fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String>
             let fields = spec
                 .labelled(who, About::Number, label)
                 .number("votes", votes);
-            say(spec.stages.get(usize::from(stage))?.says, &fields)
+            say(spec.stages.get(usize::from(stage))?.description, &fields)
         }
         _ => return None,
     };
@@ -165,14 +172,14 @@ fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String>
 }
 
 fn asked(world: &dyn World, (client, number): (NodeId, u32)) -> Option<&RequestRecord> {
-    world.event_log().asked[client.index()].get(number.checked_sub(1)? as usize)
+    world.event_log().requests[client.index()].get(number.checked_sub(1)? as usize)
 }
 
 /// A scripted request with its outcome.
 fn outcome(world: &dyn World, asked: &RequestRecord) -> String {
     let names = Operations::of(world);
     let after = |at: Time| duration(at.since(asked.at));
-    let outcome = match (asked.answered, asked.failed) {
+    let outcome = match (asked.response, asked.failed) {
         (Some((at, result)), _) => match names.result(asked.op, result) {
             Some(read) => format!("returns {read} after {}", after(at)),
             None => format!("succeeds after {}", after(at)),
@@ -181,7 +188,7 @@ fn outcome(world: &dyn World, asked: &RequestRecord) -> String {
         (_, Some((at, false))) => format!("fails after {}", after(at)),
         (None, None) => "gets no response".into(),
     };
-    let who = capital(&world.scenario().cast.name(asked.op.client));
+    let who = capital(&world.scenario().membership.name(asked.op.client));
     format!("{who} sends {}; it {outcome}.", names.name(asked.op))
 }
 

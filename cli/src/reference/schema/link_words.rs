@@ -53,7 +53,11 @@ pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
             ("attack", attack),
         ]));
     }
-    let own = spec.knobs.iter().chain(spec.workload).map(|it| it.name);
+    let own = spec
+        .parameters
+        .iter()
+        .chain(spec.workload)
+        .map(|it| it.name);
     let roles = spec.roles.iter().map(|it| it.plural);
     let words = top_level::ALL.iter().flat_map(|it| it.words).copied();
     for name in own.chain(roles).chain(words).chain(["gap", "timeout"]) {

@@ -24,7 +24,7 @@ pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definiti
     definitions.define("action.must_act", described(flag, says));
     let mut cases = Vec::new();
     for action in actions::known() {
-        if let Some(spec) = specs.iter().find(|spec| (action.fits)(spec)) {
+        if let Some(spec) = specs.iter().find(|spec| (action.applies_to)(spec)) {
             let schema = shared_action(spec, action, definitions);
             cases.push(when("do", action.name, schema));
         }
@@ -36,34 +36,34 @@ pub(super) fn define_actions(specs: &[&'static Spec], definitions: &mut Definiti
 
 fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> Value {
     let name = format!("action.{}", action.name);
-    let mut fields = fields(spec, &name, action.knobs, definitions);
-    let says = [t(action.says), note(action).unwrap_or_default()].join(" ");
+    let mut fields = fields(spec, &name, action.parameters, definitions);
+    let says = [t(action.description), note(action).unwrap_or_default()].join(" ");
     fields.insert("do".into(), json!({ "description": says.trim_end() }));
     fields.insert("at_ms".into(), reference("action.at_ms"));
     fields.insert(MUST_ACT.into(), reference("action.must_act"));
-    if action.lasts || action.name == "crash" {
+    if action.has_duration || action.name == "crash" {
         fields.insert("until_ms".into(), reference("action.until_ms"));
     }
     let schema = match takes_behaviour(action) {
-        true => open(fields, &required(action.knobs)),
-        false => closed(fields, &required(action.knobs)),
+        true => open(fields, &required(action.parameters)),
+        false => closed(fields, &required(action.parameters)),
     };
     definitions.define(&name, schema)
 }
 
 fn takes_behaviour(action: &Fault) -> bool {
-    let mut parameters = action.knobs.iter();
-    parameters.any(|parameter| parameter.takes == ParameterType::Behaviour)
+    let mut parameters = action.parameters.iter();
+    parameters.any(|parameter| parameter.value_type == ParameterType::Behaviour)
 }
 
 /// Whether the names that a parameter accepts differ between systems.
 const fn depends_on_system(parameter: &Parameter) -> bool {
     matches!(
-        parameter.takes,
+        parameter.value_type,
         ParameterType::Kinds
             | ParameterType::Behaviour
             | ParameterType::Disk
-            | ParameterType::Answer
+            | ParameterType::ByzantineChoice
     )
 }
 
@@ -79,7 +79,7 @@ fn fields(
             false
                 if owner.starts_with("action.")
                     && matches!(
-                        parameter.takes,
+                        parameter.value_type,
                         ParameterType::Node(_) | ParameterType::NodeOrAll
                     ) =>
             {
@@ -114,7 +114,7 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
     }
     for action in accepted(spec) {
         let taken = accepted_fields(spec, action);
-        let names = action.knobs.iter().map(|parameter| parameter.name);
+        let names = action.parameters.iter().map(|parameter| parameter.name);
         let rejected = names.filter(|name| taken.iter().all(|parameter| parameter.name != *name));
         let rejected: Properties = rejected.map(|name| (name.into(), false.into())).collect();
         if !rejected.is_empty() {
@@ -122,8 +122,8 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
         }
     }
     // Patterns, because an editor would offer the names in `properties` in every action.
-    let of_behaviours = spec.behaviours.iter().flat_map(|one| one.knobs);
-    let parameters = accepted(spec).flat_map(|action| action.knobs);
+    let of_behaviours = spec.behaviours.iter().flat_map(|one| one.parameters);
+    let parameters = accepted(spec).flat_map(|action| action.parameters);
     let own = parameters.chain(of_behaviours);
     let own = own.filter(|parameter| depends_on_system(parameter));
     let own = own.map(|parameter| (format!("^{}$", parameter.name), types::of(spec, parameter)));
@@ -137,11 +137,11 @@ pub(super) fn action(spec: &'static Spec, definitions: &mut Definitions) -> Valu
 /// The fields of a behaviour, beside those of the action that names it.
 fn behaviour(spec: &Spec, action: &Fault, one: &Behaviour, definitions: &mut Definitions) -> Value {
     let name = format!("{}.behaviour.{}", spec.name, one.name);
-    let mut fields = fields(spec, &name, one.knobs, definitions);
-    let others = action.knobs.iter().map(|parameter| parameter.name);
+    let mut fields = fields(spec, &name, one.parameters, definitions);
+    let others = action.parameters.iter().map(|parameter| parameter.name);
     let others = others.chain(["do", "at_ms", MUST_ACT]);
-    for other in others.chain(action.lasts.then_some("until_ms")) {
+    for other in others.chain(action.has_duration.then_some("until_ms")) {
         fields.insert(other.into(), true.into());
     }
-    definitions.share(&name, closed(fields, &required(one.knobs)))
+    definitions.share(&name, closed(fields, &required(one.parameters)))
 }

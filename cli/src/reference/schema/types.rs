@@ -16,9 +16,9 @@ use serde_json::{Value, json};
 /// The values that a parameter accepts in a system.
 pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
     let nodes = || list(reference("node"), 1);
-    match parameter.takes {
+    match parameter.value_type {
         _ if is_number_or_text(parameter) => {
-            let number = match parameter.takes {
+            let number = match parameter.value_type {
                 ParameterType::Number { min, max } => integer(min, max),
                 _ => integer(-MAX_WHOLE, MAX_WHOLE),
             };
@@ -36,7 +36,7 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
         ParameterType::Number { min, max } => integer(min, max),
         ParameterType::Numbers { min, max } => {
             let mut item = integer(min, max);
-            if parameter.takes == ParameterType::SEQUENCES {
+            if parameter.value_type == ParameterType::SEQUENCES {
                 item = json!({ "anyOf": [item, list(integer(1, u16::MAX.into()), 0)] });
             }
             json!({ "anyOf": [integer(min, max), list(item, 1)] })
@@ -59,21 +59,23 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
             let names = names.iter().map(|name| (*name, removable_rule(spec, name)));
             one_of(names.chain(aliases))
         }
-        ParameterType::Choice(_) | ParameterType::Answer | ParameterType::Disk => {
+        ParameterType::Choice(_) | ParameterType::ByzantineChoice | ParameterType::Disk => {
             let choices = choices(spec, parameter);
             match choices.iter().any(|(name, label)| says_more(label, name)) {
                 true => one_of(choices),
-                false => json!({ "enum": spec.names(parameter.takes) }),
+                false => json!({ "enum": spec.names(parameter.value_type) }),
             }
         }
         ParameterType::Kinds => {
             let kinds = spec.kinds.iter();
-            let kinds = kinds.map(|kind| (kind.name, format!("{}.", capital(t(kind.story)))));
-            json!({ "if": { "type": "string" }, "then": { "enum": spec.names(parameter.takes) }, "else": list(one_of(kinds), 1) })
+            let kinds = kinds.map(|kind| (kind.name, format!("{}.", capital(t(kind.description)))));
+            json!({ "if": { "type": "string" }, "then": { "enum": spec.names(parameter.value_type) }, "else": list(one_of(kinds), 1) })
         }
-        ParameterType::Behaviour => {
-            one_of(spec.behaviours.iter().map(|one| (one.name, t(one.says))))
-        }
+        ParameterType::Behaviour => one_of(
+            spec.behaviours
+                .iter()
+                .map(|one| (one.name, t(one.description))),
+        ),
         ParameterType::Flag => json!({ "type": "boolean" }),
     }
 }
@@ -89,7 +91,7 @@ fn removable_rule(spec: &Spec, name: &str) -> String {
 
 /// Adds the label, description and default of a parameter among `siblings`.
 pub(super) fn annotated(schema: Value, parameter: &Parameter, siblings: &[Parameter]) -> Value {
-    let mut schema = described(schema, t(parameter.says));
+    let mut schema = described(schema, t(parameter.description));
     if !parameter.title.is_empty() {
         schema["title"] = capital(t(parameter.title)).into();
     }

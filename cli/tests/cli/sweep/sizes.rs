@@ -9,7 +9,7 @@ use serde_json::json;
 #[test]
 fn a_fault_stays_with_its_node_in_every_system() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let usual = Scenario::of(spec).cast;
+        let usual = Scenario::of(spec).membership;
         for node in 0..usual.total() {
             let size = usual.count(spec.main_role()) + 1;
             let sweep = Sweep::from_value(&json!({
@@ -18,8 +18,8 @@ fn a_fault_stays_with_its_node_in_every_system() {
             .expect(spec.name);
             let place = |it: &Scenario| {
                 let node = it.script[0].args.node("node").unwrap();
-                let role = it.cast.role_index(node);
-                (role, node.0 - it.cast.nodes_of(role).start)
+                let role = it.membership.role_index(node);
+                (role, node.0 - it.membership.nodes_of(role).start)
             };
             assert_eq!(
                 place(&sweep.cell(0).unwrap()),

@@ -16,7 +16,7 @@ pub fn table(
 ) -> VoteTable {
     let row = |value: usize| {
         let (holder, side) = &both[value];
-        let node = past.scenario().cast.short(*holder);
+        let node = past.scenario().membership.short(*holder);
         let result = result(side.voters.len(), &side.name);
         VoteRow::unanimous(t!("counted by {node}", node), &side.voters, value, result)
     };

@@ -290,7 +290,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             .iter()
             .map(|chart| chart.name);
         let shared = ["stage", "spacetime", "table", "failures"];
-        let path = (scenario.cast.clients() > 0).then_some("path");
+        let path = (scenario.membership.clients() > 0).then_some("path");
         let known: Vec<&str> = shared.into_iter().chain(path).chain(charts).collect();
         for view in step.start_view.iter().chain(&step.view) {
             if !known.iter().chain(&VIEWS).any(|name| *name == view.name) {

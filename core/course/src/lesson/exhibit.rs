@@ -175,7 +175,7 @@ impl ExhibitQuery {
 
     /// Counts the events, a send once per recipient. For `Kind::Nodes`, lists their nodes instead.
     fn selection(&self, world: &dyn World, events: &[&Event]) -> Exhibit {
-        let copies = |event: &&Event| match &event.what {
+        let copies = |event: &&Event| match &event.kind {
             EventKind::Sent { to, .. } => to.copies(),
             _ => 1,
         };
@@ -235,7 +235,7 @@ impl ExhibitQuery {
 }
 
 fn node_names(world: &dyn World, events: &[&Event]) -> String {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let nodes = events
         .iter()
         .map(|it| it.node)
@@ -255,12 +255,12 @@ fn node_names(world: &dyn World, events: &[&Event]) -> String {
 fn highlighted(world: &dyn World, events: &[&Event]) -> Vec<Event> {
     let (mut messages, mut others) = (BTreeSet::new(), BTreeSet::new());
     for event in events {
-        match event.what {
+        match event.kind {
             EventKind::Sent { message, .. } => messages.insert(message.0),
             _ => others.insert(event.id),
         };
     }
-    let is_selected = |event: &&Event| match &event.what {
+    let is_selected = |event: &&Event| match &event.kind {
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
             if messages.contains(&transit.message.0) =>
         {

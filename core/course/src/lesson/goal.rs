@@ -244,15 +244,15 @@ fn added_actions<'a>(given: &Scenario, attempt: &'a Scenario) -> Option<Vec<&'a 
         // Removing a node does not excuse from its fault.
         (required.len() >= given.script.len()).then_some(added)
     };
-    if given.cast.has_sizes_of(&attempt.cast) {
+    if given.membership.has_sizes_of(&attempt.membership) {
         return beyond(&given.script);
     }
     let mut with_attack = given.clone();
     for role in 0..given.spec.roles.len() {
-        with_attack = with_count(&with_attack, role, attempt.cast.count(role));
+        with_attack = with_count(&with_attack, role, attempt.membership.count(role));
     }
     beyond(&with_attack.script)
-        .or_else(|| beyond(&resized(given, attempt.cast, &[]).0.script))
+        .or_else(|| beyond(&resized(given, attempt.membership, &[]).0.script))
         .or_else(|| beyond(&given.script))
 }
 

@@ -91,7 +91,7 @@ pub fn history_bytes(world: &dyn World) -> u64 {
         lists.iter().map(|list| size_of_val(&list[..])).sum()
     }
     let log = world.event_log();
-    let by_node = bytes(&log.asked) + bytes(&log.executed);
+    let by_node = bytes(&log.requests) + bytes(&log.executed);
     (by_node + size_of_val(world.worked()) + size_of_val(world.history())) as u64
 }
 

@@ -25,9 +25,9 @@ const fn at_node(what: &EventKind) -> bool {
     !matches!(
         what,
         EventKind::Dropped(..)
-            | EventKind::Ordered(_)
-            | EventKind::Lifted(_)
-            | EventKind::Broken { .. }
+            | EventKind::ActionStarted(_)
+            | EventKind::ActionEnded(_)
+            | EventKind::Violated { .. }
     )
 }
 
@@ -38,7 +38,7 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
     let at = event_index(events, id);
     let event = events
         .get(at)
-        .filter(|event| event.id == id && at_node(&event.what))?;
+        .filter(|event| event.id == id && at_node(&event.kind))?;
     let own = Some((event.id, event.at));
     let mut cone = Cone {
         past: vec![None; nodes],
@@ -75,7 +75,7 @@ pub fn cone(events: &[Event], id: EventId, nodes: usize) -> Option<Cone> {
 
 /// The sender of the message, if the event is a delivery.
 const fn sender(event: &Event) -> Option<NodeId> {
-    match &event.what {
+    match &event.kind {
         EventKind::Delivered(transit) => Some(transit.from),
         _ => None,
     }
@@ -88,7 +88,7 @@ impl Cone {
         let node = event.node.index();
         let before = self.past[node].is_some_and(|(last, _)| event.id <= last);
         let after = self.future[node].is_some_and(|(first, _)| event.id >= first);
-        match (at_node(&event.what), before, after) {
+        match (at_node(&event.kind), before, after) {
             (true, true, _) => 1,
             (true, _, true) => 2,
             _ => 0,

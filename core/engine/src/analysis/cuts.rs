@@ -46,7 +46,7 @@ impl Cuts {
             return cuts;
         };
         for event in events {
-            if let EventKind::Claimed(Claim::Reached { stage, label, .. }) = &event.what
+            if let EventKind::Claimed(Claim::Reached { stage, label, .. }) = &event.kind
                 && *stage == wanted.stage
             {
                 cuts.add(label.view.into(), event, scenario.total_nodes().into());
@@ -54,7 +54,7 @@ impl Cuts {
         }
         let is_from_start = events.first().is_some_and(|first| first.id == 0);
         for event in events {
-            if let EventKind::Delivered(transit) = &event.what
+            if let EventKind::Delivered(transit) = &event.kind
                 && transit.kind == wanted.kind
             {
                 let crosses = |cut: &Cut| cut.crossing((transit.from, event.cause), event);

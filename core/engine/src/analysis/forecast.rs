@@ -19,8 +19,7 @@ pub struct Forecast {
     /// The total number of events.
     pub events: u64,
     /// The peak number of messages in flight.
-    #[doc(alias = "in_flight")]
-    pub under_way: u64,
+    pub in_flight: u64,
 }
 
 /// The node counts that trial runs substitute for a role with more nodes. Each is 3f + 1, so a
@@ -61,7 +60,7 @@ pub fn forecast(scenario: &Scenario) -> Forecast {
         let servers = u64::from(scenario.servers());
         return Forecast {
             events: requests(scenario) * servers * 4,
-            under_way: u64::from(scenario.clients()) * servers,
+            in_flight: u64::from(scenario.clients()) * servers,
         };
     }
     total(scenario, cost(scenario, World::events))
@@ -135,13 +134,13 @@ fn total(scenario: &Scenario, cost: Cost) -> Forecast {
     let sized = |count: i128| u64::try_from(count).unwrap_or(0);
     Forecast {
         events: sized(operations.min(asked) * cost.events),
-        under_way: sized(at_once.min(asked) * cost.in_flight),
+        in_flight: sized(at_once.min(asked) * cost.in_flight),
     }
 }
 
 /// What an operation costs in this scenario.
 fn cost(scenario: &Scenario, measure: Measure) -> Cost {
-    let membership = scenario.cast;
+    let membership = scenario.membership;
     let largest = (0..membership.roles().len())
         .filter(|role| membership.roles()[*role].serves)
         .max_by_key(|role| membership.count(*role));
@@ -229,7 +228,7 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> C
 fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
     world
         .event_log()
-        .asked
+        .requests
         .get(client)
         .map_or(&[], Vec::as_slice)
 }
@@ -237,7 +236,7 @@ fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
 /// When an operation completed or failed.
 fn ended(asked: &RequestRecord) -> Option<Time> {
     let (answered, failed) = (
-        asked.answered.map(|(at, _)| at),
+        asked.response.map(|(at, _)| at),
         asked.failed.map(|(at, _)| at),
     );
     answered.or(failed)
@@ -255,7 +254,7 @@ fn single_client(scenario: &Scenario, mut membership: Membership) -> Scenario {
     let workload = knob::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
     let workload = knob::with(spec.workload, &workload, CONCURRENCY.name, None);
     Scenario {
-        cast: membership,
+        membership,
         workload: knob::with(spec.workload, &workload, ARRIVALS.name, None),
         settings: spec.with(&scenario.settings, "quorum", None),
         script: Vec::new(),

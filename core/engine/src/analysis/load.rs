@@ -20,7 +20,7 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
     let mut entries = Vec::new();
     for request in issued_requests(world) {
         entries.push(request.at.0 << 2 | REQUEST);
-        entries.extend(request.answered.map(|it| it.0.0 << 2 | RESPONSE));
+        entries.extend(request.response.map(|it| it.0.0 << 2 | RESPONSE));
         entries.extend(request.failed.map(|it| it.0.0 << 2 | FAILURE));
     }
     let (mut meter, now) = (Meter::default(), world.now());
@@ -85,7 +85,7 @@ pub fn overload(world: &dyn World) -> Option<String> {
             "{Who} is overloaded: it still has {count:# message|# messages} to send, which takes {time}."
         }
     };
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("who", node)
         .number("count", usage.queued)
         .text("time", duration(usage.backlog));

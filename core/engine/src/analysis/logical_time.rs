@@ -69,7 +69,7 @@ impl LogicalTime {
     fn add(&mut self, event: &Event) {
         let own = self.by_node[event.node.index()].last().copied();
         let last = own.map_or(0, |stamp| stamp.number);
-        let (number, is_local) = match &event.what {
+        let (number, is_local) = match &event.kind {
             EventKind::Delivered(transit) => {
                 let sent = self.number(transit.from, event.cause);
                 (last.max(sent.unwrap_or(0)) + 1, false)
@@ -86,7 +86,7 @@ impl LogicalTime {
                 }
                 (last + u32::from(with.is_none()), false)
             }
-            EventKind::Happened => {
+            EventKind::Scripted => {
                 self.scripted = Some(event.id);
                 (last + 1, true)
             }
@@ -111,7 +111,7 @@ impl LogicalTime {
         let count = self.by_node[node].len();
         self.vectors[node].truncate(count - 1);
         let mut vector = self.vectors[node].last().copied().unwrap_or_default();
-        if let EventKind::Delivered(transit) = &event.what {
+        if let EventKind::Delivered(transit) = &event.kind {
             let sent = self.kept_vector(transit.from, event.cause);
             for (own, sent) in vector.iter_mut().zip(sent.unwrap_or_default()) {
                 *own = (*own).max(*sent);
@@ -185,13 +185,13 @@ pub fn name_of(
     scenario: &Scenario,
 ) -> Option<&'static str> {
     let own = event_log.event(stamp.event)?;
-    let received = matches!(own.what, EventKind::Delivered(_));
+    let received = matches!(own.kind, EventKind::Delivered(_));
     let cause = |event: &Event| event_log.event(event.cause);
     let mut event = if received { cause(own)? } else { own };
-    if matches!(event.what, EventKind::Sent { .. }) {
+    if matches!(event.kind, EventKind::Sent { .. }) {
         event = cause(event)?;
     }
-    let (EventKind::Happened, EventKind::Ordered(index)) = (&event.what, &cause(event)?.what)
+    let (EventKind::Scripted, EventKind::ActionStarted(index)) = (&event.kind, &cause(event)?.kind)
     else {
         return None;
     };

@@ -32,13 +32,19 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
         let end = scenario.until;
         return Some(t!("No effect: the run ends before it, at {end}.", end));
     }
-    if let Some(idle) = log.idle.get(&index) {
+    if let Some(idle) = log.no_effect.get(&index) {
         return Some(idle.why().into());
     }
-    let mut parameters = action.fault.knobs.iter();
-    let asks =
-        parameters.any(|parameter| parameter.takes == ParameterType::Node(NodeFilter::Asking));
-    if asks && scenario.cast.matching(NodeFilter::Asking).next().is_none() {
+    let mut parameters = action.fault.parameters.iter();
+    let asks = parameters
+        .any(|parameter| parameter.value_type == ParameterType::Node(NodeFilter::Requesting));
+    if asks
+        && scenario
+            .membership
+            .matching(NodeFilter::Requesting)
+            .next()
+            .is_none()
+    {
         return Some(t!("No effect: there is no client.").into());
     }
     let everybody = usize::from(scenario.total_nodes());

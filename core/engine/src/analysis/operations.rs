@@ -43,7 +43,7 @@ impl<'a> Operations<'a> {
     pub const fn new(scenario: &'a Scenario, run: Option<&'a EventLog>) -> Self {
         Self {
             spec: scenario.spec,
-            membership: &scenario.cast,
+            membership: &scenario.membership,
             run,
         }
     }
@@ -70,7 +70,7 @@ impl<'a> Operations<'a> {
         );
         let client = [transit.from, transit.to]
             .into_iter()
-            .find(|it| self.membership.role(*it).asks);
+            .find(|it| self.membership.role(*it).issues_requests);
         match (about, client) {
             (About::Request, Some(client)) => Some(Op::plain(client, label.sequence as u32, false)),
             (About::Request | About::Number, _) => self.run?.value(label.digest)?.first().copied(),
@@ -95,7 +95,11 @@ impl<'a> Operations<'a> {
     /// from 1, taking the clients in turn and skipping the script's values.
     #[must_use]
     pub fn value(&self, client: NodeId, number: u32) -> u64 {
-        let asking = || self.membership.role_ranges().filter(|(role, _)| role.asks);
+        let asking = || {
+            self.membership
+                .role_ranges()
+                .filter(|(role, _)| role.issues_requests)
+        };
         let first = asking().next().map_or(0, |(_, nodes)| nodes.start);
         let end = asking().last().map_or(0, |(_, nodes)| nodes.end);
         let place = u64::from(client.0.saturating_sub(first));
@@ -172,7 +176,7 @@ impl<'a> Operations<'a> {
 
     /// The operation as the run issued it, if it reads or writes a key.
     fn keyed(&self, op: Op) -> Option<Op> {
-        let asked = self.run?.asked.get(op.client.index())?;
+        let asked = self.run?.requests.get(op.client.index())?;
         let issued = asked.get((op.number as usize).checked_sub(1)?)?.op;
         (issued.number == op.number && self.spec.stores_keys()).then_some(issued)
     }

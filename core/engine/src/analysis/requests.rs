@@ -54,7 +54,7 @@ impl Requests {
         all.asked = all.unsent;
         for request in issued_requests(world) {
             all.asked += 1;
-            if let Some((at, _)) = request.answered.filter(|it| it.0 <= now) {
+            if let Some((at, _)) = request.response.filter(|it| it.0 <= now) {
                 all.answered += 1;
                 all.last_response = all.last_response.max(Some(at));
                 let latency = (at.since(request.at), request.at, request.op.client);
@@ -79,7 +79,7 @@ fn per_client(world: &dyn World) -> usize {
 pub fn planned(world: &dyn World, client: NodeId) -> usize {
     let mut script = world.scenario().script.iter();
     match script.any(FaultInjection::prolongs_workload) {
-        true => world.asked(client) + world.requests_left(client),
+        true => world.request_count(client) + world.requests_left(client),
         false => per_client(world),
     }
 }
@@ -88,7 +88,7 @@ pub fn planned(world: &dyn World, client: NodeId) -> usize {
 #[doc(hidden)]
 #[must_use]
 pub fn all_planned(world: &dyn World) -> usize {
-    let clients = world.scenario().cast.matching(NodeFilter::Asking);
+    let clients = world.scenario().membership.matching(NodeFilter::Requesting);
     clients.fold(0, |sum, client| sum.saturating_add(planned(world, client)))
 }
 
@@ -120,7 +120,7 @@ pub(crate) fn waiting_clients(world: &dyn World) -> Vec<NodeId> {
 /// Whether an honest client is down with a request open. Like the [`unissued`] ones, such a request
 /// does not count under a steady load, unless no client is left to keep the load up.
 pub(crate) fn are_abandoned(world: &dyn World) -> bool {
-    let mut clients = world.scenario().cast.matching(NodeFilter::Asking);
+    let mut clients = world.scenario().membership.matching(NodeFilter::Requesting);
     if is_steady(world) && clients.any(|client| world.node_status(client).up) {
         return false;
     }
@@ -132,12 +132,12 @@ pub(crate) fn are_abandoned(world: &dyn World) -> bool {
 /// Whether the workload or the script has work that is still to come.
 pub(super) fn are_more_planned(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let mut clients = scenario.cast.matching(NodeFilter::Asking);
+    let mut clients = scenario.membership.matching(NodeFilter::Requesting);
     let mut later = scenario
         .script
         .iter()
         .filter(|action| action.at >= world.now());
-    clients.any(|client| world.asked(client) < planned(world, client))
+    clients.any(|client| world.request_count(client) < planned(world, client))
         || later.any(|action| action.kind() == ActionKind::Input)
 }
 
@@ -163,8 +163,8 @@ pub fn unissued(world: &dyn World) -> usize {
         return 0;
     }
     let each = per_client(world);
-    let clients = world.scenario().cast.matching(NodeFilter::Asking);
+    let clients = world.scenario().membership.matching(NodeFilter::Requesting);
     let clients = clients.filter(|it| each < STEADY_LOAD && world.node_status(*it).honest);
-    let left = |client| planned(world, client).saturating_sub(world.asked(client));
+    let left = |client| planned(world, client).saturating_sub(world.request_count(client));
     clients.map(left).sum()
 }

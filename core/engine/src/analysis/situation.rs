@@ -51,7 +51,7 @@ impl<'a> Violation<'a> {
         });
         violations
             .filter(counts)
-            .max_by_key(|it| it.property.gravity)
+            .max_by_key(|it| it.property.severity)
     }
 
     /// The gravest that [may lead](Self::may_lead).

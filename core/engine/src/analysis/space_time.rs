@@ -33,8 +33,7 @@ pub struct Grid {
     /// The distance between adjacent lanes.
     pub gap: f64,
     /// The nodes, which determine the order of the lanes.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
 }
 
 impl Grid {
@@ -47,7 +46,7 @@ impl Grid {
     /// The y coordinate of a node's lane.
     #[must_use]
     pub fn y(&self, node: NodeId) -> f64 {
-        self.top + f64::from(self.cast.lane(node)) * self.gap
+        self.top + f64::from(self.membership.lane(node)) * self.gap
     }
 
     /// The last instant.
@@ -102,7 +101,7 @@ impl Arrow {
     /// The arrow that ends at an event, if that is a delivery or a drop.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let (transit, lost) = match &event.what {
+        let (transit, lost) = match &event.kind {
             EventKind::Delivered(transit) => (transit, None),
             EventKind::Dropped(transit, reason) => (transit, Some(*reason)),
             _ => return None,
@@ -121,8 +120,7 @@ pub enum Kind {
     /// A node reached a tentative protocol state, which may still change.
     Reached(&'static str),
     /// A node reached a final protocol state, such as committed.
-    #[doc(alias = "Final")]
-    Firm(&'static str),
+    Final(&'static str),
     /// A value was executed; holds the system's term for that.
     Executed(&'static str),
     /// A client accepted a response.
@@ -132,11 +130,9 @@ pub enum Kind {
     /// A timer expired.
     Timeout,
     /// A script action started or ended.
-    #[doc(alias = "Action")]
-    Order,
+    Action,
     /// A property was violated.
-    #[doc(alias = "Violated")]
-    Broken,
+    Violated,
     /// Any other `Claim` of a node, such as a suspicion; exports have no text for it.
     Noted,
 }
@@ -146,12 +142,12 @@ impl Kind {
     #[must_use]
     pub fn name(self) -> String {
         match self {
-            Self::Reached(stage) | Self::Firm(stage) | Self::Executed(stage) => t(stage).into(),
+            Self::Reached(stage) | Self::Final(stage) | Self::Executed(stage) => t(stage).into(),
             Self::Answered => t!("response accepted").into(),
             Self::Entered(round) => t!("new {round}", round),
             Self::Timeout => t!("timer expired").into(),
-            Self::Order => t!("fault or action").into(),
-            Self::Broken => t!("property violated").into(),
+            Self::Action => t!("fault or action").into(),
+            Self::Violated => t!("property violated").into(),
             Self::Noted => t!("other").into(),
         }
     }
@@ -159,7 +155,7 @@ impl Kind {
     /// Whether it deserves a note in diagrams that have space for only a few.
     #[must_use]
     pub const fn notable(self) -> bool {
-        !matches!(self, Self::Reached(_) | Self::Firm(_) | Self::Noted)
+        !matches!(self, Self::Reached(_) | Self::Final(_) | Self::Noted)
     }
 }
 
@@ -183,16 +179,16 @@ impl Marker {
     #[must_use]
     pub fn of(event: &Event, scenario: &Scenario) -> Option<Self> {
         let mut node = Some(event.node);
-        let kind = match &event.what {
+        let kind = match &event.kind {
             EventKind::Claimed(claim) => claimed(claim, scenario)?,
             EventKind::TimerFired { .. } => Kind::Timeout,
-            EventKind::Ordered(index) | EventKind::Lifted(index) => {
+            EventKind::ActionStarted(index) | EventKind::ActionEnded(index) => {
                 // Skip an action whose target, such as `leader`, matched no node.
                 let action = scenario.script.get(*index as usize);
                 node = action.filter(|it| it.is_resolved())?.args.node("node");
-                Kind::Order
+                Kind::Action
             }
-            EventKind::Broken { .. } => Kind::Broken,
+            EventKind::Violated { .. } => Kind::Violated,
             _ => return None,
         };
         Some(Self {
@@ -200,7 +196,7 @@ impl Marker {
             at: event.at,
             node,
             kind,
-            over: matches!(event.what, EventKind::Lifted(_)),
+            over: matches!(event.kind, EventKind::ActionEnded(_)),
         })
     }
 }
@@ -210,8 +206,8 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
     Some(match claim {
         Claim::Reached { stage, .. } => {
             let stage = spec.stages.get(usize::from(*stage))?;
-            match stage.firm {
-                true => Kind::Firm(spec.word(stage.name)),
+            match stage.is_final {
+                true => Kind::Final(spec.word(stage.name)),
                 false => Kind::Reached(spec.word(stage.name)),
             }
         }
@@ -221,15 +217,15 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
             Kind::Entered(spec.entered_word().unwrap_or(text!("round")))
         }
         Claim::Entered { .. } => return None,
-        Claim::GaveUp { .. }
-        | Claim::TookOver { .. }
+        Claim::RoundChangeRequested { .. }
+        | Claim::StateTransferred { .. }
         | Claim::RolledBack { .. }
         | Claim::Failed { .. }
         | Claim::Worked { .. }
         | Claim::SetClock { .. }
         | Claim::Suspects { .. }
         | Claim::Voted { .. }
-        | Claim::Erased { .. } => Kind::Noted,
+        | Claim::Truncated { .. } => Kind::Noted,
     })
 }
 
@@ -257,7 +253,7 @@ pub fn stage_labels<'a>(
 /// The text that a system writes at the marker of one event, if any.
 #[must_use]
 pub fn stage_label(event: &Event, scenario: &Scenario) -> Option<String> {
-    match &event.what {
+    match &event.kind {
         EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
             (scenario.spec.extensions().mark)(*stage, *label)
         }
@@ -286,17 +282,15 @@ pub fn marker_texts(
         })
     };
     let twice = |marker_texts: String| (marker_texts.clone(), marker_texts);
-    Some(match &event.what {
+    Some(match &event.kind {
         EventKind::Claimed(claim) => claim_texts(claim, scenario)?,
         EventKind::TimerFired { timer } => {
             let timer = scenario.spec.word(timer);
             (t(timer).to_owned(), t!("{timer} timer expired", timer))
         }
-        EventKind::Ordered(index) => twice(title(*index)?),
-        EventKind::Lifted(index) => twice(t!("end: {order}", order = title(*index)?)),
-        EventKind::Broken {
-            promise: property, ..
-        } => {
+        EventKind::ActionStarted(index) => twice(title(*index)?),
+        EventKind::ActionEnded(index) => twice(t!("end: {order}", order = title(*index)?)),
+        EventKind::Violated { property, .. } => {
             let name = properties.get(usize::from(*property))?.promise.name;
             let name = scenario.spec.property_title(name);
             (name.clone(), t!("{name} is violated", name))
@@ -307,7 +301,7 @@ pub fn marker_texts(
 
 fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
     let kind = claimed(claim, scenario)?;
-    if let (Claim::Reached { stage, label, .. }, Kind::Reached(name) | Kind::Firm(name)) =
+    if let (Claim::Reached { stage, label, .. }, Kind::Reached(name) | Kind::Final(name)) =
         (claim, kind)
         && let Some(mark) = (scenario.spec.extensions().mark)(*stage, *label)
     {
@@ -318,7 +312,7 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
         return Some((mark, description));
     }
     Some(match (claim, kind) {
-        (Claim::Reached { label, .. }, Kind::Reached(stage) | Kind::Firm(stage)) => (
+        (Claim::Reached { label, .. }, Kind::Reached(stage) | Kind::Final(stage)) => (
             label.sequence.to_string(),
             format!("{} {}", t(stage), label.sequence),
         ),
@@ -362,7 +356,7 @@ mod tests {
             width: 100.0,
             top: 20.0,
             gap: 10.0,
-            cast: Membership::with_default_counts(&[Role::SERVES, Role::CLIENT]),
+            membership: Membership::with_default_counts(&[Role::SERVES, Role::CLIENT]),
         };
         assert_eq!((grid.y(NodeId(4)), grid.y(NodeId(0))), (20.0, 30.0));
         assert_eq!(grid.x(Time(6_000)), 90.0);

@@ -10,12 +10,15 @@ use crate::world::World;
 #[must_use]
 pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
     let scenario = world.scenario();
-    if scenario.quorums().is_none() || scenario.clients() == 0 || scenario.cast.is_client(node) {
+    if scenario.quorums().is_none()
+        || scenario.clients() == 0
+        || scenario.membership.is_client(node)
+    {
         return None;
     }
     let mut decided = world.event_log().decided.iter().rev();
     let last = decided.find(|(_, it)| it.at <= at).map_or(0, |it| *it.0);
-    Some(world.sketch(node).done < last)
+    Some(world.summary(node).done < last)
 }
 
 /// Whether a server that lost state in a restart has since executed all that was decided before.

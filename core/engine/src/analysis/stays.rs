@@ -33,7 +33,7 @@ pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
             .is_some_and(|action| action.fault.name == names::CRASH)
     };
     for event in events {
-        let leaving = match &event.what {
+        let leaving = match &event.kind {
             EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.enter => {
                 open.iter_mut().for_each(|stay| stay.overlaps = true);
                 open.push(Stay {
@@ -46,8 +46,8 @@ pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
             EventKind::Claimed(Claim::Reached { stage, .. }) if *stage == stages.exit => {
                 Some(event.node)
             }
-            EventKind::WornOut => Some(event.node),
-            EventKind::Ordered(index) if is_crash(*index as usize) => {
+            EventKind::RandomCrash => Some(event.node),
+            EventKind::ActionStarted(index) if is_crash(*index as usize) => {
                 Marker::of(event, scenario).and_then(|it| it.node)
             }
             _ => None,

@@ -47,7 +47,6 @@ pub struct Verdict {
     /// What the run has shown.
     pub status: Status,
     /// Whether theory guarantees it in this run.
-    #[doc(alias = "guarantee")]
     pub given: Guarantee,
 }
 
@@ -57,7 +56,7 @@ pub fn verdicts(world: &dyn World) -> Vec<Verdict> {
     let assumptions = FaultAssumptions::of(world);
     let verdict = |(index, property): (usize, &PropertyStatus)| {
         let guarantee = assumptions.guarantee(property.promise);
-        let status = match (property.holds(), property.judged) {
+        let status = match (property.holds(), property.checked) {
             (false, _) => Status::Violated,
             (true, true) => Status::Holds,
             (true, false) => {
@@ -128,7 +127,7 @@ pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
     let ends = issued_requests(world).filter_map(|request| request.end().filter(|at| *at <= now));
     let since = ends.fold(oldest, Time::max);
     let (waited, alert) = (now.since(since), obstacle(world));
-    let overdue = (scenario.spec.answers_within)(scenario).is_some_and(|bound| waited > bound);
+    let overdue = (scenario.spec.response_bound)(scenario).is_some_and(|bound| waited > bound);
     let stuck = alert.is_some() && waited >= SHORTEST_STALL;
     (world.is_drained() || overdue || stuck).then(|| Stall {
         since,

@@ -168,7 +168,7 @@ pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
         !world.node_status(node).up
             || lasting.any(|(_, action)| action.is_failure() && action.subjects().contains(&node))
     };
-    scenario.cast.is_client(node)
+    scenario.membership.is_client(node)
         && (0..scenario.servers()).all(|server| !network.connected(node, NodeId(server)))
         && is_struck()
 }
@@ -186,7 +186,7 @@ pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> boo
 #[must_use]
 pub fn is_advancing(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let (Some(quorums), [_, later @ ..]) = (scenario.quorums(), scenario.spec.path) else {
+    let (Some(quorums), [_, later @ ..]) = (scenario.quorums(), scenario.spec.normal_path) else {
         return false;
     };
     let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
@@ -196,8 +196,8 @@ pub fn is_advancing(world: &dyn World) -> bool {
         found = found
             || kinds >> it.transit.kind & 1 == 1
                 && it.lost.is_none()
-                && it.lands < Time::NEVER
-                && (has_quorum || scenario.cast.is_client(it.transit.to))
+                && it.arrives_at < Time::NEVER
+                && (has_quorum || scenario.membership.is_client(it.transit.to))
                 && [it.transit.from, it.transit.to]
                     .iter()
                     .all(|it| Condition::of(world, *it).is_correct());
@@ -227,7 +227,11 @@ pub fn shortage(
     });
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
     let (count, n, needed) = (roll.answering(), roll.members.len(), roll.needed);
-    let many = world.scenario().cast.role(roll.members.first()?.0).nouns();
+    let many = world
+        .scenario()
+        .membership
+        .role(roll.members.first()?.0)
+        .nouns();
     let lies = |it: &(NodeId, Presence)| {
         it.1 == Presence::Traitor && Condition::of(world, it.0).takes_part()
     };

@@ -37,7 +37,7 @@ pub const ACCOUNTABLE_SAFETY: Property = Property::builder("accountable-safety")
     });
 
 fn intact_disks(assumptions: &FaultAssumptions) -> Guarantee {
-    match assumptions.forgetful {
+    match assumptions.state_loss_count {
         0 => Guarantee::Promised,
         _ => Guarantee::NotNow(
             t!("A node that has lost writes to its disk may contradict itself, like a traitor.")
@@ -53,7 +53,7 @@ pub fn accountable_safety(assumptions: &FaultAssumptions) -> Guarantee {
     if quorums.overlap() <= 0 {
         let why = t!("Two quorums need not intersect, so a fork needs no culprit.");
         Guarantee::Never(why.into())
-    } else if assumptions.traitors >= quorums.quorum {
+    } else if assumptions.byzantine >= quorums.quorum {
         let why = t!("The traitors alone are a quorum, and need not show anybody their evidence.");
         Guarantee::NotNow(why.into())
     } else {
@@ -117,7 +117,7 @@ impl Checker for NoFalseAccusation {
         }
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let witness = |proof: &Proof| Witness {
             at: proof.at,
             nodes: vec![proof.culprit],
@@ -125,13 +125,13 @@ impl Checker for NoFalseAccusation {
             values: Vec::new(),
             says: t!(
                 "{who} is not Byzantine, but its messages show an offence: {offence}",
-                who = context.cast.name(proof.culprit),
+                who = context.membership.name(proof.culprit),
                 offence = t(proof.offence.title)
             ),
         };
         Some(Evaluation {
-            judged: self.0.has_evidence,
-            breaks: self.0.false_accusations.iter().map(witness).collect(),
+            checked: self.0.has_evidence,
+            violations: self.0.false_accusations.iter().map(witness).collect(),
         })
     }
 
@@ -162,7 +162,7 @@ impl Checker for AccountableSafety {
         self.is_over = status.is_over;
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         let (culprits, needed) = (self.findings.culprits, self.needed);
         let is_short = culprits.len() < needed;
         let fork = self.findings.fork.filter(|_| self.is_over || !is_short);
@@ -178,8 +178,8 @@ impl Checker for AccountableSafety {
             ),
         };
         Some(Evaluation {
-            judged: fork.is_some(),
-            breaks: Vec::from_iter(fork.filter(|_| is_short).map(witness)),
+            checked: fork.is_some(),
+            violations: Vec::from_iter(fork.filter(|_| is_short).map(witness)),
         })
     }
 

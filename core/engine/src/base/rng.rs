@@ -23,8 +23,7 @@ pub enum Stream {
     /// Random choices of the protocol at each node.
     Nodes = 6,
     /// Times of random crashes and repairs; the fault's index is mixed in.
-    #[doc(alias = "RandomCrashes")]
-    Wear = 7,
+    RandomCrashes = 7,
 }
 
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;

@@ -52,11 +52,9 @@ pub const REPLY_QUORUM: Parameter = Parameter::setting(
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LivenessExpectation {
     /// Guaranteed.
-    #[doc(alias = "Guaranteed")]
-    Promised,
+    Guaranteed,
     /// Not guaranteed while the network is partitioned.
-    #[doc(alias = "NotWhilePartitioned")]
-    NotWhileCut,
+    NotWhilePartitioned,
     /// Not guaranteed.
     None,
 }
@@ -67,56 +65,43 @@ pub struct FaultAssumptions {
     /// The quorum sizes; all nodes if the system uses no quorums.
     pub quorums: Quorums,
     /// Whether the system uses quorums. If not, no guarantee depends on them.
-    #[doc(alias = "uses_quorums")]
-    pub by_votes: bool,
+    pub uses_quorums: bool,
     /// The noun for a server, singular and plural.
     pub names: (&'static str, &'static str),
     /// Byzantine servers that are not merely silent.
-    #[doc(alias = "active_byzantine")]
-    pub liars: u32,
+    pub active_byzantine: u32,
     /// All Byzantine servers, silent ones included.
-    #[doc(alias = "byzantine")]
-    pub traitors: u32,
+    pub byzantine: u32,
     /// Servers that lost persistent state in a restart and are not among the `liars`.
-    #[doc(alias = "state_loss_count")]
-    pub forgetful: u32,
+    pub state_loss_count: u32,
     /// The servers that `forgetful` counts.
-    #[doc(alias = "state_loss_nodes")]
-    pub forgot: Vec<NodeId>,
+    pub state_loss_nodes: Vec<NodeId>,
     /// Whether any server lost persistent state in a restart, Byzantine ones included.
     pub lost: bool,
     /// Non-Byzantine servers that are down.
-    #[doc(alias = "down")]
-    pub gone: u32,
+    pub down: u32,
     /// Whether any fault other than crashes and Byzantine nodes has acted, even if it has ended.
     pub disturbed: bool,
     /// Whether the script has requested a membership change.
     pub changed: bool,
     /// The upper bound on message latency without faults, with the load's queues; `None` if there is none.
-    #[doc(alias = "max_latency")]
-    pub slowest: Option<Span>,
+    pub max_latency: Option<Span>,
     /// How many servers have a clock that has drifted or was set.
-    #[doc(alias = "faulty_clocks")]
-    pub adrift: u32,
+    pub faulty_clocks: u32,
     /// Correct servers that are up, not silenced, and have lost no state.
-    #[doc(alias = "available")]
-    pub left: u32,
+    pub available: u32,
     /// The size of the largest fully connected group found among the servers that `left` counts.
-    #[doc(alias = "largest_connected")]
-    pub together: u32,
+    pub largest_connected: u32,
     /// The names of the behaviours of Byzantine clients.
-    #[doc(alias = "client_behaviours")]
-    pub askers_lie: Vec<&'static str>,
+    pub client_behaviours: Vec<&'static str>,
     /// The nodes and their roles.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
     /// The system's settings, with defaults filled in.
     pub settings: Args,
     /// The workload, with defaults filled in.
     pub workload: Args,
     /// Why the settings void all guarantees of the protocol, if they do.
-    #[doc(alias = "void_reason")]
-    pub broken: Option<&'static str>,
+    pub void_reason: Option<&'static str>,
     /// Whether channels are FIFO.
     pub is_fifo: bool,
     /// What the faults have done, if these are the assumptions of a run.
@@ -149,35 +134,35 @@ impl FaultAssumptions {
         }
         Self {
             quorums: scenario.votes(),
-            by_votes: scenario.quorums().is_some(),
+            uses_quorums: scenario.quorums().is_some(),
             names: names(scenario),
-            liars: active_byzantine,
-            traitors: byzantine,
-            forgetful: state_loss_nodes.len() as u32,
-            forgot: state_loss_nodes,
+            active_byzantine,
+            byzantine,
+            state_loss_count: state_loss_nodes.len() as u32,
+            state_loss_nodes,
             lost,
-            gone: down,
+            down,
             disturbed: acted.iter().any(|it| disturbs(it.action)),
             changed: acted.iter().any(|it| {
-                let mut parameters = it.action.fault.knobs.iter();
-                parameters.any(|parameter| parameter.takes == ParameterType::Members)
+                let mut parameters = it.action.fault.parameters.iter();
+                parameters.any(|parameter| parameter.value_type == ParameterType::Members)
             }),
-            slowest: scenario
+            max_latency: scenario
                 .latency
                 .upper_bound()
                 .map(|it| it + scenario.excused_wait(world.queueing().0)),
-            adrift: faulty_clocks,
-            left: correct.len() as u32,
-            together: largest_connected(world, &correct),
-            askers_lie: (scenario.servers()..scenario.total_nodes())
+            faulty_clocks,
+            available: correct.len() as u32,
+            largest_connected: largest_connected(world, &correct),
+            client_behaviours: (scenario.servers()..scenario.total_nodes())
                 .filter_map(|client| scenario.behaviour_of(NodeId(client), now))
                 .collect(),
-            cast: scenario.cast,
+            membership: scenario.membership,
             settings: scenario.settings.clone(),
             workload: scenario.workload.clone(),
             is_fifo: scenario.is_fifo(),
             history: History::default(),
-            broken: void_reason(scenario).or_else(|| {
+            void_reason: void_reason(scenario).or_else(|| {
                 is_corruption_unbounded(scenario, &acted, now).then_some(UNDETECTED_CORRUPTION)
             }),
         }
@@ -197,28 +182,28 @@ impl FaultAssumptions {
         let available = quorums.n.saturating_sub(active_byzantine);
         Self {
             quorums,
-            by_votes: scenario.quorums().is_some(),
+            uses_quorums: scenario.quorums().is_some(),
             names: names(scenario),
-            liars: active_byzantine,
-            traitors: active_byzantine,
-            forgetful: 0,
-            forgot: Vec::new(),
+            active_byzantine,
+            byzantine: active_byzantine,
+            state_loss_count: 0,
+            state_loss_nodes: Vec::new(),
             lost: false,
-            gone: 0,
+            down: 0,
             disturbed: false,
             changed: false,
-            slowest: scenario
+            max_latency: scenario
                 .latency
                 .upper_bound()
                 .map(|it| it + scenario.processing()),
-            adrift: 0,
-            left: available,
-            together: available,
-            askers_lie: Vec::new(),
-            cast: scenario.cast,
+            faulty_clocks: 0,
+            available,
+            largest_connected: available,
+            client_behaviours: Vec::new(),
+            membership: scenario.membership,
             settings: scenario.settings.clone(),
             workload: scenario.workload.clone(),
-            broken: void_reason(scenario),
+            void_reason: void_reason(scenario),
             is_fifo: scenario.is_fifo(),
             history: History::default(),
         }
@@ -227,7 +212,7 @@ impl FaultAssumptions {
     /// Whether theory guarantees a property under these assumptions.
     #[must_use]
     pub fn guarantee(&self, property: &Property) -> Guarantee {
-        match self.broken {
+        match self.void_reason {
             Some(why) => Guarantee::Never(t(why).into()),
             None => self.allowing_for_overload(property),
         }
@@ -236,24 +221,26 @@ impl FaultAssumptions {
     /// How many servers may contradict their earlier messages.
     #[must_use]
     pub const fn unreliable(&self) -> u32 {
-        self.liars + self.forgetful
+        self.active_byzantine + self.state_loss_count
     }
 
     /// Whether agreement is guaranteed.
     #[must_use]
     pub const fn safe(&self) -> bool {
-        !self.by_votes || self.quorums.safe_with(self.unreliable())
+        !self.uses_quorums || self.quorums.safe_with(self.unreliable())
     }
 
     /// Whether liveness is guaranteed.
     #[must_use]
     pub const fn progress(&self) -> LivenessExpectation {
-        if !self.by_votes {
-            return LivenessExpectation::Promised;
+        if !self.uses_quorums {
+            return LivenessExpectation::Guaranteed;
         }
-        match (self.safe(), self.quorums.live_with(self.left)) {
-            (true, true) if self.quorums.live_with(self.together) => LivenessExpectation::Promised,
-            (true, true) => LivenessExpectation::NotWhileCut,
+        match (self.safe(), self.quorums.live_with(self.available)) {
+            (true, true) if self.quorums.live_with(self.largest_connected) => {
+                LivenessExpectation::Guaranteed
+            }
+            (true, true) => LivenessExpectation::NotWhilePartitioned,
             _ => LivenessExpectation::None,
         }
     }
@@ -262,7 +249,7 @@ impl FaultAssumptions {
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
-        warnings.extend(self.broken.map(|why| t(why).into()));
+        warnings.extend(self.void_reason.map(|why| t(why).into()));
         warnings.extend(self.safety_warning());
         if self.safe() {
             warnings.extend(self.liveness_warning());
@@ -317,7 +304,8 @@ impl FaultAssumptions {
     fn reply_warning(&self) -> Option<String> {
         let template = "A client accepts {answers:# reply|# matching replies}, and the Byzantine nodes alone can \
             send that many.";
-        (self.by_votes && self.liars >= self.accepted_replies()).then(|| self.render(template))
+        (self.uses_quorums && self.active_byzantine >= self.accepted_replies())
+            .then(|| self.render(template))
     }
 
     /// How many matching replies convince a client: f + 1, or a quorum if that is smaller or the
@@ -334,7 +322,11 @@ impl FaultAssumptions {
     /// The warning that two quorums may overlap only in unreliable nodes, although standard
     /// Byzantine quorums would tolerate that many.
     const fn small_overlap_template(&self) -> &'static str {
-        match (self.quorums.overlap(), self.liars, self.forgetful) {
+        match (
+            self.quorums.overlap(),
+            self.active_byzantine,
+            self.state_loss_count,
+        ) {
             (1, 1, 0) => {
                 "Two quorums of {quorum} out of {n} may overlap in a single {one}, which may be the \
                     Byzantine one: correct {many} may execute different requests."
@@ -370,7 +362,7 @@ impl FaultAssumptions {
 
     /// The safety warning for more unreliable nodes than standard quorums tolerate.
     const fn too_many_faults_template(&self) -> &'static str {
-        match (self.liars, self.forgetful) {
+        match (self.active_byzantine, self.state_loss_count) {
             (_, 0) => {
                 "With {liars:# Byzantine node|# Byzantine nodes} among {n}, two quorums may overlap only in \
                     Byzantine nodes: correct {many} may execute different requests."
@@ -391,11 +383,11 @@ impl FaultAssumptions {
     /// the count that is shown, which is that of `analysis::voters`.
     fn liveness_warning(&self) -> Option<String> {
         let template = match self.progress() {
-            LivenessExpectation::Promised => return None,
-            LivenessExpectation::NotWhileCut => {
+            LivenessExpectation::Guaranteed => return None,
+            LivenessExpectation::NotWhilePartitioned => {
                 "No quorum of {quorum} is fully connected, so liveness is not guaranteed."
             }
-            LivenessExpectation::None if self.left == 0 => {
+            LivenessExpectation::None if self.available == 0 => {
                 "No correct {one} is available, and a quorum needs {quorum}: nothing can be committed."
             }
             LivenessExpectation::None => {
@@ -409,15 +401,19 @@ impl FaultAssumptions {
     /// Fills a template with the numbers of this run.
     fn render(&self, template: &str) -> String {
         let (one, many) = self.names;
-        let state_loss_nodes = if self.forgetful == 1 { one } else { many };
+        let state_loss_nodes = if self.state_loss_count == 1 {
+            one
+        } else {
+            many
+        };
         let shared = self.quorums.overlap().unsigned_abs();
-        let fields = Fields::new(&self.cast)
+        let fields = Fields::new(&self.membership)
             .number("n", self.quorums.n)
             .number("quorum", self.quorums.quorum)
             .number("answers", self.accepted_replies())
             .number("shared", shared)
-            .number("liars", self.liars)
-            .number("forgetful", self.forgetful)
+            .number("liars", self.active_byzantine)
+            .number("forgetful", self.state_loss_count)
             .text("forgot", state_loss_nodes)
             .text("one", one)
             .text("many", many);
@@ -427,12 +423,12 @@ impl FaultAssumptions {
 
 /// Why a setting turns the protocol into a variant without guarantees, if one does.
 fn void_reason(scenario: &Scenario) -> Option<&'static str> {
-    let mut parameters = scenario.spec.knobs.iter();
+    let mut parameters = scenario.spec.parameters.iter();
     let set = parameters.find(|parameter| match parameter.name {
         removable::SETTING => removable::removed(&scenario.settings).is_some(),
-        name => !parameter.breaks.is_empty() && scenario.settings.flag(name),
+        name => !parameter.voids_guarantees.is_empty() && scenario.settings.flag(name),
     });
-    set.map(|parameter| parameter.breaks)
+    set.map(|parameter| parameter.voids_guarantees)
 }
 
 /// Whether undetected corruption affects all nodes' messages, or more nodes than quorums tolerate.
@@ -478,11 +474,11 @@ fn disturbs(action: &FaultInjection) -> bool {
         Family::Byzantine | Family::Control => false,
         // A fault with a duration ends eventually, and a restarted node has missed messages.
         Family::Node => {
-            fault.lasts
+            fault.has_duration
                 || fault
-                    .knobs
+                    .parameters
                     .iter()
-                    .any(|parameter| parameter.takes == ParameterType::Disk)
+                    .any(|parameter| parameter.value_type == ParameterType::Disk)
         }
         _ => true,
     }
@@ -500,7 +496,7 @@ fn largest_connected(world: &dyn World, correct: &[NodeId]) -> u32 {
     let side = |node: &NodeId| world.node_status(*node).side;
     let mut impairments = world.impairments().into_iter();
     // A cut that holds back some kinds of message shows as a slow link, but is severed.
-    let broken = impairments.any(|i| matches!(i.ill, LinkFaultKind::Cut | LinkFaultKind::Lossy))
+    let broken = impairments.any(|i| matches!(i.kind, LinkFaultKind::Cut | LinkFaultKind::Lossy))
         || (world.ongoing_faults().iter()).any(|(_, action)| action.fault.name == names::CUT);
     if !broken && correct.iter().all(|node| side(node).is_none()) {
         return correct.len() as u32;

@@ -108,13 +108,13 @@ impl<'a> Struck<'a> {
                 let is_in_effect = match action.fault.name {
                     names::WEAR => false,
                     names::CRASH => !world.node_status(node).up && !is_restarted(node, action.at),
-                    _ => action.is_failure() && action.fault.lasts && ended.is_none(),
+                    _ => action.is_failure() && action.fault.has_duration && ended.is_none(),
                 };
                 all.extend(is_in_effect.then_some((node, action.at)));
             }
         }
         Self {
-            cast: &world.scenario().cast,
+            cast: &world.scenario().membership,
             all,
         }
     }
@@ -152,7 +152,7 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub const fn with_former_fault_model(mut self) -> Self {
-        self.cast.has_former_fault_model = true;
+        self.membership.has_former_fault_model = true;
         self
     }
 
@@ -160,6 +160,6 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub const fn has_former_fault_model(&self) -> bool {
-        self.cast.has_former_fault_model
+        self.membership.has_former_fault_model
     }
 }

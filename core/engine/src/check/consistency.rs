@@ -43,7 +43,7 @@ impl Operation {
     #[doc(hidden)]
     pub fn of(asked: &RequestRecord, now: Time) -> Self {
         let RequestRecord { op, at, .. } = *asked;
-        let answered = asked.answered.filter(|(at, _)| *at <= now);
+        let answered = asked.response.filter(|(at, _)| *at <= now);
         Self {
             client: op.client,
             number: op.number,
@@ -76,8 +76,7 @@ impl Operation {
 pub enum Model {
     /// Linearizability: each operation appears to take effect at one instant between its invocation
     /// and its response (Herlihy & Wing, TOPLAS 1990).
-    #[doc(alias = "Linearizable")]
-    Atomic,
+    Linearizable,
     /// Sequential consistency: some total order respects each client's program order (Lamport, IEEE
     /// Transactions on Computers 1979). Checked per key, not across keys.
     Sequential,
@@ -91,7 +90,7 @@ pub enum Model {
 impl Model {
     /// All models, strongest first.
     pub const ALL: [Self; 4] = [
-        Self::Atomic,
+        Self::Linearizable,
         Self::Sequential,
         Self::Regular,
         Self::Eventual,
@@ -101,7 +100,7 @@ impl Model {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Atomic => text!("linearizable"),
+            Self::Linearizable => text!("linearizable"),
             Self::Sequential => text!("sequential"),
             Self::Regular => text!("regular"),
             Self::Eventual => text!("eventual"),
@@ -164,7 +163,7 @@ fn check_key(history: &[Operation], places: &[usize], model: Model) -> Conforman
         Err(read) => return Conformance::Fails(vec![read]),
     };
     let witness = match model {
-        Model::Atomic => blocks
+        Model::Linearizable => blocks
             .find_cycle(history)
             .or_else(|| stale_reads(history, places, &blocks).next()),
         Model::Sequential => order::find_cycle(history, places, &blocks),
@@ -282,7 +281,7 @@ pub const fn has_siblings(result: u64) -> bool {
 pub fn of_run(world: &dyn World) -> Vec<Operation> {
     let now = world.now();
     let several = |(at, result): (Time, u64)| at <= now && has_siblings(result);
-    let single = issued_requests(world).filter(|asked| !asked.answered.is_some_and(several));
+    let single = issued_requests(world).filter(|asked| !asked.response.is_some_and(several));
     let mut history: Vec<Operation> = single.map(|asked| Operation::of(asked, now)).collect();
     if history
         .iter()

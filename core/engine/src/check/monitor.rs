@@ -39,12 +39,12 @@ impl Monitor {
         let properties = scenario.properties();
         let standing = |property: &'static Property| PropertyStatus {
             promise: property,
-            judged: false,
+            checked: false,
             witnesses: Vec::new(),
         };
         let mut listeners: [Vec<u8>; ClaimFilter::COUNT] = Default::default();
         for (index, property) in properties.clone().enumerate() {
-            for filter in property.hears {
+            for filter in property.claims {
                 listeners[*filter as usize].push(index as u8);
             }
         }
@@ -52,13 +52,13 @@ impl Monitor {
             statuses: properties.clone().map(standing).collect(),
             claim_witness_counts: vec![0; properties.clone().count()],
             checkers: properties
-                .map(|property| (property.judge)(scenario))
+                .map(|property| (property.checker)(scenario))
                 .collect(),
             listeners,
             violations: Vec::new(),
             unused: Vec::new(),
             honest: vec![true; scenario.node_capacity().into()],
-            membership: scenario.cast,
+            membership: scenario.membership,
             last_change: Time::ZERO,
         }
     }
@@ -153,8 +153,8 @@ impl Monitor {
 
     /// Notifies the checkers of a client request.
     pub(crate) fn on_request(&mut self, op: Op, now: Time) {
-        for &index in &self.listeners[ClaimFilter::Asked as usize] {
-            self.checkers[usize::from(index)].asked(op, now);
+        for &index in &self.listeners[ClaimFilter::Requested as usize] {
+            self.checkers[usize::from(index)].on_request(op, now);
         }
     }
 
@@ -173,21 +173,21 @@ impl Monitor {
         let mut context = CheckContext {
             now,
             node,
-            cast: self.membership,
+            membership: self.membership,
             honest: &self.honest,
-            standing: executed,
-            chronicle: event_log,
+            executed,
+            event_log,
             breaks: Vec::new(),
         };
         let checkers = self.checkers.as_mut_slice();
         let statuses = &mut self.statuses[..checkers.len()];
         for &index in &self.listeners[ClaimFilter::of(claim) as usize] {
             let place = usize::from(index);
-            statuses[place].judged = true;
+            statuses[place].checked = true;
             checkers[place].claim(claim, &mut context);
             if !context.breaks.is_empty() {
                 if self.claim_witness_counts[place] >= MAX_WITNESSES {
-                    context.chronicle.note_later_violation(now, node);
+                    context.event_log.note_later_violation(now, node);
                 }
                 let new = store_witnesses(
                     &mut statuses[place],
@@ -206,26 +206,26 @@ impl Monitor {
     pub(crate) fn evaluate(
         &mut self,
         (now, bound, status): (Time, Option<Span>, &RunStatus),
-        (asked, waiting): (&[u32], &[u32]),
+        (request_counts, waiting): (&[u32], &[u32]),
         event_log: &EventLog,
     ) {
         let context = EvaluationContext {
             now,
-            cast: self.membership,
+            membership: self.membership,
             last_change: self.last_change,
             bound,
-            asked,
+            request_counts,
             waiting,
-            chronicle: event_log,
+            event_log,
         };
         let all = self.statuses.iter_mut().zip(&mut self.checkers);
         for ((standing, checker), kept) in all.zip(&self.claim_witness_counts) {
             checker.observe(status);
-            if let Some(evaluation) = checker.settle(&context) {
+            if let Some(evaluation) = checker.evaluate(&context) {
                 // Receiving a `Claim` does not by itself mark the property as checked.
-                standing.judged = evaluation.judged || *kept > 0;
+                standing.checked = evaluation.checked || *kept > 0;
                 standing.witnesses.truncate(*kept);
-                standing.witnesses.extend(evaluation.breaks);
+                standing.witnesses.extend(evaluation.violations);
             }
         }
     }

@@ -29,41 +29,36 @@ pub struct Property {
     /// Its name, such as `agreement`.
     pub name: &'static str,
     /// Its statement, in one sentence.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// Paper and section.
     pub source: &'static str,
     /// Severity: of several simultaneous violations, the highest is reported first.
-    #[doc(alias = "severity")]
-    pub gravity: u8,
+    pub severity: u8,
     /// Whether theory guarantees it under the given fault assumptions.
-    #[doc(alias = "guarantee")]
-    pub given: fn(&FaultAssumptions) -> Guarantee,
+    pub guarantee: fn(&FaultAssumptions) -> Guarantee,
     /// The kinds of `Claim` (a node's report about itself) that its checker receives.
-    #[doc(alias = "claims")]
-    pub hears: &'static [ClaimFilter],
+    pub claims: &'static [ClaimFilter],
     /// Creates its checker for a run.
-    #[doc(alias = "checker")]
-    pub judge: fn(&Scenario) -> Box<dyn Checker>,
+    pub checker: fn(&Scenario) -> Box<dyn Checker>,
 }
 
 impl Property {
     // These adapt a common property to one system. A new one begins with `Property::builder`.
     setters! {
-        name => name: &'static str,
-        description => says: &'static str,
-        source => source: &'static str,
-        severity => gravity: u8,
-        guarantee => given: fn(&FaultAssumptions) -> Guarantee,
-        claims => hears: &'static [ClaimFilter],
-        checker => judge: fn(&Scenario) -> Box<dyn Checker>,
+        name: &'static str,
+        description: &'static str,
+        source: &'static str,
+        severity: u8,
+        guarantee: fn(&FaultAssumptions) -> Guarantee,
+        claims: &'static [ClaimFilter],
+        checker: fn(&Scenario) -> Box<dyn Checker>,
     }
 
     /// Whether the property is evaluated only against the current state, and subscribes to no
     /// `Claim`.
     #[must_use]
     pub const fn is_state_based(&self) -> bool {
-        self.hears.is_empty()
+        self.claims.is_empty()
     }
 }
 
@@ -77,7 +72,6 @@ impl Debug for Property {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Guarantee {
     /// Guaranteed.
-    #[doc(alias = "Guaranteed")]
     Promised,
     /// Not guaranteed under the faults of this run, with the reason.
     NotNow(String),
@@ -109,18 +103,15 @@ pub enum ClaimFilter {
     Reached,
     /// [`Claim::Applied`].
     Applied,
-    /// [`Claim::TookOver`].
-    #[doc(alias = "StateTransferred")]
-    TookOver,
+    /// [`Claim::StateTransferred`].
+    StateTransferred,
     /// [`Claim::RolledBack`].
     RolledBack,
-    /// [`Claim::GaveUp`].
-    #[doc(alias = "RoundChangeRequested")]
-    GaveUp,
+    /// [`Claim::RoundChangeRequested`].
+    RoundChangeRequested,
     /// [`Claim::Entered`].
     Entered,
     /// [`Claim::Answered`].
-    #[doc(alias = "Completed")]
     Answered,
     /// [`Claim::Suspects`].
     Suspects,
@@ -132,17 +123,15 @@ pub enum ClaimFilter {
     SetClock,
     /// [`Claim::Voted`].
     Voted,
-    /// [`Claim::Erased`].
-    #[doc(alias = "Truncated")]
-    Erased,
-    /// A client request rather than a `Claim`; passed to [`Checker::asked`].
-    #[doc(alias = "Requested")]
-    Asked,
+    /// [`Claim::Truncated`].
+    Truncated,
+    /// A client request rather than a `Claim`; passed to [`Checker::on_request`].
+    Requested,
 }
 
 impl ClaimFilter {
     /// The number of variants.
-    pub(crate) const COUNT: usize = Self::Asked as usize + 1;
+    pub(crate) const COUNT: usize = Self::Requested as usize + 1;
 
     /// The filter that matches this `Claim`.
     #[must_use]
@@ -150,9 +139,9 @@ impl ClaimFilter {
         match claim {
             Claim::Reached { .. } => Self::Reached,
             Claim::Applied { .. } => Self::Applied,
-            Claim::TookOver { .. } => Self::TookOver,
+            Claim::StateTransferred { .. } => Self::StateTransferred,
             Claim::RolledBack { .. } => Self::RolledBack,
-            Claim::GaveUp { .. } => Self::GaveUp,
+            Claim::RoundChangeRequested { .. } => Self::RoundChangeRequested,
             Claim::Entered { .. } => Self::Entered,
             Claim::Answered { .. } => Self::Answered,
             Claim::Suspects { .. } => Self::Suspects,
@@ -160,7 +149,7 @@ impl ClaimFilter {
             Claim::Worked { .. } => Self::Worked,
             Claim::SetClock { .. } => Self::SetClock,
             Claim::Voted { .. } => Self::Voted,
-            Claim::Erased { .. } => Self::Erased,
+            Claim::Truncated { .. } => Self::Truncated,
         }
     }
 }
@@ -173,19 +162,15 @@ pub struct CheckContext<'a> {
     /// The node that reported the `Claim`.
     pub node: NodeId,
     /// The nodes, their roles and their names.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
     /// Per node, whether it is correct (not Byzantine) so far.
     pub honest: &'a [bool],
     /// The node's executions that survive the rollback, in order; set only for
     /// [`Claim::RolledBack`].
-    #[doc(alias = "executed")]
-    pub standing: &'a [Executed],
+    pub executed: &'a [Executed],
     /// The event log of the run.
-    #[doc(alias = "event_log")]
-    pub chronicle: &'a mut EventLog,
+    pub event_log: &'a mut EventLog,
     /// Output: the violations found.
-    #[doc(alias = "violations")]
     pub breaks: Vec<Witness>,
 }
 
@@ -204,8 +189,7 @@ pub struct EnvironmentChange<'a> {
     pub now: Time,
     /// Whether no network, clock, machine or load fault is active, and no node is Byzantine.
     /// The checkers of a programmable system count its Byzantine nodes themselves.
-    #[doc(alias = "fault_free")]
-    pub quiet: bool,
+    pub fault_free: bool,
     /// The servers that are down.
     pub down: &'a [NodeId],
     /// The total work queued or in progress at nodes, in systems that model work.
@@ -218,20 +202,17 @@ pub struct EvaluationContext<'a> {
     /// The current time.
     pub now: Time,
     /// The nodes, their roles and their names.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
     /// The time of the last [`EnvironmentChange`].
     pub last_change: Time,
     /// The bound on response time from the last change on, if theory guarantees one.
     pub bound: Option<Span>,
     /// Each node's number of requests; 0 for one that is down or Byzantine.
-    #[doc(alias = "request_counts")]
-    pub asked: &'a [u32],
+    pub request_counts: &'a [u32],
     /// Each node's queue length according to its summary, in systems that model work.
     pub waiting: &'a [u32],
     /// The event log of the run.
-    #[doc(alias = "event_log")]
-    pub chronicle: &'a EventLog,
+    pub event_log: &'a EventLog,
 }
 
 /// Tells how long a node has been able to work with a quorum, whatever happens to the other nodes.
@@ -298,9 +279,8 @@ pub trait Checker {
     /// A boxed clone.
     fn boxed(&self) -> Box<dyn Checker>;
 
-    /// Called for each client request, if the property subscribes to [`ClaimFilter::Asked`].
-    #[doc(alias = "on_request")]
-    fn asked(&mut self, _op: Op, _now: Time) {}
+    /// Called for each client request, if the property subscribes to [`ClaimFilter::Requested`].
+    fn on_request(&mut self, _op: Op, _now: Time) {}
 
     /// Called when a script action begins or ends, and on a random crash or repair.
     fn changed(&mut self, _change: &EnvironmentChange<'_>) {}
@@ -345,15 +325,14 @@ pub trait Checker {
     /// Select the facts of a type with `downcast_ref`.
     fn informed(&mut self, _now: Time, _node: NodeId, _fact: &dyn Any) {}
 
-    /// Called before each [`Self::settle`].
+    /// Called before each [`Self::evaluate`].
     fn observe(&mut self, _status: &RunStatus) {}
 
     /// Evaluates the property against the current state, and returns the current violations.
     ///
     /// `None` for properties that are checked only in `claim`. Violations found there are always
     /// kept.
-    #[doc(alias = "evaluate")]
-    fn settle(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
         None
     }
 
@@ -388,11 +367,9 @@ impl Clone for Box<dyn Checker> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Evaluation {
     /// Whether there was anything to check.
-    #[doc(alias = "checked")]
-    pub judged: bool,
+    pub checked: bool,
     /// The violations.
-    #[doc(alias = "violations")]
-    pub breaks: Vec<Witness>,
+    pub violations: Vec<Witness>,
 }
 
 /// Evidence of one violation of a property.
@@ -407,7 +384,6 @@ pub struct Witness {
     /// The names of the conflicting values.
     pub values: Vec<String>,
     /// What happened, as a clause without initial capital or full stop.
-    #[doc(alias = "description")]
     pub says: String,
 }
 
@@ -415,11 +391,9 @@ pub struct Witness {
 #[derive(Clone, Debug)]
 pub struct PropertyStatus {
     /// The property.
-    #[doc(alias = "property")]
     pub promise: &'static Property,
     /// Whether it was checked; an unchecked property is neither satisfied nor violated.
-    #[doc(alias = "checked")]
-    pub judged: bool,
+    pub checked: bool,
     /// Its violations, earliest first; only a few are stored.
     pub witnesses: Vec<Witness>,
 }
@@ -434,14 +408,14 @@ impl PropertyStatus {
     /// Whether it was checked and has no violation.
     #[must_use]
     pub fn is_satisfied(&self) -> bool {
-        self.judged && self.holds()
+        self.checked && self.holds()
     }
 }
 
 impl PartialEq for PropertyStatus {
     fn eq(&self, other: &Self) -> bool {
         self.promise.name == other.promise.name
-            && self.judged == other.judged
+            && self.checked == other.checked
             && self.witnesses == other.witnesses
     }
 }

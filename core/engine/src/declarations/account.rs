@@ -69,7 +69,7 @@ impl Step {
     #[must_use]
     pub fn naming(at: Time, sentence: Rendered) -> Self {
         let mut step = Self::new(at, sentence.text);
-        for (_, value) in sentence.told {
+        for (_, value) in sentence.values {
             if let Arg::Nodes(nodes) = value {
                 step.nodes.extend(nodes);
             }
@@ -80,12 +80,12 @@ impl Step {
     /// A step about an event: its nodes, and its message if it has one.
     #[must_use]
     pub fn about(event: &Event, scenario: &Scenario, sentence: String) -> Self {
-        let (nodes, messages) = match &event.what {
+        let (nodes, messages) = match &event.kind {
             EventKind::Sent { message, .. } => (vec![event.node], vec![*message]),
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                 (vec![transit.from, transit.to], vec![transit.message])
             }
-            EventKind::Ordered(index) => {
+            EventKind::ActionStarted(index) => {
                 let target = scenario.script[*index as usize].args.node("node");
                 (Vec::from_iter(target), Vec::new())
             }
@@ -102,7 +102,7 @@ impl Step {
     #[must_use]
     pub fn with_messages(mut self, world: &dyn World, test: &dyn Fn(&Transit) -> bool) -> Self {
         for event in &world.event_log().events {
-            if let EventKind::Delivered(transit) | EventKind::Dropped(transit, _) = &event.what
+            if let EventKind::Delivered(transit) | EventKind::Dropped(transit, _) = &event.kind
                 && test(transit)
             {
                 self.messages.push(transit.message);
@@ -199,13 +199,13 @@ impl Trigger {
     pub fn is(self, event: &Event, world: &dyn World) -> bool {
         let scenario = world.scenario();
         let kind_name = |kind: u8| scenario.spec.kinds[usize::from(kind)].name;
-        match (self, &event.what) {
+        match (self, &event.kind) {
             (Self::Start, _) => true,
             (Self::Where(test), _) => test(event, world),
-            (Self::Rule(name), EventKind::Because(rule, _)) => rule.name == name,
+            (Self::Rule(name), EventKind::RuleApplied(rule, _)) => rule.name == name,
             (Self::Send(name), EventKind::Sent { kind, .. }) => kind_name(*kind) == name,
             (Self::Loss(name), EventKind::Dropped(lost, _)) => kind_name(lost.kind) == name,
-            (Self::Action(name), EventKind::Ordered(index)) => {
+            (Self::Action(name), EventKind::ActionStarted(index)) => {
                 let action = scenario.script.get(*index as usize);
                 action.is_some_and(|action| action.fault.name == name)
             }

@@ -85,7 +85,7 @@ impl Occasion {
         let mut actions = Vec::new();
         for entry in &(self.script)(scenario) {
             let action = action_from_value(entry, scenario, "").ok();
-            let is_client = |node| scenario.cast.is_client(node);
+            let is_client = |node| scenario.membership.is_client(node);
             actions.extend(action.filter(|it| !it.args.node("node").is_some_and(is_client)));
         }
         actions
@@ -130,7 +130,9 @@ impl Occasion {
 fn set_clients(scenario: &mut Scenario, count: Option<u16>) {
     let roles = scenario.spec.roles;
     let last = roles.len() - 1;
-    let membership = scenario.cast.with(last, count.unwrap_or(roles[last].usual));
+    let membership = scenario
+        .membership
+        .with(last, count.unwrap_or(roles[last].default_count));
     let (changed, lost) = resized(scenario, membership, &[]);
     if lost.is_empty() {
         *scenario = changed;
@@ -148,7 +150,7 @@ impl Traitors {
                 Self::LedBy(leader) if rank == 0 => leader(scenario),
                 Self::Last | Self::LedBy(_) => servers - rank,
             });
-            let allows = |filter| scenario.cast.allows(node, filter);
+            let allows = |filter| scenario.membership.allows(node, filter);
             let fits = node.0 < servers && allows(filter) && allows(NodeFilter::Corruptible);
             if fits && chosen.len() < count && !chosen.contains(&node) {
                 chosen.push(node);
@@ -161,7 +163,7 @@ impl Traitors {
 /// The actions that make servers Byzantine from the start.
 fn corruptions(scenario: &Scenario) -> impl Iterator<Item = &FaultInjection> {
     let script = scenario.script.iter();
-    script.filter(|action| is_initial_corruption(action, &scenario.cast))
+    script.filter(|action| is_initial_corruption(action, &scenario.membership))
 }
 
 impl Attacks {
@@ -210,7 +212,7 @@ impl Attacks {
     pub fn without_traitors(&self, scenario: &Scenario) -> Scenario {
         let mut changed = tolerance::lowered(scenario);
         let script = &mut changed.script;
-        script.retain(|action| !is_initial_corruption(action, &scenario.cast));
+        script.retain(|action| !is_initial_corruption(action, &scenario.membership));
         if let Some(Args(args)) = corruptions(scenario).next().map(|it| &it.args)
             && let Some(Value::Name(behaviour)) = args.get("behaviour")
         {
@@ -293,7 +295,7 @@ impl Attacks {
         (role, count): (usize, u16),
         weight_lists: &[&'static str],
     ) -> Scenario {
-        let resize = |it: &Scenario| resized(it, it.cast.with(role, count), weight_lists).0;
+        let resize = |it: &Scenario| resized(it, it.membership.with(role, count), weight_lists).0;
         match self.recognize(scenario) {
             Some((traitors, behaviour)) if scenario.spec.roles[role].serves => {
                 let plain = resize(&self.without_traitors(scenario));

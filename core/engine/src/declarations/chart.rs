@@ -34,8 +34,7 @@ pub struct Chart {
     /// Its display name.
     pub title: &'static str,
     /// The question that it answers.
-    #[doc(alias = "question")]
-    pub asks: &'static str,
+    pub question: &'static str,
     /// Its data source.
     pub plot: Source,
 }
@@ -47,15 +46,15 @@ impl Chart {
         Self {
             name,
             title: name,
-            asks: "",
+            question: "",
             plot,
         }
     }
 
     setters! {
-        title => title: &'static str,
-        question => asks: &'static str,
-        plot => plot: Source,
+        title: &'static str,
+        question: &'static str,
+        plot: Source,
     }
 }
 
@@ -99,16 +98,14 @@ pub struct Key {
     /// Its name in the legend.
     pub name: &'static str,
     /// Its style.
-    #[doc(alias = "style")]
-    pub look: Look,
+    pub style: Look,
 }
 
 /// A chart of a run so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plot {
     /// A caption of one or two sentences.
-    #[doc(alias = "caption")]
-    pub says: String,
+    pub caption: String,
     /// The data to draw.
     pub shape: Shape,
 }
@@ -173,8 +170,7 @@ pub struct Curves {
     /// The vertical axis.
     pub y: Axis,
     /// Whether the vertical axis is logarithmic (base 10).
-    #[doc(alias = "logarithmic")]
-    pub tenfold: bool,
+    pub logarithmic: bool,
     /// The lines.
     pub curves: Vec<Curve>,
     /// Labelled positions on the horizontal axis.

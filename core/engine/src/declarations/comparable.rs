@@ -60,8 +60,7 @@ impl ClassifiedBehaviour {
 pub struct Comparable {
     /// The system's Byzantine behaviours by `Attack`. The first of each class replaces another
     /// system's behaviour of that class in a comparison.
-    #[doc(alias = "behaviours")]
-    pub lies: &'static [ClassifiedBehaviour],
+    pub behaviours: &'static [ClassifiedBehaviour],
     /// What its message count and latency include besides the work for requests; may be empty.
     pub overhead: &'static str,
     /// Its presets that open side by side, each with the name of the other system.
@@ -71,7 +70,7 @@ pub struct Comparable {
 impl Comparable {
     /// No metadata: behaviours are matched by name only.
     pub const NONE: Self = Self {
-        lies: &[],
+        behaviours: &[],
         overhead: "",
         pairings: &[],
     };
@@ -85,7 +84,7 @@ impl Comparable {
     /// The classification of the behaviour with this name, if there is one.
     #[must_use]
     pub fn classify(&self, behaviour: &str) -> Option<ClassifiedBehaviour> {
-        let mut behaviours = self.lies.iter();
+        let mut behaviours = self.behaviours.iter();
         behaviours.find(|lie| lie.behaviour == behaviour).copied()
     }
 }

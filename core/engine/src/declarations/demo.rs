@@ -97,7 +97,7 @@ impl Slider {
 /// Whether a node applies the rule with this name.
 #[must_use]
 pub fn applies_rule(event: &Event, name: &str) -> bool {
-    matches!(event.what, EventKind::Because(rule, _) if rule.name == name)
+    matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == name)
 }
 
 /// The demos of a loaded system.

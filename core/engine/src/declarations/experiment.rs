@@ -175,7 +175,7 @@ fn injection(document: Value, scenario: &Scenario) -> Option<Plan> {
         .iter()
         .rev()
         .take_while(|action| action.fault.name != names::HEAL);
-    let is_active = new.fault.lasts
+    let is_active = new.fault.has_duration
         && active.any(|old| {
             old.until.is_none()
                 && (old.fault.name, &old.unbound().args) == (new.fault.name, &new.args)
@@ -231,7 +231,7 @@ pub fn is_at_start(world: &dyn World) -> bool {
 #[must_use]
 pub fn has_leader(world: &dyn World) -> bool {
     let mut servers = (0..world.scenario().servers()).map(NodeId);
-    servers.any(|node| world.node_status(node).up && world.sketch(node).leads)
+    servers.any(|node| world.node_status(node).up && world.summary(node).leads)
 }
 
 /// Whether at least a fifth of the planned requests are still to be issued.
@@ -279,7 +279,7 @@ pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
 #[doc(hidden)]
 #[must_use]
 pub fn is_scripted(scenario: &Scenario, name: &str, role: usize) -> bool {
-    let nodes = scenario.cast.nodes_of(role);
+    let nodes = scenario.membership.nodes_of(role);
     scenario.script.iter().any(|it| {
         it.fault.name == name && (it.args.node("node")).is_some_and(|it| nodes.contains(&it.0))
     })
@@ -293,7 +293,7 @@ pub fn on_spare(scenario: &Scenario, name: &str, role: usize) -> Option<Value> {
 
 /// The last node of a role that the script does not name.
 fn spare(scenario: &Scenario, role: usize) -> Option<u16> {
-    let mut nodes = scenario.cast.nodes_of(role);
+    let mut nodes = scenario.membership.nodes_of(role);
     nodes.rfind(|node| !is_named(scenario, NodeId(*node)))
 }
 

@@ -99,12 +99,12 @@ impl<'a> Violation<'a> {
         let (witness, log) = (status.witnesses.get(index)?, &world.event_log().events);
         let past = &log[..event_index(log, world.events())];
         let past = &past[..past.partition_point(|it| it.at <= witness.at)];
-        let broken = EventKind::Broken {
-            promise: property as u8,
+        let broken = EventKind::Violated {
+            property: property as u8,
             witness: index as u32,
         };
         let mut instant = past.iter().rev().take_while(|it| it.at == witness.at);
-        let cause = instant.find(|it| it.what == broken).map(|it| it.cause);
+        let cause = instant.find(|it| it.kind == broken).map(|it| it.cause);
         let end = cause.map_or(past.len(), |id| event_index(past, id + 1));
         Some(Self {
             world,
@@ -155,7 +155,7 @@ impl<'a> Violation<'a> {
     /// The short name of a node.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        self.world.scenario().cast.short(node)
+        self.world.scenario().membership.short(node)
     }
 
     /// The recent events up to the violation, oldest first.
@@ -212,7 +212,7 @@ impl<'a> Violation<'a> {
 }
 
 fn claim_of(event: &Event) -> Option<(&Event, &Claim)> {
-    match &event.what {
+    match &event.kind {
         EventKind::Claimed(claim) => Some((event, claim)),
         _ => None,
     }

@@ -106,8 +106,8 @@ fn until_response<E>(
     finish: &impl Fn(&Scenario) -> Result<Box<dyn World>, E>,
 ) -> Result<Option<Traffic>, E> {
     let world = finish(scenario)?;
-    let requests = world.event_log().asked.iter().flatten();
-    let Some(until) = requests.filter_map(|it| Some(it.answered?.0)).min() else {
+    let requests = world.event_log().requests.iter().flatten();
+    let Some(until) = requests.filter_map(|it| Some(it.response?.0)).min() else {
         return Ok(None);
     };
     let shortened = Scenario {

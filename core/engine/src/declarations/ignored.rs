@@ -58,8 +58,8 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
         }
     }
     let mut sizes = Args::default();
-    for (role, nodes) in scenario.cast.role_ranges() {
-        if nodes.len() != usize::from(role.usual) {
+    for (role, nodes) in scenario.membership.role_ranges() {
+        if nodes.len() != usize::from(role.default_count) {
             sizes
                 .0
                 .insert(role.plural, Value::Number(nodes.len() as i64));
@@ -134,8 +134,9 @@ fn unmet(
 /// The faults that miss a message because an action of the same instant sends it before they begin.
 fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
     let script = &scenario.script;
-    let is_fault =
-        |action: &FaultInjection| action.fault.lasts || action.fault.family == Family::Byzantine;
+    let is_fault = |action: &FaultInjection| {
+        action.fault.has_duration || action.fault.family == Family::Byzantine
+    };
     let may_send = |action: &FaultInjection| !is_fault(action) && action.fault.name != names::CRASH;
     // A fault that follows a heal is not meant to be healed, so it is never moved before one.
     let sender_before = |late: usize| {
@@ -169,7 +170,7 @@ fn in_flight(scenario: &Scenario, at: Time) -> Option<u64> {
     world.run_until(at, MAX_STEPS).then_some(())?;
     world.in_flight(&mut |it| {
         let link = u64::from(it.transit.from.0) << 16 | u64::from(it.transit.to.0);
-        let fate = mix(it.lands.0 ^ u64::from(it.lost.is_some()) << 63);
+        let fate = mix(it.arrives_at.0 ^ u64::from(it.lost.is_some()) << 63);
         if it.transit.sent == at {
             sum = sum.wrapping_add(mix(link ^ fate));
         }

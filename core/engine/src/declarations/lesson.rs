@@ -9,18 +9,14 @@ pub struct Reason {
     /// The kind of message, by its name.
     pub kind: &'static str,
     /// The explanation for this scenario.
-    #[doc(alias = "explanation")]
-    pub says: fn(&Scenario) -> String,
+    pub explanation: fn(&Scenario) -> String,
 }
 
 impl Reason {
     /// The explanation for the message kind with this name.
     #[must_use]
     pub const fn new(kind: &'static str, explanation: fn(&Scenario) -> String) -> Self {
-        Self {
-            kind,
-            says: explanation,
-        }
+        Self { kind, explanation }
     }
 }
 

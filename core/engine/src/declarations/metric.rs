@@ -23,8 +23,7 @@ pub struct Metric {
     /// Its display name.
     pub title: &'static str,
     /// A one-sentence description.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// Its unit.
     pub unit: Unit,
     /// Computes it; `None` if there is nothing to measure yet.
@@ -42,16 +41,16 @@ impl Metric {
         Self {
             name,
             title: name,
-            says: "",
+            description: "",
             unit,
             measure,
         }
     }
 
     setters! {
-        title => title: &'static str,
-        description => says: &'static str,
-        measure => measure: fn(&dyn World) -> Option<f64>,
+        title: &'static str,
+        description: &'static str,
+        measure: fn(&dyn World) -> Option<f64>,
     }
 
     /// Whether it is a time or a share of the responses, which failed requests can make look better.
@@ -111,7 +110,7 @@ impl Unit {
 pub const CULPRITS: Metric = Metric {
     name: "culprits",
     title: "Culprits",
-    says: "The number of nodes that the audit proves faulty. It needs the setting audit.",
+    description: "The number of nodes that the audit proves faulty. It needs the setting audit.",
     unit: Unit::Count,
     measure: |world| audit::of(world).map(|audit| audit.culprits(audit.correct()).len().into()),
 };
@@ -120,7 +119,7 @@ pub const CULPRITS: Metric = Metric {
 pub const ASKED: Metric = Metric {
     name: "asked",
     title: "Requests",
-    says: "Requests that clients have issued.",
+    description: "Requests that clients have issued.",
     unit: Unit::Count,
     measure: |world| Some(issued_requests(world).count() as f64),
 };
@@ -129,7 +128,7 @@ pub const ASKED: Metric = Metric {
 pub const ANSWERED: Metric = Metric {
     name: "answered",
     title: "Responses",
-    says: "Requests for which the client has accepted a response.",
+    description: "Requests for which the client has accepted a response.",
     unit: Unit::Count,
     measure: |world| Some(response_times(world).count() as f64),
 };
@@ -138,7 +137,7 @@ pub const ANSWERED: Metric = Metric {
 pub const FAILED: Metric = Metric {
     name: "failed",
     title: "Failed",
-    says: "Requests that clients gave up on.",
+    description: "Requests that clients gave up on.",
     unit: Unit::Count,
     measure: |world| {
         let by_now = |(at, _): &(_, bool)| *at <= world.now();
@@ -152,7 +151,7 @@ pub const FAILED: Metric = Metric {
 pub const STALE: Metric = Metric {
     name: "stale",
     title: "Stale reads",
-    says: "The fraction of completed reads that returned a value overwritten before the read began.",
+    description: "The fraction of completed reads that returned a value overwritten before the read began.",
     unit: Unit::Share,
     measure: |world| {
         let history = of_run(world);
@@ -167,7 +166,7 @@ pub const STALE: Metric = Metric {
 pub const THROUGHPUT: Metric = Metric {
     name: "answered_per_s",
     title: "Throughput",
-    says: "Responses accepted per second while the load lasts. Start-up and the last requests in \
+    description: "Responses accepted per second while the load lasts. Start-up and the last requests in \
         flight count only in a short run.",
     unit: Unit::PerSecond,
     measure: throughput,
@@ -189,7 +188,7 @@ pub fn throughput_caveat(scenario: &Scenario) -> Option<&'static str> {
 pub const PROCESSOR_UTILIZATION: Metric = Metric {
     name: "processor_utilization",
     title: "Processor utilization",
-    says: "The share of the time in which the busiest server was handling messages, over the same \
+    description: "The share of the time in which the busiest server was handling messages, over the same \
         period as the throughput. It needs a processing time.",
     unit: Unit::Share,
     measure: |world| Some(busiest(world, Device::Processor)?.1.utilization),
@@ -200,7 +199,7 @@ pub const PROCESSOR_UTILIZATION: Metric = Metric {
 pub const UPLINK_UTILIZATION: Metric = Metric {
     name: "uplink_utilization",
     title: "Uplink utilization",
-    says: "The share of the time in which the busiest uplink was sending, over the same period as \
+    description: "The share of the time in which the busiest uplink was sending, over the same period as \
         the throughput. It needs a limited bandwidth.",
     unit: Unit::Share,
     measure: |world| Some(busiest(world, Device::Uplink)?.1.utilization),
@@ -211,7 +210,7 @@ pub const UPLINK_UTILIZATION: Metric = Metric {
 pub const BYTES_PER_ANSWER: Metric = Metric {
     name: "bytes_per_answer",
     title: "Bytes per response",
-    says: "All bytes that servers have sent, signatures included, divided by the number of accepted \
+    description: "All bytes that servers have sent, signatures included, divided by the number of accepted \
         responses. It needs a limited bandwidth.",
     unit: Unit::Count,
     measure: |world| {
@@ -224,7 +223,7 @@ pub const BYTES_PER_ANSWER: Metric = Metric {
 pub const LATENCY_MEAN: Metric = Metric {
     name: "latency_mean_ms",
     title: "Mean latency",
-    says: "The mean time from a client's request until it accepts the response.",
+    description: "The mean time from a client's request until it accepts the response.",
     unit: Unit::Ms,
     measure: |world| {
         let (count, sum) =
@@ -237,7 +236,7 @@ pub const LATENCY_MEAN: Metric = Metric {
 pub const LATENCY_P50: Metric = Metric {
     name: "latency_p50_ms",
     title: "Median latency",
-    says: "The 50th percentile: half of the responses took at most this long.",
+    description: "The 50th percentile: half of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 50),
 };
@@ -246,7 +245,7 @@ pub const LATENCY_P50: Metric = Metric {
 pub const LATENCY_P90: Metric = Metric {
     name: "latency_p90_ms",
     title: "p90 latency",
-    says: "The 90th percentile: 90 % of the responses took at most this long.",
+    description: "The 90th percentile: 90 % of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 90),
 };
@@ -255,7 +254,7 @@ pub const LATENCY_P90: Metric = Metric {
 pub const LATENCY_P99: Metric = Metric {
     name: "latency_p99_ms",
     title: "p99 latency",
-    says: "Tail latency, the 99th percentile: 99 % of the responses took at most this long.",
+    description: "Tail latency, the 99th percentile: 99 % of the responses took at most this long.",
     unit: Unit::Ms,
     measure: |world| percentile(world, 99),
 };
@@ -264,7 +263,7 @@ pub const LATENCY_P99: Metric = Metric {
 pub const MESSAGES_PER_ANSWER: Metric = Metric {
     name: "messages_per_answer",
     title: "Messages per response",
-    says: "All messages sent so far, divided by the number of accepted responses.",
+    description: "All messages sent so far, divided by the number of accepted responses.",
     unit: Unit::Count,
     measure: |world| {
         let answers = response_times(world).count();
@@ -276,7 +275,7 @@ pub const MESSAGES_PER_ANSWER: Metric = Metric {
 pub const DROPPED: Metric = Metric {
     name: "dropped",
     title: "Messages lost",
-    says: "Messages that were lost in transit or discarded on arrival.",
+    description: "Messages that were lost in transit or discarded on arrival.",
     unit: Unit::Count,
     measure: |world| Some(world.stats().dropped.iter().sum::<u64>() as f64),
 };
@@ -285,7 +284,7 @@ pub const DROPPED: Metric = Metric {
 pub const AVAILABILITY: Metric = Metric {
     name: "availability",
     title: "Availability",
-    says: "The fraction of the time from the first request to the last response in which no client \
+    description: "The fraction of the time from the first request to the last response in which no client \
         was waiting for a request that took more than one second.",
     unit: Unit::Share,
     measure: availability,
@@ -297,7 +296,7 @@ fn availability(world: &dyn World) -> Option<f64> {
     let now = world.now();
     let waits = || {
         issued_requests(world)
-            .map(move |it| (it.at.0, it.answered.map_or(now, |(at, _)| at.min(now)).0))
+            .map(move |it| (it.at.0, it.response.map_or(now, |(at, _)| at.min(now)).0))
     };
     let first = waits().map(|(from, _)| from).min()?;
     let last = waits().map(|(_, to)| to).max()?;
@@ -331,7 +330,7 @@ pub const DEFAULTS: &[&Metric] = &[
 pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
     let now = world.now();
     issued_requests(world).filter_map(move |asked| {
-        let (at, _) = asked.answered.filter(|(at, _)| *at <= now)?;
+        let (at, _) = asked.response.filter(|(at, _)| *at <= now)?;
         Some(at.since(asked.at))
     })
 }

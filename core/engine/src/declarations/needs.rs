@@ -76,7 +76,7 @@ pub(super) const OF_ACTIONS: &[Need] = &[
     need(
         &["wear.main_role"],
         &[Condition::When(
-            |it| it.cast.count(it.spec.main_role()) < it.servers(),
+            |it| it.membership.count(it.spec.main_role()) < it.servers(),
             text!("No effect: n counts all servers."),
         )],
     ),
@@ -106,7 +106,7 @@ pub(super) const OF_ACTIONS: &[Need] = &[
 /// A setting, a workload parameter or a role's node count, by name.
 pub(super) fn lookup(scenario: &Scenario, name: &str) -> Option<Value> {
     let given = (scenario.settings.0.get(name)).or_else(|| scenario.workload.0.get(name));
-    let mut roles = scenario.cast.role_ranges();
+    let mut roles = scenario.membership.role_ranges();
     let mut count = || roles.find(|(role, _)| role.plural == name);
     (given.cloned()).or_else(|| count().map(|(_, nodes)| Value::Number(nodes.len() as i64)))
 }

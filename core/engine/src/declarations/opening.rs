@@ -12,8 +12,7 @@ pub struct Opening {
     /// show the system's main idea within ten seconds.
     pub speed: Option<f64>,
     /// A representative instant, in milliseconds, for the thumbnail in the switcher.
-    #[doc(alias = "thumbnail_ms")]
-    pub still_ms: u64,
+    pub thumbnail_ms: u64,
     /// The panel below the animated view of the nodes.
     pub panel: Panel,
     /// The settings listed first, by name: a parameter of the system or of its workload, the plural of a
@@ -38,7 +37,7 @@ impl Opening {
     pub const DEFAULT: Self = Self {
         preset: None,
         speed: None,
-        still_ms: 0,
+        thumbnail_ms: 0,
         panel: Panel::SpaceTime,
         settings: &[],
     };

@@ -250,8 +250,8 @@ impl Bound {
         let behaviours = servers.filter_map(|it| scenario.behaviour_of(it, scenario.until));
         let mut faults =
             FaultAssumptions::with_byzantine(scenario, behaviours.clone().count() as u32);
-        faults.liars = behaviours.filter(|it| *it != SILENT.name).count() as u32;
-        Self::by_formula(n, faults.traitors, factor, extra).by_quorums(&faults)
+        faults.active_byzantine = behaviours.filter(|it| *it != SILENT.name).count() as u32;
+        Self::by_formula(n, faults.byzantine, factor, extra).by_quorums(&faults)
     }
 
     /// The bound at the present instant of a run, with the nodes that are absent then. Its sentences
@@ -300,12 +300,12 @@ impl Bound {
             return self;
         };
         let (faults, spec) = (FaultAssumptions::of(world), world.scenario().spec);
-        let (f, others) = (faults.traitors + faults.gone, faults.gone);
+        let (f, others) = (faults.byzantine + faults.down, faults.down);
         if others == 0 {
             return self;
         }
         // The algorithm may be configured for fewer than n allows.
-        let main = spec.promises.first().filter(|_| !spec.is_programmable());
+        let main = spec.properties.first().filter(|_| !spec.is_programmable());
         let holds = f <= most && main.is_none_or(|it| faults.guarantee(it).is_guaranteed());
         Self {
             threshold: Some(most.saturating_sub(others)),
@@ -320,8 +320,8 @@ impl Bound {
 
     /// Lets the quorums decide, and keeps the formula's sentence where it tells the same.
     fn by_quorums(self, faults: &FaultAssumptions) -> Self {
-        let (Quorums { n, quorum, .. }, left) = (faults.quorums, faults.left);
-        let holds = faults.progress() == LivenessExpectation::Promised;
+        let (Quorums { n, quorum, .. }, left) = (faults.quorums, faults.available);
+        let holds = faults.progress() == LivenessExpectation::Guaranteed;
         let description = if holds == self.holds {
             self.description
         } else if holds {
@@ -416,5 +416,6 @@ fn too_few(left: u32, quorum: u32) -> String {
 #[must_use]
 pub fn byzantine_count(scenario: &Scenario) -> u32 {
     let all = scenario.byzantine_by(Time::ZERO);
-    all.filter(|node| !scenario.cast.is_client(*node)).count() as u32
+    all.filter(|node| !scenario.membership.is_client(*node))
+        .count() as u32
 }

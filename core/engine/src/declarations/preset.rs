@@ -13,7 +13,6 @@ pub struct Preset {
     /// Its section of the preset gallery.
     pub chapter: Chapter,
     /// A description of one or two sentences.
-    #[doc(alias = "description")]
     pub story: &'static str,
     /// What to watch for, in a line.
     pub watch: &'static str,
@@ -39,8 +38,7 @@ pub enum Chapter {
     /// Network partitions.
     Partitions,
     /// Byzantine faults that the protocol tolerates.
-    #[doc(alias = "Byzantine")]
-    Traitors,
+    Byzantine,
     /// More faults than the protocol tolerates.
     BeyondTheBound,
 }
@@ -55,7 +53,7 @@ impl Chapter {
             Self::Omissions => "Omission failures",
             Self::Timing => "Timing and delays",
             Self::Partitions => "Network partitions",
-            Self::Traitors => "Byzantine faults, tolerated",
+            Self::Byzantine => "Byzantine faults, tolerated",
             Self::BeyondTheBound => "Beyond the guarantees",
         }
     }
@@ -65,7 +63,6 @@ impl Chapter {
 #[derive(Clone, Copy, Debug)]
 pub struct Expect {
     /// The properties that are violated; all others hold.
-    #[doc(alias = "violates")]
     pub breaks: &'static [&'static str],
     /// The minimum and maximum number of requests answered.
     pub answered: (usize, usize),

@@ -67,7 +67,7 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// The actions that a system accepts, in menu order: its own come first.
 pub fn of(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
-    let shared = ALL.iter().filter(|fault| (fault.fits)(spec));
+    let shared = ALL.iter().filter(|fault| (fault.applies_to)(spec));
     spec.extensions().actions.iter().chain(shared).copied()
 }
 
@@ -86,13 +86,13 @@ const OLD_MESSAGES: Parameter = Parameter::optional(
 
 const CLIENT: Parameter = Parameter::optional(
     "client",
-    ParameterType::Node(NodeFilter::Asking),
+    ParameterType::Node(NodeFilter::Requesting),
     "Which client. Default: the first.",
 );
 
 /// The client that [`CLIENT`] selects; `None` if there are no clients.
 fn client(scope: &Scope<'_>) -> Option<NodeId> {
-    let first = scope.cast.matching(NodeFilter::Asking).next();
+    let first = scope.membership.matching(NodeFilter::Requesting).next();
     scope.args.node("client").or(first)
 }
 
@@ -197,7 +197,7 @@ fn add_link_rule(
     effect: LinkEffect,
 ) {
     network.add_link_rule(LinkRule {
-        order: scope.order,
+        action: scope.action_index,
         from,
         to,
         kinds: scope.kind_mask("kinds"),

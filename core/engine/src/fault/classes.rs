@@ -8,11 +8,9 @@ pub struct Failure {
     /// Its name in textbooks.
     pub title: &'static str,
     /// A description of the failure.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// How other nodes can distinguish it from the other classes, if at all.
-    #[doc(alias = "detection")]
-    pub told_apart: &'static str,
+    pub detection: &'static str,
 }
 
 /// All classes, from the mildest to the most severe.
@@ -31,64 +29,64 @@ pub const ALL: &[Failure] = &[
 #[doc(hidden)]
 pub const FAIL_STOP: Failure = Failure {
     title: "Crash (fail-stop)",
-    says: "A node crashes and stays down.",
-    told_apart: "Other nodes see only that its messages stop. In an asynchronous network, they cannot \
+    description: "A node crashes and stays down.",
+    detection: "Other nodes see only that its messages stop. In an asynchronous network, they cannot \
         distinguish it from a slow node.",
 };
 
 #[doc(hidden)]
 pub const FAIL_RESTART: Failure = Failure {
     title: "Fail-restart",
-    says: "A node crashes and restarts from the state on its disk.",
-    told_apart: "Its messages resume, but its state may be stale. Other nodes cannot see which state it lost.",
+    description: "A node crashes and restarts from the state on its disk.",
+    detection: "Its messages resume, but its state may be stale. Other nodes cannot see which state it lost.",
 };
 
 #[doc(hidden)]
 pub const FAIL_SILENT: Failure = Failure {
     title: "Fail-silent",
-    says: "A node keeps running, but sends nothing.",
-    told_apart: "Other nodes cannot distinguish this from a crash.",
+    description: "A node keeps running, but sends nothing.",
+    detection: "Other nodes cannot distinguish this from a crash.",
 };
 
 #[doc(hidden)]
 pub const ROUTER_QUEUE: Failure = Failure {
     title: "Omission: router queue full",
-    says: "Some of a node's outgoing messages are lost because its router's queue overflows.",
-    told_apart: "Other messages still arrive, so it is not a crash. Recipients cannot tell what caused an omission.",
+    description: "Some of a node's outgoing messages are lost because its router's queue overflows.",
+    detection: "Other messages still arrive, so it is not a crash. Recipients cannot tell what caused an omission.",
 };
 
 #[doc(hidden)]
 pub const CORRUPTION: Failure = Failure {
     title: "Omission: message corrupted",
-    says: "Some of a node's outgoing messages are corrupted in transit and discarded.",
-    told_apart: "The recipient's checksum detects the corruption. To the protocol it is a lost message.",
+    description: "Some of a node's outgoing messages are corrupted in transit and discarded.",
+    detection: "The recipient's checksum detects the corruption. To the protocol it is a lost message.",
 };
 
 #[doc(hidden)]
 pub const RECEIVE_BUFFER: Failure = Failure {
     title: "Omission: receive buffer full",
-    says: "Some of a node's incoming messages are lost because its receive buffer overflows.",
-    told_apart: "The sender cannot distinguish this from a loss in transit.",
+    description: "Some of a node's incoming messages are lost because its receive buffer overflows.",
+    detection: "The sender cannot distinguish this from a loss in transit.",
 };
 
 #[doc(hidden)]
 pub const TIMING: Failure = Failure {
     title: "Timing failure",
-    says: "A node responds correctly, but too late.",
-    told_apart: "Its messages arrive eventually. Until they do, it is indistinguishable from a crash.",
+    description: "A node responds correctly, but too late.",
+    detection: "Its messages arrive eventually. Until they do, it is indistinguishable from a crash.",
 };
 
 #[doc(hidden)]
 pub const PARTITION: Failure = Failure {
     title: "Network partition",
-    says: "The network splits into subnetworks that cannot communicate. The nodes in each keep running.",
-    told_apart: "To each side, the other appears to have crashed, until the partition heals.",
+    description: "The network splits into subnetworks that cannot communicate. The nodes in each keep running.",
+    detection: "To each side, the other appears to have crashed, until the partition heals.",
 };
 
 #[doc(hidden)]
 pub const BYZANTINE: Failure = Failure {
     title: "Byzantine failure",
-    says: "A node behaves arbitrarily, or even maliciously.",
-    told_apart: "If messages are signed, two conflicting ones prove it. A node that received only one of \
+    description: "A node behaves arbitrarily, or even maliciously.",
+    detection: "If messages are signed, two conflicting ones prove it. A node that received only one of \
         them cannot tell.",
 };

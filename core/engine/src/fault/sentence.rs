@@ -52,9 +52,9 @@ fn template(action: &FaultInjection, spec: &Spec, over: bool) -> &'static str {
         args.0.remove("checksum");
     }
     let words = if over {
-        action.fault.ends
+        action.fault.end_template
     } else {
-        action.fault.tells
+        action.fault.start_template
     };
     words(&args)
 }
@@ -68,11 +68,11 @@ fn fields<'a>(
     let known = |name: &str| {
         action
             .fault
-            .knobs
+            .parameters
             .iter()
             .any(|parameter| parameter.name == name)
     };
-    let mut fields = Fields::new(&scenario.cast);
+    let mut fields = Fields::new(&scenario.membership);
     let mut settings = Vec::new();
     for (name, value) in &action.unbound().args.0 {
         let arg = match refers(value) {
@@ -130,11 +130,11 @@ fn describe_references(written: &Value, bound: Option<&Value>, scenario: &Scenar
         let mut meant = bound.unwrap_or_default().to_vec();
         meant.retain(|node| !numbered.contains(node));
         if !meant.is_empty() {
-            let nodes = names(&meant, &scenario.cast);
+            let nodes = names(&meant, &scenario.membership);
             phrases = vec![format!("{} ({nodes})", list(&phrases))];
         }
         if !numbered.is_empty() {
-            phrases.push(names(&numbered, &scenario.cast));
+            phrases.push(names(&numbered, &scenario.membership));
         }
         match phrases.is_empty() {
             true => t!("no node").into(),
@@ -163,7 +163,7 @@ fn about(scenario: &Scenario, kind: &Kind, label: Label) -> String {
         about => {
             let fields = scenario
                 .spec
-                .labelled(Fields::new(&scenario.cast), about, label);
+                .labelled(Fields::new(&scenario.membership), about, label);
             say(scenario.spec.sentences.about(about), &fields).text
         }
     }
@@ -233,7 +233,7 @@ fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
 /// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
 /// groups of an equivocation are.
 fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
-    let (value, membership) = (arg.text(&scenario.cast), &scenario.cast);
+    let (value, membership) = (arg.text(&scenario.membership), &scenario.membership);
     let is_self_explanatory = match arg {
         Arg::Sides(_) => true,
         Arg::Nodes(nodes) => nodes

@@ -8,8 +8,7 @@ pub struct Task {
     /// Its job; tasks of different jobs are unrelated.
     pub job: u32,
     /// Its type, as numbered by the system.
-    #[doc(alias = "kind")]
-    pub sort: u8,
+    pub kind: u8,
     /// Its index among the tasks of that type, from 0.
     pub number: u32,
     /// The attempt number, from 1.
@@ -26,8 +25,7 @@ pub enum Annotation {
     /// It starts a task.
     Began(Task),
     /// Its task has fetched the output of the task with this number.
-    #[doc(alias = "Fetched")]
-    Took(Task, u32),
+    Fetched(Task, u32),
     /// It starts (`true`) or stops suspecting a node.
     Suspects(NodeId, bool),
     /// Its task completed (`true`) or was abandoned.

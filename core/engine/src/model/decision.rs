@@ -66,7 +66,7 @@ impl Cost {
 
 /// The decision's latency: until the client had its response, or else until the run ended.
 fn latency(world: &dyn World) -> Span {
-    let asked = &mut world.event_log().asked.iter().flatten();
-    let answered = asked.find_map(|asked| Some(asked.answered?.0.since(asked.at)));
+    let asked = &mut world.event_log().requests.iter().flatten();
+    let answered = asked.find_map(|asked| Some(asked.response?.0.since(asked.at)));
     answered.unwrap_or_else(|| world.now().since(Time::ZERO))
 }

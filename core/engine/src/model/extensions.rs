@@ -358,13 +358,13 @@ pub const ACTION: Fault = Fault {
     name: "",
     title: "",
     noun: "",
-    says: "",
-    tells: |_| "",
-    ends: |_| "",
+    description: "",
+    start_template: |_| "",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[] as &[Parameter],
-    lasts: false,
-    fits: |_| false,
+    parameters: &[] as &[Parameter],
+    has_duration: false,
+    applies_to: |_| false,
     check: |_| Ok(()),
     apply: |scope, _| {
         let node = scope.args.node("node")?;
@@ -443,13 +443,15 @@ impl Scenario {
         !self.spec.owns(action)
             || self
                 .spec
-                .check_own_action(&args, &self.settings, &self.cast)
+                .check_own_action(&args, &self.settings, &self.membership)
                 .is_ok()
     }
 
     /// Recomputes the system's node names, which an edit of the settings or the seed outdates.
     pub(crate) fn with_node_names(mut self) -> Self {
-        self.cast = self.spec.name_nodes(self.cast, &self.settings, self.seed);
+        self.membership = self
+            .spec
+            .name_nodes(self.membership, &self.settings, self.seed);
         self
     }
 }

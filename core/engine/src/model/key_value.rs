@@ -44,7 +44,7 @@ impl Op {
     /// the traces of stored links depend.
     pub(crate) const fn with_argument(self, argument: u32) -> Self {
         Self {
-            ticket: self.ticket >> 32 << 32 | argument as u64,
+            random_bits: self.random_bits >> 32 << 32 | argument as u64,
             argument: Some(argument),
             ..self
         }

@@ -18,17 +18,13 @@ pub struct Parameter {
     /// Its label in forms; if empty, forms use its name.
     pub title: &'static str,
     /// What it means, and what omitting it means.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// Its type.
-    #[doc(alias = "value_type")]
-    pub takes: ParameterType,
+    pub value_type: ParameterType,
     /// Its default.
-    #[doc(alias = "default_value")]
-    pub usual: DefaultValue,
+    pub default_value: DefaultValue,
     /// Why setting this flag voids the system's guarantees; empty if it does not.
-    #[doc(alias = "voids_guarantees")]
-    pub breaks: &'static str,
+    pub voids_guarantees: &'static str,
 }
 
 impl Parameter {
@@ -39,11 +35,11 @@ impl Parameter {
     }
 
     setters! {
-        title => title: &'static str,
-        description => says: &'static str,
-        value_type => takes: ParameterType,
-        default_value => usual: DefaultValue,
-        voids_guarantees => breaks: &'static str,
+        title: &'static str,
+        description: &'static str,
+        value_type: ParameterType,
+        default_value: DefaultValue,
+        voids_guarantees: &'static str,
     }
 
     /// A required parameter.
@@ -56,10 +52,10 @@ impl Parameter {
         Self {
             name,
             title: "",
-            says: description,
-            takes: value_type,
-            usual: DefaultValue::Required,
-            breaks: "",
+            description,
+            value_type,
+            default_value: DefaultValue::Required,
+            voids_guarantees: "",
         }
     }
 
@@ -73,10 +69,10 @@ impl Parameter {
         Self {
             name,
             title: "",
-            says: description,
-            takes: value_type,
-            usual: DefaultValue::Nothing,
-            breaks: "",
+            description,
+            value_type,
+            default_value: DefaultValue::Nothing,
+            voids_guarantees: "",
         }
     }
 
@@ -92,10 +88,10 @@ impl Parameter {
         Self {
             name,
             title,
-            says: description,
-            takes: value_type,
-            usual: default,
-            breaks: "",
+            description,
+            value_type,
+            default_value: default,
+            voids_guarantees: "",
         }
     }
 
@@ -109,7 +105,7 @@ impl Parameter {
         void_reason: &'static str,
     ) -> Self {
         Self {
-            breaks: void_reason,
+            voids_guarantees: void_reason,
             ..Self::setting(
                 name,
                 title,
@@ -129,13 +125,13 @@ impl Parameter {
     /// Whether it is required.
     #[must_use]
     pub const fn is_required(&self) -> bool {
-        matches!(self.usual, DefaultValue::Required)
+        matches!(self.default_value, DefaultValue::Required)
     }
 
     /// Its default value given the other `args`, if it has one.
     #[must_use]
     pub fn default(&self, args: &Args) -> Option<Value> {
-        match self.usual {
+        match self.default_value {
             DefaultValue::Required | DefaultValue::Nothing => None,
             DefaultValue::Number(number) => Some(Value::Number(number)),
             DefaultValue::Ms(ms) => Some(Value::Span(Span::from_ms(ms))),
@@ -175,8 +171,7 @@ pub enum NodeFilter {
     /// Nodes whose role can be made Byzantine and is not a pure client.
     Serving,
     /// Nodes whose role issues requests.
-    #[doc(alias = "Requesting")]
-    Asking,
+    Requesting,
 }
 
 /// The type of a parameter.
@@ -217,8 +212,7 @@ pub enum ParameterType {
     /// One of these names.
     Choice(&'static [&'static str]),
     /// One of the system's choices for a manually controlled Byzantine node.
-    #[doc(alias = "ByzantineChoice")]
-    Answer,
+    ByzantineChoice,
     /// The disk state after a restart: `everything`, `stale`, one of the system's images,
     /// `nothing`.
     Disk,
@@ -444,8 +438,7 @@ pub fn with(
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValidationError {
     /// The parameter.
-    #[doc(alias = "parameter")]
-    pub knob: &'static str,
+    pub parameter: &'static str,
     /// What was expected.
     pub message: String,
 }
@@ -455,7 +448,7 @@ impl ValidationError {
     #[must_use]
     pub fn new(parameter: &'static str, message: impl Into<String>) -> Self {
         Self {
-            knob: parameter,
+            parameter,
             message: message.into(),
         }
     }

@@ -25,11 +25,9 @@ pub struct Role {
     /// The minimum and maximum number of nodes.
     pub bounds: (u16, u16),
     /// The default number of nodes.
-    #[doc(alias = "default_count")]
-    pub usual: u16,
+    pub default_count: u16,
     /// Whether it issues the requests of the workload.
-    #[doc(alias = "issues_requests")]
-    pub asks: bool,
+    pub issues_requests: bool,
     /// Whether it is a server, that is, not a pure client. Clients are numbered after all servers.
     pub serves: bool,
     /// Whether it can be made Byzantine.
@@ -38,8 +36,8 @@ pub struct Role {
 
 impl Role {
     setters! {
-        default_count => usual: u16,
-        issues_requests => asks: bool,
+        default_count: u16,
+        issues_requests: bool,
     }
 
     /// A server role that can be made Byzantine; override its names, place and counts.
@@ -50,8 +48,8 @@ impl Role {
         letter: 'N',
         place: Place::Ring,
         bounds: (1, 1024),
-        usual: 4,
-        asks: false,
+        default_count: 4,
+        issues_requests: false,
         serves: true,
         corruptible: true,
     };
@@ -64,8 +62,8 @@ impl Role {
         letter: 'C',
         place: Place::Beside,
         bounds: (0, 64),
-        usual: 1,
-        asks: true,
+        default_count: 1,
+        issues_requests: true,
         serves: false,
         corruptible: false,
     };
@@ -77,7 +75,7 @@ impl Role {
         title: "Services",
         plural: text!("service nodes"),
         letter: 's',
-        asks: false,
+        issues_requests: false,
         ..Self::CLIENT
     };
 
@@ -88,7 +86,7 @@ impl Role {
             NodeFilter::Any => true,
             NodeFilter::Corruptible => self.corruptible,
             NodeFilter::Serving => self.corruptible && self.serves,
-            NodeFilter::Asking => self.asks,
+            NodeFilter::Requesting => self.issues_requests,
         }
     }
 
@@ -170,7 +168,7 @@ impl Membership {
     pub fn with_default_counts(roles: &'static [Role]) -> Self {
         let mut counts = [0; MAX_ROLES];
         for (count, role) in counts.iter_mut().zip(roles) {
-            *count = role.usual;
+            *count = role.default_count;
         }
         Self::of(roles, counts)
     }

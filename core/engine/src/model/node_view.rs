@@ -52,8 +52,8 @@ pub struct Votes {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeDetails {
     /// Its summary.
-    #[doc(alias = "summary")]
-    pub sketch: NodeSummary,
+    #[serde(rename = "sketch")]
+    pub summary: NodeSummary,
     /// Its log by slot, oldest first.
     pub log: Vec<Cell>,
     /// Its pending operations, by name.
@@ -62,8 +62,8 @@ pub struct NodeDetails {
     pub facts: Facts,
     /// The replication progress of its followers, if it is a leader that tracks it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[doc(alias = "follower_progress")]
-    pub knows: Vec<Progress>,
+    #[serde(rename = "knows")]
+    pub follower_progress: Vec<Progress>,
 }
 
 /// A node's state other than its log, as name-value pairs in reading order.
@@ -75,8 +75,8 @@ pub struct Progress {
     /// The follower.
     pub node: NodeId,
     /// The last slot known to be replicated on the peer (Raft's `matchIndex`).
-    #[doc(alias = "match_index")]
-    pub has: u64,
+    #[serde(rename = "has")]
+    pub match_index: u64,
     /// The next slot to send to the peer (Raft's `nextIndex`).
     pub next: u64,
 }
@@ -127,8 +127,8 @@ pub struct Cell {
     pub age: Option<u16>,
     /// Inter-arrival statistics for the node that this slot monitors, if they are measured.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[doc(alias = "arrival_stats")]
-    pub rhythm: Option<ArrivalStats>,
+    #[serde(rename = "rhythm")]
+    pub arrival_stats: Option<ArrivalStats>,
     /// The digest of the accepted value, if any.
     pub digest: Option<u64>,
     /// The value's name; `None` until one is accepted, `null` for a value without operations.

@@ -66,7 +66,7 @@ pub struct Op {
     pub number: u32,
     /// Whether it is read-only.
     pub read: bool,
-    /// The operation type: an index into [`Spec::verbs`].
+    /// The operation type: an index into [`Spec::operation_types`].
     #[serde(skip)]
     pub verb: u8,
     /// Its key, if operations have keys.
@@ -78,8 +78,7 @@ pub struct Op {
     /// Random bits fixed per operation. To make a random choice for it, mix them with a value that
     /// identifies the choice.
     #[serde(skip)]
-    #[doc(alias = "random_bits")]
-    pub ticket: u64,
+    pub random_bits: u64,
     /// Distinguishes operations that a Byzantine client gave the same number; 0 for a correct
     /// client.
     #[serde(skip)]
@@ -110,7 +109,7 @@ impl Op {
             verb: read as u8,
             key: 0,
             work: Span::ZERO,
-            ticket: 0,
+            random_bits: 0,
             variant: 0,
             unverified_by: 0,
             identity: 0,
@@ -202,8 +201,7 @@ pub trait Message: Clone + Debug + 'static {
         None
     }
     /// The client whose request it carries or forwards, if any.
-    #[doc(alias = "client")]
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         None
     }
     /// Its size in bytes, in a system whose workload has `request_bytes`.
@@ -306,8 +304,7 @@ pub trait Protocol: Clone + Debug + 'static {
     const SPEC: &'static Spec;
 
     /// An optional fast path for high-volume messages that rarely have effects, such as votes.
-    #[doc(alias = "FAST_PATH")]
-    const ABSORB: Option<Absorb<Self>> = None;
+    const FAST_PATH: Option<Absorb<Self>> = None;
 
     /// How the UI draws the system: node cards, their layout, message labels and headline numbers.
     const STAGING: Staging<Self> = Staging::DEFAULT;
@@ -323,7 +320,7 @@ pub trait Protocol: Clone + Debug + 'static {
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
 
     /// The fraction that is left of a node's most urgent timeout, if it is not one of the
-    /// [`alarms`](Spec::alarms): a deadline in a queue, or the silence of a peer. The page asks for
+    /// [`alarms`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for
     /// that of every running node in every frame.
     #[doc(hidden)]
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
@@ -393,7 +390,6 @@ pub trait Protocol: Clone + Debug + 'static {
     fn rebooted(&self, kept: DiskState) -> Self;
 
     /// The summary that the UI shows for all nodes at once; by default that of an idle node.
-    #[doc(alias = "summary")]
     fn sketch(&self) -> NodeSummary {
         NodeSummary {
             phase: "idle",
@@ -402,17 +398,16 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// The node's full observable state; by default only its summary.
-    #[doc(alias = "details")]
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             ..NodeDetails::default()
         }
     }
 
     /// Only `NodeDetails::facts`. Override it to avoid building the logs of thousands of nodes.
     fn facts(&self) -> Facts {
-        self.portrait().facts
+        self.details().facts
     }
 
     /// The approximate heap size of its state in bytes: what a snapshot retains once the node has
@@ -453,8 +448,7 @@ pub trait Protocol: Clone + Debug + 'static {
     ///
     /// An empty result withholds the message. `bits` are random, or a number configured for the
     /// lie. The default sends `msg` unchanged.
-    #[doc(alias = "false_messages")]
-    fn lie(
+    fn false_messages(
         &self,
         _lie: &str,
         msg: &Self::Msg,
@@ -476,7 +470,7 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// A message that a correct node does not send after this step, although recipients would count
-    /// it. Only a Byzantine node's [`Self::lie`] or [`Self::alternative`] for it is ever sent.
+    /// it. Only a Byzantine node's [`Self::false_messages`] or [`Self::alternative`] for it is ever sent.
     fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {
         None
     }
@@ -490,8 +484,7 @@ pub trait Protocol: Clone + Debug + 'static {
     }
 
     /// The timer that a Byzantine node fires early to disrupt the others, if any.
-    #[doc(alias = "disruptive_timer")]
-    fn provocation() -> Option<Self::Timer> {
+    fn disruptive_timer() -> Option<Self::Timer> {
         None
     }
 

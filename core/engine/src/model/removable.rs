@@ -98,7 +98,7 @@ pub(crate) fn alias(term: &str) -> String {
 #[must_use]
 pub const fn parameter(values: &'static [&'static str]) -> Parameter {
     Parameter {
-        breaks: "A rule of the protocol is removed, so nothing is guaranteed.",
+        voids_guarantees: "A rule of the protocol is removed, so nothing is guaranteed.",
         ..Parameter::setting(
             SETTING,
             "Removed rule",

@@ -27,11 +27,9 @@ pub struct Spec {
     /// Its name on screen.
     pub title: &'static str,
     /// A one-sentence description.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// The question that it answers, shown when choosing a system.
-    #[doc(alias = "question")]
-    pub asks: &'static str,
+    pub question: &'static str,
     /// The paper or the manual that it follows.
     pub source: &'static str,
     /// Its roles, in node ID order; pure clients come last.
@@ -39,14 +37,12 @@ pub struct Spec {
     /// Its message kinds, in the order in which an operation uses them.
     pub kinds: &'static [Kind],
     /// The message kinds of the normal case (no faults), by name.
-    #[doc(alias = "normal_path")]
-    pub path: &'static [&'static str],
+    pub normal_path: &'static [&'static str],
     /// Its rules, in the order in which an operation triggers them.
     pub rules: &'static [&'static Rule],
     /// The timers that are timeouts, by name: their expiry is narrated. Other timers only schedule
     /// routine work.
-    #[doc(alias = "timeouts")]
-    pub alarms: &'static [&'static str],
+    pub timeouts: &'static [&'static str],
     /// The states that a log slot passes through, in order; the first means that a value is
     /// proposed.
     pub stages: &'static [Stage],
@@ -55,11 +51,9 @@ pub struct Spec {
     /// Its narration templates for generic events.
     pub sentences: Sentences,
     /// Its settings.
-    #[doc(alias = "parameters")]
-    pub knobs: &'static [Parameter],
+    pub parameters: &'static [Parameter],
     /// The effective value of an omitted setting, if it depends on the membership.
-    #[doc(alias = "derived_default")]
-    pub meant: fn(&str, &Args, &Membership) -> Option<Value>,
+    pub derived_default: fn(&str, &Args, &Membership) -> Option<Value>,
     /// Rejects settings that are valid individually but inconsistent together. It is also called
     /// for each path that a behaviour lists, with `node` and `path` added to the settings.
     pub check: fn(&Args, &Membership) -> Result<(), ValidationError>,
@@ -68,16 +62,13 @@ pub struct Spec {
     /// Its Byzantine behaviours, in menu order.
     pub behaviours: &'static [&'static Behaviour],
     /// Why its Byzantine nodes cannot send false messages; empty if they can.
-    #[doc(alias = "why_no_false_messages")]
-    pub no_lies: &'static str,
+    pub why_no_false_messages: &'static str,
     /// Its properties, in report order.
-    #[doc(alias = "properties")]
-    pub promises: &'static [&'static Property],
+    pub properties: &'static [&'static Property],
     /// Its workload settings; empty if no role issues requests.
     pub workload: &'static [Parameter],
     /// Its operation types.
-    #[doc(alias = "operation_types")]
-    pub verbs: &'static [Verb],
+    pub operation_types: &'static [Verb],
     /// The simulator features that its nodes use; some faults have no effect without them.
     pub uses: Uses,
     /// The machine that a node runs on.
@@ -85,18 +76,15 @@ pub struct Spec {
     /// The names of the numeric `NodeDetails::facts` that reports include for each node.
     pub reported: &'static [&'static str],
     /// The bound on response time with a quorum, in a run in which liveness is guaranteed.
-    #[doc(alias = "response_bound")]
-    pub answers_within: fn(&Scenario) -> Option<Span>,
+    pub response_bound: fn(&Scenario) -> Option<Span>,
     /// What a manually controlled Byzantine node can send in place of a message.
     pub choices: &'static [Choice],
     /// The choices that the exhaustive adversary search explores.
-    #[doc(alias = "adversary_choices")]
-    pub tries: fn(&Args, &Membership) -> &'static [&'static str],
+    pub adversary_choices: fn(&Args, &Membership) -> &'static [&'static str],
     /// The disk images that a restart can recover, besides `everything`, `stale` and `nothing`.
     pub disks: &'static [Choice],
     /// The display name of a slot, if its number is not meaningful.
-    #[doc(alias = "slot_name")]
-    pub names_slot: fn(u64) -> Option<String>,
+    pub slot_name: fn(u64) -> Option<String>,
     /// How to measure one decision, if it is a consensus system.
     pub decision: Option<&'static Decision>,
     /// Starts a run.
@@ -111,11 +99,9 @@ pub struct Stage {
     /// The narration when nodes reach it: a template for
     /// [`say`](crate::text::template::say) with `{who}`, `{slot}`, `{round}` and `{votes}`,
     /// the number of supporting votes.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    pub description: &'static str,
     /// Whether a value at this stage is final.
-    #[doc(alias = "is_final")]
-    pub firm: bool,
+    pub is_final: bool,
 }
 
 impl Stage {
@@ -124,14 +110,14 @@ impl Stage {
     pub const fn new(name: &'static str) -> Self {
         Self {
             name,
-            says: "",
-            firm: false,
+            description: "",
+            is_final: false,
         }
     }
 
     setters! {
-        description => says: &'static str,
-        is_final => firm: bool,
+        description: &'static str,
+        is_final: bool,
     }
 }
 
@@ -355,34 +341,34 @@ impl Spec {
         Self {
             name,
             title: name,
-            says: "",
-            asks: "",
+            description: "",
+            question: "",
             source: "",
             roles: &[],
             kinds: &[],
-            path: &[],
+            normal_path: &[],
             rules: &[],
-            alarms: &[],
+            timeouts: &[],
             stages: &[],
             words: Words::NONE,
             sentences: Sentences::PLAIN,
-            knobs: &[],
-            meant: |_, _, _| None,
+            parameters: &[],
+            derived_default: |_, _, _| None,
             check: |_, _| Ok(()),
             quorums: None,
             behaviours: &[],
-            no_lies: "",
-            promises: &[],
+            why_no_false_messages: "",
+            properties: &[],
             workload: workload::PLAIN,
-            verbs: WRITE_AND_READ,
+            operation_types: WRITE_AND_READ,
             uses: Uses::MESSAGES,
             machine: default_machine,
             reported: &[],
-            answers_within: |_| None,
+            response_bound: |_| None,
             choices: &[],
-            tries: |_, _| &[],
+            adversary_choices: |_, _| &[],
             disks: &[],
-            names_slot: |_| None,
+            slot_name: |_| None,
             decision: None,
             start: world::start::<P>(),
         }
@@ -402,26 +388,29 @@ impl Spec {
     }
 
     setters! {
-        description => says: &'static str,
-        question => asks: &'static str,
+        description: &'static str,
+        question: &'static str,
+        normal_path: &'static [&'static str],
+        timeouts: &'static [&'static str],
+        parameters: &'static [Parameter],
+        derived_default: fn(&str, &Args, &Membership) -> Option<Value>,
+        why_no_false_messages: &'static str,
+        properties: &'static [&'static Property],
+        operation_types: &'static [Verb],
+        response_bound: fn(&Scenario) -> Option<Span>,
+        adversary_choices: fn(&Args, &Membership) -> &'static [&'static str],
+        slot_name: fn(u64) -> Option<String>,
+    }
+
+    setters! {
         message_kinds => kinds: &'static [Kind],
-        normal_path => path: &'static [&'static str],
-        timeouts => alarms: &'static [&'static str],
         terminology => words: Words,
         narration => sentences: Sentences,
-        parameters => knobs: &'static [Parameter],
-        derived_default => meant: fn(&str, &Args, &Membership) -> Option<Value>,
         validator => check: fn(&Args, &Membership) -> Result<(), ValidationError>,
-        why_no_false_messages => no_lies: &'static str,
-        properties => promises: &'static [&'static Property],
-        operation_types => verbs: &'static [Verb],
         features => uses: Uses,
         reported_facts => reported: &'static [&'static str],
-        response_bound => answers_within: fn(&Scenario) -> Option<Span>,
         byzantine_choices => choices: &'static [Choice],
-        adversary_choices => tries: fn(&Args, &Membership) -> &'static [&'static str],
         disk_images => disks: &'static [Choice],
-        slot_name => names_slot: fn(u64) -> Option<String>,
     }
 
     /// The index of the role whose size is `n`: the first of the server roles that can grow most.
@@ -438,20 +427,20 @@ impl Spec {
     /// The default settings.
     #[must_use]
     pub fn defaults(&self) -> Args {
-        knob::defaults(self.knobs)
+        knob::defaults(self.parameters)
     }
 
     /// Sets one setting, or resets it for `None`. Settings that were at their defaults are
     /// recomputed.
     #[must_use]
     pub fn with(&self, args: &Args, name: &'static str, value: Option<Value>) -> Args {
-        knob::with(self.knobs, args, name, value)
+        knob::with(self.parameters, args, name, value)
     }
 
     /// Adds a label's template fields, using the system's names for the slot and the value.
     #[must_use]
     pub fn labelled<'a>(&self, fields: Fields<'a>, about: About, label: Label) -> Fields<'a> {
-        let name = (about == About::Number).then(|| (self.names_slot)(label.sequence));
+        let name = (about == About::Number).then(|| (self.slot_name)(label.sequence));
         let value = (self.extensions().value_name)(label.digest);
         let fields = fields.maybe("slot", name.flatten()).maybe("value", value);
         fields.label(about, label)
@@ -477,7 +466,9 @@ impl Spec {
     pub fn names(&self, value_type: ParameterType) -> Vec<&'static str> {
         match value_type {
             ParameterType::Choice(names) => names.to_vec(),
-            ParameterType::Answer => self.choices.iter().map(|choice| choice.name).collect(),
+            ParameterType::ByzantineChoice => {
+                self.choices.iter().map(|choice| choice.name).collect()
+            }
             ParameterType::Disk => self.disk_names().collect(),
             ParameterType::Kinds => self.kinds.iter().map(|kind| kind.name).collect(),
             ParameterType::Behaviour => self.behaviours.iter().map(|one| one.name).collect(),

@@ -122,7 +122,7 @@ impl<'a, P> Observer<'a, P> {
     /// The cluster's membership.
     #[must_use]
     pub fn membership(&self) -> &'a Membership {
-        &self.world.scenario().cast
+        &self.world.scenario().membership
     }
 
     /// True time.

@@ -376,7 +376,7 @@ impl Workload {
             verb: self.verb(read, bits(Attribute::Verb)),
             key: self.key(bits(Attribute::Key)),
             work: self.service_time.sample(bits(Attribute::Work)),
-            ticket: bits(Attribute::Ticket),
+            random_bits: bits(Attribute::Ticket),
             ..Op::plain(client, number, read)
         }
     }

@@ -12,14 +12,11 @@ pub struct ByzantinePlan {
     ///
     /// An empty list stands for two halves of the correct replicas: only the simulation knows which
     /// are correct.
-    #[doc(alias = "groups")]
-    pub camps: Option<Vec<Vec<NodeId>>>,
+    pub groups: Option<Vec<Vec<NodeId>>>,
     /// The period at which its disruptive timer is fired early.
-    #[doc(alias = "disruption_period")]
-    pub provoke: Option<Span>,
+    pub disruption_period: Option<Span>,
     /// Whether it sends each unicast message to all servers.
-    #[doc(alias = "broadcasts")]
-    pub spreads: bool,
+    pub broadcasts: bool,
     /// The client whose requests it ignores.
     pub ignores: Option<NodeId>,
 }
@@ -48,9 +45,9 @@ pub enum ByzantineAct {
     Delay(Span),
     /// Sends the message, and replays it after this delay.
     Replay(Span),
-    /// Sends a false message instead, made by `Protocol::lie` with this name.
+    /// Sends a false message instead, made by `Protocol::false_messages` with this name.
     Lie(&'static str),
-    /// Like `Lie`, but passes this number to `Protocol::lie` instead of random bits.
+    /// Like `Lie`, but passes this number to `Protocol::false_messages` instead of random bits.
     LieWith(&'static str, u64),
     /// Holds it until the user decides what to send.
     Await,

@@ -8,7 +8,7 @@ impl Network {
     pub(crate) fn connects(&self, one: NodeId, other: NodeId) -> bool {
         let is_intact = |from, to| {
             !self.silent(from)
-                && !self.queues.iter().any(|it| it.is_at(from, QueueAt::Exit))
+                && !self.queues.iter().any(|it| it.is_at(from, QueueAt::Egress))
                 && !self.partitions.iter().any(|it| it.separates(from, to))
                 && !self.rules.iter().any(|it| it.joins(from, to))
         };

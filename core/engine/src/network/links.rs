@@ -11,8 +11,7 @@ use crate::network::drop_reason::DropReason;
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkRule {
     /// The index of the script action that added it; the rule ends with that action.
-    #[doc(alias = "action")]
-    pub order: u32,
+    pub action: u32,
     /// The sender affected; `None` for all.
     pub from: Option<NodeId>,
     /// The recipient affected; `None` for all.
@@ -47,8 +46,7 @@ pub enum LinkEffect {
     /// Delivers a duplicate within this span.
     Duplicate(Span),
     /// Delivers it corrupted.
-    #[doc(alias = "Corrupt")]
-    Garble,
+    Corrupt,
 }
 
 /// A link rule as observers see it: the links affected and the kind of fault.
@@ -59,8 +57,7 @@ pub struct Impairment {
     /// The recipient affected; `None` for all.
     pub to: Option<NodeId>,
     /// The kind of fault.
-    #[doc(alias = "kind")]
-    pub ill: LinkFaultKind,
+    pub kind: LinkFaultKind,
     /// Bit mask of the message kinds affected.
     pub kinds: u64,
     /// Whether it loses or holds every message of those kinds.
@@ -79,8 +76,7 @@ pub enum LinkFaultKind {
     /// Messages are delayed.
     Slow,
     /// Messages are duplicated.
-    #[doc(alias = "Duplicated")]
-    Doubled,
+    Duplicated,
 }
 
 impl Impairment {
@@ -96,8 +92,7 @@ impl Impairment {
 pub enum Tail {
     /// Uniform, from zero to the spread.
     #[default]
-    #[doc(alias = "Uniform")]
-    Even,
+    Uniform,
     /// Exponential, with the spread as its mean.
     Exponential,
     /// Pareto: the median is about 0.6 times the spread, the 99.9th percentile about 100 times.
@@ -108,7 +103,7 @@ impl Tail {
     /// Samples a delay from 64 random bits.
     fn draw(self, spread: Span, bits: u64) -> Span {
         match self {
-            Self::Even => Span(below(bits, spread.0 + 1)),
+            Self::Uniform => Span(below(bits, spread.0 + 1)),
             Self::Exponential => exponential(spread, bits),
             Self::Pareto => pareto(spread, 1500, bits) - spread,
         }
@@ -143,14 +138,14 @@ impl LinkRule {
             LinkEffect::Cut { hold: true } if is_filter => LinkFaultKind::Slow,
             LinkEffect::Cut { .. } => LinkFaultKind::Cut,
             LinkEffect::Lose(_) => LinkFaultKind::Lossy,
-            LinkEffect::Garble => LinkFaultKind::Garbled,
+            LinkEffect::Corrupt => LinkFaultKind::Garbled,
             LinkEffect::Delay { .. } => LinkFaultKind::Slow,
-            LinkEffect::Duplicate(_) => LinkFaultKind::Doubled,
+            LinkEffect::Duplicate(_) => LinkFaultKind::Duplicated,
         };
         Impairment {
             from: self.from,
             to: self.to,
-            ill: kind,
+            kind,
             kinds: self.kinds,
             blocks: matches!(self.effect, LinkEffect::Cut { .. } | LinkEffect::Lose(_))
                 && self.per_mille >= 1000,
@@ -193,7 +188,7 @@ impl LinkRule {
         };
         match self.effect {
             LinkEffect::Lose(reason) => fate.lost = fate.lost.or(Some(reason)),
-            LinkEffect::Cut { hold } => fate.cut_off(self.order, hold),
+            LinkEffect::Cut { hold } => fate.cut_off(self.action, hold),
             LinkEffect::Delay {
                 extra,
                 spread,
@@ -202,7 +197,7 @@ impl LinkRule {
             LinkEffect::Duplicate(within) => {
                 fate.duplicate = fate.duplicate.or(Some(Span(below(bits, within.0 + 1))));
             }
-            LinkEffect::Garble => fate.garble = fate.garble.or(Some(bits)),
+            LinkEffect::Corrupt => fate.garble = fate.garble.or(Some(bits)),
         }
         true
     }

@@ -36,19 +36,15 @@ pub enum NodeAction {
     /// Gives an operator command to a node; to the leader if none is named.
     Command(Option<NodeId>, Command),
     /// Starts random crashes and repairs.
-    #[doc(alias = "RandomCrashes")]
-    Wear {
+    RandomCrashes {
         /// The index of the script action, which keys the random draws.
-        #[doc(alias = "action")]
-        order: u32,
+        action: u32,
         /// The node; `None` for all but the clients.
         node: Option<NodeId>,
         /// Mean time to failure.
-        #[doc(alias = "mttf")]
-        runs: Span,
+        mttf: Span,
         /// Mean time to repair.
-        #[doc(alias = "mttr")]
-        repair: Span,
+        mttr: Span,
     },
     /// Ends all ongoing faults.
     Heal,
@@ -59,8 +55,7 @@ pub enum NodeAction {
         /// The recipient affected; other recipients of the same message are not.
         to: NodeId,
         /// A pattern that the message must match.
-        #[doc(alias = "pattern")]
-        like: MessagePattern,
+        pattern: MessagePattern,
         /// What to do with it.
         how: Tampering,
     },
@@ -71,8 +66,7 @@ pub enum NodeAction {
         /// The recipient.
         to: NodeId,
         /// A pattern that the message must match.
-        #[doc(alias = "pattern")]
-        like: MessagePattern,
+        pattern: MessagePattern,
         /// The name of an alternative message that the protocol offers.
         choice: &'static str,
     },

@@ -7,11 +7,9 @@ use crate::model::protocol::NodeId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueAt {
     /// The node's router, which outgoing messages pass.
-    #[doc(alias = "Egress")]
-    Exit,
+    Egress,
     /// The node's receive buffer, which incoming messages pass.
-    #[doc(alias = "Ingress")]
-    Entrance,
+    Ingress,
 }
 
 /// The work that one server has accepted, and does first come, first served.
@@ -87,7 +85,10 @@ impl Queue {
 impl super::Network {
     /// How long the last packet in a node's router queue stays there from `now`.
     pub(crate) fn router_wait(&self, node: NodeId, now: Time) -> Span {
-        let last = self.queues.iter().rfind(|it| it.is_at(node, QueueAt::Exit));
+        let last = self
+            .queues
+            .iter()
+            .rfind(|it| it.is_at(node, QueueAt::Egress));
         last.map_or(Span::ZERO, |it| it.backlog.left(now))
     }
 }

@@ -45,7 +45,7 @@ impl Rules {
         match self.groups.iter_mut().find(|it| combine(&rule, &it.rule)) {
             Some(group) => {
                 group.size += 1;
-                group.joined.push(rule.order);
+                group.joined.push(rule.action);
                 if let LinkEffect::Delay { extra, .. } = &mut group.rule.effect {
                     *extra = *extra + fixed_delay(&rule).unwrap_or_default();
                 }
@@ -53,13 +53,13 @@ impl Rules {
             None => self.groups.push(Group {
                 serial,
                 rule: rule.clone(),
-                rng: rng(seed, rule.order),
+                rng: rng(seed, rule.action),
                 size: 1,
-                joined: vec![rule.order],
+                joined: vec![rule.action],
             }),
         }
-        let place = self.place((rule.order, serial));
-        self.by_action.insert(place, (rule.order, serial));
+        let place = self.place((rule.action, serial));
+        self.by_action.insert(place, (rule.action, serial));
         self.all.push((serial, Rc::new(rule)));
     }
 
@@ -95,8 +95,8 @@ impl Rules {
             && let Some((serial, next)) = self.all[index..].iter().find(|it| combine(&rule, &it.1))
         {
             group.serial = *serial;
-            group.rule.order = next.order;
-            group.rng = rng(seed, next.order);
+            group.rule.action = next.action;
+            group.rng = rng(seed, next.action);
         }
         let older = self.groups.iter().filter(|it| it.serial < group.serial);
         self.groups.insert(older.count(), group);
@@ -164,17 +164,17 @@ mod tests {
             LinkEffect::Delay {
                 extra: Span(draw(0, 100)),
                 spread: Span(draw(1, 3) / 2 * 50),
-                tail: [Tail::Even, Tail::Exponential, Tail::Pareto][draw(2, 3) as usize],
+                tail: [Tail::Uniform, Tail::Exponential, Tail::Pareto][draw(2, 3) as usize],
             },
             LinkEffect::Cut {
                 hold: draw(0, 2) == 0,
             },
             LinkEffect::Lose(DropReason::Corruption),
             LinkEffect::Duplicate(Span(50 + draw(0, 2))),
-            LinkEffect::Garble,
+            LinkEffect::Corrupt,
         ];
         LinkRule {
-            order: action,
+            action,
             from: (draw(3, 2) == 0).then_some(NodeId(0)),
             to: None,
             kinds: u64::MAX,
@@ -190,7 +190,7 @@ mod tests {
             rules.add(7, random_rule(count));
             unused.add(count);
             if count > 20 {
-                rules.remove(7, rules.all[(mix(count.into()) % 20) as usize].1.order);
+                rules.remove(7, rules.all[(mix(count.into()) % 20) as usize].1.action);
             }
             let packet = Packet {
                 from: NodeId(count as u16 % 2),
@@ -202,9 +202,9 @@ mod tests {
             let before = unused.clone();
             rules.apply(&packet, &mut fate, &mut unused);
             for rule in rules.iter() {
-                let hit = rule.apply(rng(7, rule.order), &packet, &mut expected);
-                let stays = !hit && before.all().contains(&rule.order);
-                assert_eq!(unused.all().contains(&rule.order), stays);
+                let hit = rule.apply(rng(7, rule.action), &packet, &mut expected);
+                let stays = !hit && before.all().contains(&rule.action);
+                assert_eq!(unused.all().contains(&rule.action), stays);
             }
             assert_eq!(fate, expected, "{count}");
         }

@@ -21,7 +21,7 @@ fn packet(from: u16, to: u16, count: u32) -> Packet {
 
 fn rule(action: u32, per_mille: u32, effect: LinkEffect) -> LinkRule {
     LinkRule {
-        order: action,
+        action,
         from: Some(NodeId(0)),
         to: None,
         kinds: u64::MAX,
@@ -138,21 +138,21 @@ fn one_way_partition_blocks_one_direction() {
 fn a_full_router_queue_drops_and_a_filling_one_delays() {
     let mut network = fresh();
     let service = Span::from_ms(10);
-    network.add_queue(Queue::new(0, NodeId(0), QueueAt::Exit, service, 2));
+    network.add_queue(Queue::new(0, NodeId(0), QueueAt::Egress, service, 2));
     let mut send = |at, k| network.decide_fate(Time(at), &packet(0, 1, k));
     assert_eq!(send(0, 0).extra, Span::from_ms(10));
     assert_eq!(send(0, 1).extra, Span::from_ms(20));
     assert_eq!(send(0, 2).lost, Some(DropReason::RouterQueueOverflow));
     let mut network = fresh();
-    network.add_queue(Queue::new(0, NodeId(0), QueueAt::Exit, service, 2));
-    let held = |network: &Network, at| network.queue(NodeId(0), QueueAt::Exit, Time(at));
+    network.add_queue(Queue::new(0, NodeId(0), QueueAt::Egress, service, 2));
+    let held = |network: &Network, at| network.queue(NodeId(0), QueueAt::Egress, Time(at));
     assert_eq!(held(&network, 0), Some((0, 2)));
     for k in 0..3 {
         network.decide_fate(Time(0), &packet(0, 1, k));
     }
     assert_eq!(held(&network, 1), Some((2, 2)));
     assert_eq!(held(&network, 10_000), Some((1, 2)));
-    assert_eq!(network.queue(NodeId(1), QueueAt::Exit, Time(0)), None);
+    assert_eq!(network.queue(NodeId(1), QueueAt::Egress, Time(0)), None);
     let mut send = |at, k| network.decide_fate(Time(at), &packet(0, 1, k));
     assert_eq!(send(9_999, 3).lost, Some(DropReason::RouterQueueOverflow));
     assert_eq!(
@@ -167,7 +167,7 @@ fn a_full_router_queue_drops_and_a_filling_one_delays() {
 fn a_full_receive_buffer_loses_what_arrives() {
     let mut network = fresh();
     let processing = Span::from_ms(5);
-    network.add_queue(Queue::new(0, NodeId(1), QueueAt::Entrance, processing, 1));
+    network.add_queue(Queue::new(0, NodeId(1), QueueAt::Ingress, processing, 1));
     assert!(network.buffers() && network.is_fault_free());
     let mut arrive = |at, waited| network.arrive(Time(at), &packet(0, 1, 0), waited);
     assert_eq!(arrive(0, false), Arrival::Waits(Time(5_000)));
@@ -175,7 +175,7 @@ fn a_full_receive_buffer_loses_what_arrives() {
         arrive(1, false),
         Arrival::Lost(DropReason::ReceiveBufferOverflow)
     );
-    assert_eq!(arrive(5_000, true), Arrival::Taken);
+    assert_eq!(arrive(5_000, true), Arrival::Delivered);
     assert_eq!(arrive(5_000, false), Arrival::Waits(Time(10_000)));
 }
 
@@ -187,7 +187,7 @@ fn delays_add_up_and_stay_within_their_spread() {
         spread: Span::from_ms(10),
         tail,
     };
-    network.add_link_rule(rule(0, 1000, slow(Tail::Even)));
+    network.add_link_rule(rule(0, 1000, slow(Tail::Uniform)));
     for k in 0..200 {
         let extra = network.decide_fate(Time::ZERO, &packet(0, 1, k)).extra;
         assert!((100_000..=110_000).contains(&extra.0), "{extra}");

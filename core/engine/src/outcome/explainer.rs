@@ -251,8 +251,8 @@ pub fn fields(world: &dyn World) -> Fields<'_> {
 /// [`fields`], without a run.
 #[must_use]
 pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
-    let (role, words) = (setup.cast.role(NodeId(0)), setup.spec.words);
-    Fields::new(&setup.cast)
+    let (role, words) = (setup.membership.role(NodeId(0)), setup.spec.words);
+    Fields::new(&setup.membership)
         .text("one", role.noun())
         .text("many", role.nouns())
         .maybe("term", words.round)
@@ -263,17 +263,18 @@ pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
 #[must_use]
 pub fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
     let (scenario, names) = (world.scenario(), Operations::of(world));
-    let is_own_request = rule.about == About::Request && scenario.cast.role(node).asks;
+    let is_own_request =
+        rule.about == About::Request && scenario.membership.role(node).issues_requests;
     let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));
     let votes = scenario.votes();
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("who", node)
         .maybe("op", op)
         .number("quorum", votes.quorum)
         .number("prepares", votes.prepares())
         .number("weak", votes.weak());
     let fields = scenario.spec.labelled(fields, rule.about, label);
-    say(rule.says, &fields).text
+    say(rule.description, &fields).text
 }
 
 /// The servers as one electorate, if the system uses quorums.
@@ -287,10 +288,11 @@ pub fn all_servers(world: &dyn World) -> Vec<Electorate> {
 /// What a node's claim means for leadership.
 #[must_use]
 pub const fn claimed_leadership(event: &Event) -> Option<Leadership> {
-    match event.what {
-        EventKind::Claimed(Claim::GaveUp { round, alone: true }) => {
-            Some(Leadership::TimedOut(round))
-        }
+    match event.kind {
+        EventKind::Claimed(Claim::RoundChangeRequested {
+            round,
+            timed_out: true,
+        }) => Some(Leadership::TimedOut(round)),
         EventKind::Claimed(Claim::Entered {
             round,
             leader: Some(leader),

@@ -82,7 +82,7 @@ impl VoteTable {
         values: Vec<String>,
         rows: Vec<VoteRow>,
     ) -> Self {
-        let voters = Vec::from_iter(world.scenario().cast.nodes_of(0).map(NodeId));
+        let voters = Vec::from_iter(world.scenario().membership.nodes_of(0).map(NodeId));
         let mut traitors = voters.clone();
         traitors.retain(|node| !world.node_status(*node).honest);
         Self {

@@ -41,8 +41,8 @@ pub async fn replay_from_start(
         }
         if events.len() > MAX_KEPT {
             // A permanent limit could evict a step's events before they are read.
-            again.remember(1);
-            again.remember(usize::MAX);
+            again.set_event_limit(1);
+            again.set_event_limit(usize::MAX);
         }
     }
     again

@@ -31,7 +31,7 @@ pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
 /// Whether the run ended before the nodes had decided.
 pub fn is_undecided(world: &dyn World) -> bool {
     let is_cut = world.now() >= world.scenario().until;
-    termination(world).is_some_and(|it| !it.holds() || is_cut && !it.judged)
+    termination(world).is_some_and(|it| !it.holds() || is_cut && !it.checked)
 }
 
 /// The requests that count. Those of a program include probes, and may fail by design.
@@ -76,7 +76,7 @@ pub fn conclusion(world: &dyn World) -> String {
 pub fn sentence(world: &dyn World, clause: String) -> String {
     say(
         "{What}.",
-        &Fields::new(&world.scenario().cast).text("what", clause),
+        &Fields::new(&world.scenario().membership).text("what", clause),
     )
     .text
 }

@@ -32,7 +32,7 @@ pub fn action_from_value(
     path: &str,
 ) -> Result<FaultInjection, Problem> {
     let context = ParseContext {
-        membership: of.cast,
+        membership: of.membership,
         spec: of.spec,
     };
     read_action(Field::new(value, path), &context, &of.settings, &of.script)
@@ -68,18 +68,19 @@ pub(super) fn read_action(
         known: vec!["at_ms", "do"],
         is_own: context.spec.owns(fault),
     };
-    if fault.lasts {
+    if fault.has_duration {
         parser.known.push("until_ms");
     }
     key_value::refuse_unused(&from, fault, context.spec)?;
-    parser.read(fault.knobs)?;
+    parser.read(fault.parameters)?;
     parser.known.push(MUST_ACT);
     let must_act = from.or(MUST_ACT, false, |field| field.flag())?;
     let ArgumentParser { args, known, .. } = parser;
     reject_unknown_fields(&from, fault, &known)?;
     check_behaviour_role(&from, &args, context)?;
     refuse_paths(&from, &args, context, settings)?;
-    let error = |error: ValidationError| Problem::new(from.path_to(error.knob), t(&error.message));
+    let error =
+        |error: ValidationError| Problem::new(from.path_to(error.parameter), t(&error.message));
     (fault.check)(&args).map_err(error)?;
     if context.spec.owns(fault) {
         context
@@ -158,8 +159,8 @@ fn refuse_paths(
     let (Some(behaviour), Some(node)) = (behaviour, args.node("node")) else {
         return Ok(());
     };
-    let parameters = behaviour.knobs.iter();
-    for parameter in parameters.filter(|parameter| parameter.takes == ParameterType::Paths) {
+    let parameters = behaviour.parameters.iter();
+    for parameter in parameters.filter(|parameter| parameter.value_type == ParameterType::Paths) {
         for (place, path) in args.groups(parameter.name).iter().enumerate() {
             if NodeArgument::decode(node).reference().is_some() {
                 let message = t!("must be a number or a name here, because the paths depend on it");
@@ -186,7 +187,7 @@ fn reject_unknown_fields(
     known: &[&'static str],
 ) -> Result<(), Problem> {
     if let Some(until) = from.get("until_ms")
-        && !fault.lasts
+        && !fault.has_duration
     {
         let action = quoted(fault.name);
         let message = t!(
@@ -223,15 +224,16 @@ impl ArgumentParser<'_> {
         for parameter in parameters {
             self.known.push(parameter.name);
             let given = self.from.get(parameter.name);
-            let all =
-                |field: &Field<'_>| parameter.takes == ParameterType::NodeOrAll && field.is_null();
+            let all = |field: &Field<'_>| {
+                parameter.value_type == ParameterType::NodeOrAll && field.is_null()
+            };
             let field = match given.filter(|field| !all(field)) {
                 Some(field) => field,
                 None if !parameter.is_required() => continue,
-                None => self.from.need(parameter.name, parameter.says)?,
+                None => self.from.need(parameter.name, parameter.description)?,
             };
             let programmable = self.context.spec.extensions().programmable;
-            let value = match (parameter.name, parameter.takes, programmable) {
+            let value = match (parameter.name, parameter.value_type, programmable) {
                 ("body", _, Some(system)) => (system.read_body)(&field)?,
                 ("key", ParameterType::Number { .. }, _) if field.value.is_string() => {
                     key_value::key(&field)?
@@ -250,12 +252,12 @@ impl ArgumentParser<'_> {
                 )?,
             };
             self.args.0.insert(parameter.name, value);
-            if parameter.takes == ParameterType::Behaviour {
+            if parameter.value_type == ParameterType::Behaviour {
                 let named = self
                     .args
                     .name(parameter.name)
                     .and_then(|name| self.context.spec.behaviour(name));
-                self.read(named.map_or(&[], |behaviour| behaviour.knobs))?;
+                self.read(named.map_or(&[], |behaviour| behaviour.parameters))?;
             }
         }
         Ok(())
@@ -271,8 +273,8 @@ pub fn action_to_value(action: &FaultInjection) -> Value {
     if let Some(until) = action.until {
         entry.insert("until_ms".into(), json::ms(until.since(Time::ZERO)));
     }
-    let everyone = action.fault.knobs.iter();
-    for parameter in everyone.filter(|parameter| parameter.takes == ParameterType::NodeOrAll) {
+    let everyone = action.fault.parameters.iter();
+    for parameter in everyone.filter(|parameter| parameter.value_type == ParameterType::NodeOrAll) {
         entry.insert(parameter.name.into(), Value::Null);
     }
     if action.must_act {

@@ -150,7 +150,7 @@ impl Scenario {
     pub fn unannotated(&self) -> Self {
         let mut plain = self.clone();
         plain.commentary = Commentary::default();
-        plain.cast = plain.cast.named(&[]).with_request_names(&[]);
+        plain.membership = plain.membership.named(&[]).with_request_names(&[]);
         plain
     }
 }

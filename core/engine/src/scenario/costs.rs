@@ -24,37 +24,37 @@ impl Scenario {
     /// How long a server takes to handle one received message.
     #[must_use]
     pub const fn processing(&self) -> Span {
-        Span(self.cast.processing as u64)
+        Span(self.membership.processing as u64)
     }
 
     /// Sets that time, up to 1,000 seconds.
     pub fn set_processing(&mut self, time: Span) {
-        self.cast.processing = time.0.min(u64::from(MAX) * 1000) as u32;
+        self.membership.processing = time.0.min(u64::from(MAX) * 1000) as u32;
     }
 
     /// The bandwidth of a server's uplink in kbit/s; `None` if it is unlimited.
     #[must_use]
     pub fn bandwidth_kbit(&self) -> Option<u32> {
-        Some(self.cast.bandwidth).filter(|it| *it > 0)
+        Some(self.membership.bandwidth).filter(|it| *it > 0)
     }
 
     /// Sets that bandwidth. Documents allow one only in systems whose messages have sizes.
     pub fn set_bandwidth_kbit(&mut self, bandwidth: Option<u32>) {
-        self.cast.bandwidth = bandwidth.unwrap_or(0);
+        self.membership.bandwidth = bandwidth.unwrap_or(0);
     }
 
     /// Whether messages can queue for a server's processor or uplink.
     #[doc(hidden)]
     #[must_use]
     pub const fn has_message_costs(&self) -> bool {
-        self.cast.processing > 0 || self.cast.bandwidth > 0
+        self.membership.processing > 0 || self.membership.bandwidth > 0
     }
 
     /// Whether a node spends time on work or on messages, which a slow CPU would lengthen.
     #[doc(hidden)]
     #[must_use]
     pub fn uses_cpu(&self, node: NodeId) -> bool {
-        self.spec.uses.work || self.cast.processing > 0 && !self.cast.is_client(node)
+        self.spec.uses.work || self.membership.processing > 0 && !self.membership.is_client(node)
     }
 
     /// How many requests a client may have in flight.
@@ -107,10 +107,10 @@ pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem
 pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Problem> {
     let given = |name| from.get(name).filter(|it| !it.is_null());
     if let Some(field) = given(PROCESSING) {
-        scenario.cast.processing = thousandths(&field, 0)?;
+        scenario.membership.processing = thousandths(&field, 0)?;
     }
     if let Some(field) = given(BANDWIDTH).filter(|it| it.value != "unlimited") {
-        scenario.cast.bandwidth = thousandths(&field, 1)?;
+        scenario.membership.bandwidth = thousandths(&field, 1)?;
     }
     Ok(())
 }
@@ -132,8 +132,11 @@ fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
 
 /// Writes the fields that differ from their defaults.
 pub(super) fn write(scenario: &Scenario, to: &mut Map<String, Value>) {
-    let cast = &scenario.cast;
-    for (name, value) in [(PROCESSING, cast.processing), (BANDWIDTH, cast.bandwidth)] {
+    let membership = &scenario.membership;
+    for (name, value) in [
+        (PROCESSING, membership.processing),
+        (BANDWIDTH, membership.bandwidth),
+    ] {
         if value > 0 {
             to.insert(name.into(), ms(Span(value.into())));
         }

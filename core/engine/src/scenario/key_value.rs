@@ -37,7 +37,7 @@ pub(super) fn value(field: &Field<'_>) -> Result<Value, Problem> {
 /// Rejects a key or a value that the system's operations do not have.
 pub(super) fn refuse_unused(from: &Object<'_>, fault: &Fault, spec: &Spec) -> Result<(), Problem> {
     let unused = fault
-        .knobs
+        .parameters
         .iter()
         .filter(|parameter| !fault.uses(parameter, spec));
     for parameter in unused {

@@ -151,7 +151,7 @@ impl NodeParser<'_> {
     /// The error that says which nodes it accepts.
     fn expected(self, field: &Field<'_>) -> Problem {
         match (self.among, self.parts().as_slice()) {
-            (NodeFilter::Asking, []) => {
+            (NodeFilter::Requesting, []) => {
                 field.refuse(t!("names a client, but there are no clients"))
             }
             (NodeFilter::Any, _) => field.must_be(&t!("a node: {nodes}", nodes = self.listed())),
@@ -172,7 +172,7 @@ impl NodeParser<'_> {
     fn unknown(self, field: &Field<'_>, text: &str) -> Problem {
         let ParseContext { membership, spec } = self.context;
         let (mut known, mut examples) = (Vec::new(), Vec::new());
-        if self.references && self.among != NodeFilter::Asking {
+        if self.references && self.among != NodeFilter::Requesting {
             let possible =
                 |it: &&NodeReference| spec.words.leads.is_some() || **it == NodeReference::Crashed;
             for reference in NodeReference::ALL.iter().filter(possible) {

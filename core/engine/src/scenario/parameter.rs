@@ -58,7 +58,7 @@ pub(super) fn read_argument(
         ParameterType::Choice(names) => {
             Value::Name(field.name(text!("choice"), names.iter().copied())?)
         }
-        ParameterType::Answer => {
+        ParameterType::ByzantineChoice => {
             let names = spec.choices.iter().map(|choice| choice.name);
             Value::Name(field.name(text!("choice"), names)?)
         }
@@ -105,10 +105,10 @@ fn reject_unsupported_behaviour(field: &Field<'_>, spec: &Spec) -> Result<(), Pr
             .iter()
             .any(|spec| spec.behaviour(name).is_some())
     };
-    if spec.no_lies.is_empty() || spec.behaviour(name).is_some() || !elsewhere() {
+    if spec.why_no_false_messages.is_empty() || spec.behaviour(name).is_some() || !elsewhere() {
         return Ok(());
     }
-    let (name, why) = (quoted(name), spec.no_lies);
+    let (name, why) = (quoted(name), spec.why_no_false_messages);
     Err(field.refuse(t!(
         "is {name}, which requires false messages: {why}",
         name,

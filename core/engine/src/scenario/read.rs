@@ -64,7 +64,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     context.membership = spec.name_nodes(context.membership, &settings, seed);
     let mut scenario = Scenario {
         spec,
-        cast: context.membership,
+        membership: context.membership,
         seed,
         latency: from.or("latency", defaults.latency, |f| latency::read(f, nodes))?,
         workload: workload(&from, &context)?,
@@ -191,20 +191,21 @@ fn parameters(
         // An empty node list counts as omitted, unless the parameter's default is non-empty.
         let is_default = |field: &Field<'_>| {
             let is_empty = field.value.as_array().is_some_and(Vec::is_empty);
-            let meant = || (context.spec.meant)(parameter.name, &args, &context.membership);
+            let meant =
+                || (context.spec.derived_default)(parameter.name, &args, &context.membership);
             field.is_null()
-                || parameter.takes == ParameterType::Nodes && is_empty && meant().is_none()
+                || parameter.value_type == ParameterType::Nodes && is_empty && meant().is_none()
         };
         match field.filter(|field| !is_default(field)) {
             Some(field) => {
                 let mut context = *context;
-                if let (ParameterType::Nodes, Some(seed)) = (parameter.takes, seed) {
+                if let (ParameterType::Nodes, Some(seed)) = (parameter.value_type, seed) {
                     let mut settings = args.clone();
                     parameters.iter().for_each(|it| settings.fill(it));
                     context.membership =
                         context.spec.name_nodes(context.membership, &settings, seed);
                 }
-                let value = match parameter.takes {
+                let value = match parameter.value_type {
                     ParameterType::Choice([removable::NONE, ..])
                         if parameter.name == removable::SETTING =>
                     {
@@ -228,11 +229,11 @@ fn refuse(
     error: &ValidationError,
 ) -> Problem {
     let path = match given {
-        _ if error.knob == AT_TOP && given.is_none_or(|given| given.get(AT_TOP).is_none()) => {
+        _ if error.parameter == AT_TOP && given.is_none_or(|given| given.get(AT_TOP).is_none()) => {
             from.path_to(AT_TOP)
         }
-        _ if error.knob.starts_with("cast.") => from.path_to(error.knob),
-        Some(given) => given.path_to(error.knob),
+        _ if error.parameter.starts_with("cast.") => from.path_to(error.parameter),
+        Some(given) => given.path_to(error.parameter),
         None => from.path_to(name),
     };
     Problem::new(path, t(&error.message))
@@ -243,7 +244,10 @@ fn settings(from: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args
     let given = from.get("settings").map(Field::object).transpose()?;
     let at_top = from.get(AT_TOP);
     if let Some(field) = &at_top
-        && !spec.knobs.iter().any(|parameter| parameter.name == AT_TOP)
+        && !spec
+            .parameters
+            .iter()
+            .any(|parameter| parameter.name == AT_TOP)
     {
         let system = quoted(spec.name);
         return Err(field.refuse(t!("does not apply to {system}", system)));
@@ -258,7 +262,7 @@ fn settings(from: &Object<'_>, context: &ParseContext, seed: u64) -> Result<Args
     }
     let args = parameters(
         given.as_ref(),
-        spec.knobs,
+        spec.parameters,
         at_top.as_ref(),
         context,
         Some(seed),

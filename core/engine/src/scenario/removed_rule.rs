@@ -15,7 +15,7 @@ pub(super) fn read(
     parameter: &Parameter,
     spec: &Spec,
 ) -> Result<Value, Problem> {
-    let names = spec.names(parameter.takes);
+    let names = spec.names(parameter.value_type);
     let by_name = field.name(text!("choice"), names.iter().copied());
     let terms = lookup(registry().removable_terms, spec.name);
     let (Err(_), Some(text), Some(terms)) = (&by_name, field.value.as_str(), terms) else {

@@ -39,18 +39,19 @@ pub fn resized(
     membership: Membership,
     weight_lists: &[&'static str],
 ) -> (Scenario, Vec<ScriptLoss>) {
-    let moved = |node: NodeId| scenario.cast.moved(node, &membership);
+    let moved = |node: NodeId| scenario.membership.moved(node, &membership);
     let mut changed = Scenario {
-        cast: membership,
+        membership,
         ..scenario.clone()
     };
-    let (script, lost) = renumber_script(&scenario.script, (scenario.cast, membership), &moved);
+    let (script, lost) =
+        renumber_script(&scenario.script, (scenario.membership, membership), &moved);
     changed.script = script;
     for parameter in scenario
         .spec
-        .knobs
+        .parameters
         .iter()
-        .filter(|parameter| parameter.takes == ParameterType::Votes)
+        .filter(|parameter| parameter.value_type == ParameterType::Votes)
     {
         let votes = scenario.settings.number(parameter.name);
         let max = i64::from(membership.servers().max(1));
@@ -80,7 +81,7 @@ pub fn resized(
 #[must_use]
 pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> Option<Scenario> {
     let spec = scenario.spec;
-    for _ in 0..=2 * (spec.knobs.len() + spec.workload.len()) {
+    for _ in 0..=2 * (spec.parameters.len() + spec.workload.len()) {
         let Err(problem) = Scenario::from_value(&scenario.to_value()) else {
             return Some(scenario);
         };
@@ -88,7 +89,7 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
         let (parameters, args) = match steps().next()? {
             "script" => return None,
             "workload" => (spec.workload, &mut scenario.workload),
-            _ => (spec.knobs, &mut scenario.settings),
+            _ => (spec.parameters, &mut scenario.settings),
         };
         let mut names = parameters.iter().map(|it| it.name);
         let name = names.find(|name| *name != kept && steps().any(|it| it == *name))?;
@@ -106,7 +107,7 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
 
 /// Keeps each node in its region under the regional latency model.
 fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
-    let (old, new) = (scenario.cast, changed.cast);
+    let (old, new) = (scenario.membership, changed.membership);
     let Latency::Regions(regions) = &mut changed.latency else {
         return;
     };
@@ -280,10 +281,10 @@ fn renumber_action(
         }
     }
     let is_required = |name| {
-        let mut parameters = action.fault.knobs.iter();
+        let mut parameters = action.fault.parameters.iter();
         parameters.any(|parameter| {
             parameter.name == name
-                && parameter.takes == ParameterType::Groups
+                && parameter.value_type == ParameterType::Groups
                 && parameter.is_required()
         })
     };

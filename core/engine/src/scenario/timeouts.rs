@@ -32,7 +32,7 @@ impl Scenario {
     pub fn derive_timeouts(&mut self, is_default: impl Fn(&str) -> bool) {
         for parameter in self
             .spec
-            .knobs
+            .parameters
             .iter()
             .filter(|parameter| is_default(parameter.name))
         {

@@ -1,6 +1,6 @@
 //! Configures an algorithm for its traitors, if it must be told how many to tolerate.
 //!
-//! `Spec::meant` gives the default of a setting. Where that default differs once the system is told
+//! `Spec::derived_default` gives the default of a setting. Where that default differs once the system is told
 //! the number of traitors, the setting follows them, unless the scenario has a value for it.
 
 use super::Scenario;
@@ -12,17 +12,17 @@ use crate::base::problem::Problem;
 use crate::model::knob::{Parameter, Value};
 use crate::t;
 
-/// The entry beside the settings that tells `Spec::meant` the number of traitors.
+/// The entry beside the settings that tells `Spec::derived_default` the number of traitors.
 pub const TRAITORS: &str = "traitor_count";
 
 /// The setting whose default is too low for `count` traitors, and the value that they need.
 fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Value)> {
     let spec = scenario.spec;
-    spec.knobs.iter().find_map(|setting| {
+    spec.parameters.iter().find_map(|setting| {
         let mut args = spec.with(&scenario.settings, setting.name, None);
-        let usual = (spec.meant)(setting.name, &args, &scenario.cast)?;
+        let usual = (spec.derived_default)(setting.name, &args, &scenario.membership)?;
         args.0.insert(TRAITORS, Value::Number(count as i64));
-        let value = (spec.meant)(setting.name, &args, &scenario.cast)?;
+        let value = (spec.derived_default)(setting.name, &args, &scenario.membership)?;
         (value != usual).then_some((setting, value))
     })
 }
@@ -32,19 +32,19 @@ fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Valu
 /// # Errors
 /// Says which limit of the system the setting would exceed.
 pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
-    let (spec, membership, mut changed) = (scenario.spec, scenario.cast, scenario.clone());
+    let (spec, membership, mut changed) = (scenario.spec, scenario.membership, scenario.clone());
     if let Some((setting, value)) = needed(scenario, count)
         && !scenario.settings.0.contains_key(setting.name)
     {
         let context = ParseContext { membership, spec };
         read_value(
             Field::new(&write_value(&value), setting.name),
-            setting.takes,
+            setting.value_type,
             &context,
         )?;
         changed.settings = spec.with(&scenario.settings, setting.name, Some(value));
         (spec.check)(&changed.settings, &membership)
-            .map_err(|it| Problem::new(it.knob, t(&it.message)))?;
+            .map_err(|it| Problem::new(it.parameter, t(&it.message)))?;
     }
     Ok(changed)
 }
@@ -54,7 +54,7 @@ pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
 pub fn lowered(scenario: &Scenario) -> Scenario {
     let (mut changed, mut plans) = (scenario.clone(), Vec::new());
     for action in &scenario.script {
-        if is_initial_corruption(action, &scenario.cast) {
+        if is_initial_corruption(action, &scenario.membership) {
             let mut plan = action.unbound().args;
             plan.0.remove("node");
             plans.push(plan);
@@ -78,7 +78,7 @@ pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
     let count = before
         .script
         .iter()
-        .filter(|it| is_initial_corruption(it, &before.cast))
+        .filter(|it| is_initial_corruption(it, &before.membership))
         .count();
     let plain = lowered(before);
     if raised(&plain, count).is_ok_and(|it| it.settings != before.settings) {

@@ -172,7 +172,7 @@ impl TopLevelField {
     #[must_use]
     pub fn applies_to(&self, spec: &Spec) -> bool {
         match self.name {
-            AT_TOP => spec.knobs.iter().any(|it| it.name == AT_TOP),
+            AT_TOP => spec.parameters.iter().any(|it| it.name == AT_TOP),
             BANDWIDTH => has_sizes(spec.workload),
             super::code::FIELD => spec.is_programmable(),
             super::names::REQUESTS => spec.extensions().numbers_requests,
@@ -184,7 +184,7 @@ impl TopLevelField {
     #[must_use]
     pub fn value_in(&self, scenario: &Scenario) -> Value {
         if let Some(role) = self.role(scenario.spec) {
-            return scenario.cast.count(role).into();
+            return scenario.membership.count(role).into();
         }
         match (scenario.to_value()[self.name].take(), self.value_type) {
             (Value::Null, Flag) => false.into(),

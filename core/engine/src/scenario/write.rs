@@ -55,7 +55,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     to.put("seed", of.seed, default.seed);
     if of
         .spec
-        .knobs
+        .parameters
         .iter()
         .any(|parameter| parameter.name == AT_TOP)
     {
@@ -76,7 +76,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     );
     to.put(
         "settings",
-        parameters(of, of.spec.knobs, &of.settings, brief),
+        parameters(of, of.spec.parameters, &of.settings, brief),
         empty(),
     );
     to.put("script", script, Vec::<Value>::new());
@@ -85,7 +85,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
         (system.write_code)(of, brief, &mut to.fields);
     }
     costs::write(of, &mut to.fields);
-    names::write(&of.cast, &mut to.fields);
+    names::write(&of.membership, &mut to.fields);
     of.commentary.write(&mut to.fields);
     to.done()
 }
@@ -116,7 +116,7 @@ fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool)
             .or_else(|| of.workload_default(parameter.name, None))
             .or_else(|| parameter.default(args));
         // A setting that takes away guarantees or services is written only if it is changed.
-        let takes_away = !parameter.breaks.is_empty() || parameter.name == NO_SERVICES;
+        let takes_away = !parameter.voids_guarantees.is_empty() || parameter.name == NO_SERVICES;
         if takes_away && is == default.as_ref() {
             continue;
         }
@@ -129,10 +129,10 @@ fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool)
 fn membership(of: &Scenario, to: &mut Writer) {
     let mut long = Writer::new(to.brief);
     for (index, role) in of.spec.roles.iter().enumerate() {
-        let count = of.cast.count(index);
+        let count = of.membership.count(index);
         match short_form(of.spec, index) {
-            Some(name) => to.put(name, count, role.usual),
-            None => long.put(role.plural, count, role.usual),
+            Some(name) => to.put(name, count, role.default_count),
+            None => long.put(role.plural, count, role.default_count),
         }
     }
     if !long.fields.is_empty() {

@@ -67,7 +67,7 @@ impl Checker for AgreementChecker {
         let Some(first) = first.filter(|first| first.2 != value) else {
             return;
         };
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("first", first.1)
             .text("one", self.names[first.2])
             .node("second", node)
@@ -83,10 +83,10 @@ impl Checker for AgreementChecker {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: !self.decisions.is_empty(),
-            breaks: Vec::new(),
+            checked: !self.decisions.is_empty(),
+            violations: Vec::new(),
         })
     }
 
@@ -159,7 +159,7 @@ impl Checker for Unanimity {
         if self.mixed || value == wanted {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .text("wanted", self.names[wanted])
             .node("who", context.node)
             .text("other", self.names[value]);
@@ -172,10 +172,10 @@ impl Checker for Unanimity {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.checked,
-            breaks: Vec::new(),
+            checked: self.checked,
+            violations: Vec::new(),
         })
     }
 

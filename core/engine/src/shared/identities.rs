@@ -148,7 +148,7 @@ impl<C: Identity> Identities<C> {
         self.iter()
             .for_each(|it| waiting.append(&mut it.details().waiting));
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting,
             ..self.oldest().details()
         }

@@ -40,7 +40,7 @@ impl Deadline {
     }
 
     pub fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        (self.last_change, self.is_quiet) = (change.now, change.quiet);
+        (self.last_change, self.is_quiet) = (change.now, change.fault_free);
         self.down = change.down.to_vec();
     }
 

@@ -25,8 +25,8 @@ impl Run {
     /// begin again as they did at the start.
     pub(super) fn prolong_workload(&mut self, args: &Args) {
         let count = args.number(PER_CLIENT.name).unwrap_or(0) as u32;
-        let membership = self.scenario.cast;
-        for (place, client) in (0..).zip(membership.matching(NodeFilter::Asking)) {
+        let membership = self.scenario.membership;
+        for (place, client) in (0..).zip(membership.matching(NodeFilter::Requesting)) {
             let left = &mut self.state.nodes[client.index()].requests_left;
             let has_finished = *left == 0;
             *left = count.max(*left);

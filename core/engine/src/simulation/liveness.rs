@@ -148,7 +148,7 @@ impl Run {
                 .upper_bound()
                 .unwrap_or_else(|| slower.latency.p999());
             slower.latency = Latency::Constant((latency + wait).min(Span::MAX));
-            bound = (slower.spec.answers_within)(&slower).ok_or(Unbounded::Queues)?;
+            bound = (slower.spec.response_bound)(&slower).ok_or(Unbounded::Queues)?;
         }
         Ok(bound
             .times(self.concurrency.into())
@@ -164,12 +164,16 @@ impl Run {
         counts: &dyn Fn(&NodeId) -> bool,
     ) -> Result<Time, Unbounded> {
         let (state, quorums) = (&self.state, self.scenario.votes());
-        let mut parameters = self.scenario.script.iter().flat_map(|it| it.fault.knobs);
+        let mut parameters = self
+            .scenario
+            .script
+            .iter()
+            .flat_map(|it| it.fault.parameters);
         let uptimes = Uptimes {
             nodes: &state.nodes,
             network: &state.network,
             // An earlier configuration may have needed a server that the present ones do not.
-            last_disturbance: match parameters.any(|it| it.takes == ParameterType::Members) {
+            last_disturbance: match parameters.any(|it| it.value_type == ParameterType::Members) {
                 true => state.monitor.last_change(),
                 false => state.last_disturbance,
             },

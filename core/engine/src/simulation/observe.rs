@@ -66,14 +66,14 @@ impl World for Simulation {
     }
 
     fn nodes(&self) -> usize {
-        self.run.scenario.cast.services().end.into()
+        self.run.scenario.membership.services().end.into()
     }
 
-    fn sketch(&self, node: NodeId) -> NodeSummary {
+    fn summary(&self, node: NodeId) -> NodeSummary {
         self.nodes.summary(node)
     }
 
-    fn portrait(&self, node: NodeId) -> NodeDetails {
+    fn details(&self, node: NodeId) -> NodeDetails {
         self.nodes.details(node)
     }
 
@@ -93,16 +93,16 @@ impl World for Simulation {
             silent: network.silent(node),
             stale: state.stale,
             slow: network.added_delay(node).0,
-            leaving: network.queue(node, QueueAt::Exit, self.run.state.now),
-            arriving: network.queue(node, QueueAt::Entrance, self.run.state.now),
+            leaving: network.queue(node, QueueAt::Egress, self.run.state.now),
+            arriving: network.queue(node, QueueAt::Ingress, self.run.state.now),
             load: self.run.state.machines.load(node),
             side: network.side(node),
             ahead: network.reading(node, self.run.state.now) - self.run.state.now.0 as i64,
             set_ahead: network.set_ahead(node),
-            faces: state.twins,
+            twins: state.twins,
             // No timeout of a paused node can expire.
-            waits: (self.run)
-                .timer_interval(self.nodes.as_ref(), node, self.run.scenario.spec.alarms)
+            pending_timeout: (self.run)
+                .timer_interval(self.nodes.as_ref(), node, self.run.scenario.spec.timeouts)
                 .filter(|_| !state.paused),
         }
     }
@@ -148,10 +148,10 @@ impl World for Simulation {
 
     fn some_in_flight(&self, thin: u32, visit: &mut dyn FnMut(InFlight)) {
         let state = &self.run.state;
-        let mut show = |(envelope, to), lands, lost, waits| {
+        let mut show = |(envelope, to), arrives_at, lost, waits| {
             visit(InFlight {
                 transit: state.envelopes.at(envelope).transit(to),
-                lands,
+                arrives_at,
                 lost,
                 waits,
             });
@@ -244,7 +244,7 @@ impl World for Simulation {
         self.run.set_recording(on);
     }
 
-    fn remember(&mut self, max: usize) {
+    fn set_event_limit(&mut self, max: usize) {
         self.run.event_log.set_limit(max);
     }
 
@@ -266,7 +266,7 @@ impl World for Simulation {
 
     fn why_unchecked(&self, property: usize) -> Option<String> {
         let own = self.run.state.monitor.why_unchecked(property);
-        let general = self.properties().get(property)?.promise.says == PROGRESS.says;
+        let general = self.properties().get(property)?.promise.description == PROGRESS.description;
         let unbounded = general.then(|| match self.run.progress_bound(&*self.nodes) {
             Ok(bound) => (!bound.cut_off.is_empty()).then_some(Unbounded::Disturbed),
             Err(why) => Some(why),
@@ -282,7 +282,7 @@ impl World for Simulation {
         self.run.event_log.surviving(node, extent)
     }
 
-    fn asked(&self, node: NodeId) -> usize {
+    fn request_count(&self, node: NodeId) -> usize {
         self.run.state.counters.requests[node.index()] as usize
     }
 

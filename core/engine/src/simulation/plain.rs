@@ -74,8 +74,11 @@ impl<P: Protocol> Plain<P> {
     /// A run that has not begun.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
-        let asking: Vec<NodeId> = scenario.cast.matching(NodeFilter::Asking).collect();
-        let (args, verbs) = (&scenario.workload, scenario.spec.verbs);
+        let asking: Vec<NodeId> = scenario
+            .membership
+            .matching(NodeFilter::Requesting)
+            .collect();
+        let (args, verbs) = (&scenario.workload, scenario.spec.operation_types);
         let workload = Workload::new(args, verbs, asking.len() as u32, scenario.seed);
         let settings = super::nodes::typed::settings::<P>(scenario);
         let total = scenario.total_nodes();
@@ -217,7 +220,7 @@ impl<P: Protocol> Plain<P> {
                 match to {
                     To::One(to) => self.send(node, to, &msg),
                     To::Role(role) => {
-                        let nodes = self.scenario.cast.nodes_of(role.into());
+                        let nodes = self.scenario.membership.nodes_of(role.into());
                         nodes.for_each(|to| self.send(node, NodeId(to), &msg));
                     }
                     To::These(these) => these.iter().for_each(|to| self.send(node, *to, &msg)),

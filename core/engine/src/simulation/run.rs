@@ -149,7 +149,7 @@ impl Run {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let mut scenario = scenario.clone();
         // The scenario may come from an earlier run, whose discoveries this one must make again.
-        scenario.cast.service_names = "";
+        scenario.membership.service_names = "";
         let mut event_log = EventLog::new(scenario.node_capacity().into());
         for action in &mut scenario.script {
             action.unbind();
@@ -157,8 +157,8 @@ impl Run {
                 event_log.reserve(value);
             }
         }
-        let operation_types = scenario.spec.verbs;
-        let clients = scenario.cast.matching(NodeFilter::Asking).count() as u32;
+        let operation_types = scenario.spec.operation_types;
+        let clients = scenario.membership.matching(NodeFilter::Requesting).count() as u32;
         let workload = Workload::new(&scenario.workload, operation_types, clients, scenario.seed);
         let mut run = Self {
             agenda: agenda(&scenario),
@@ -173,7 +173,7 @@ impl Run {
             latency_rng: Rng::new(scenario.seed, Stream::Latency),
             node_rng: Rng::new(scenario.seed, Stream::Nodes),
             workload,
-            response_bound: (scenario.spec.answers_within)(&scenario),
+            response_bound: (scenario.spec.response_bound)(&scenario),
             scenario,
         };
         run.scenario.spec = run.state.spec;
@@ -217,8 +217,8 @@ impl Run {
         if self.state.spec.kinds.len() > self.scenario.spec.kinds.len() {
             self.scenario.spec = self.state.spec;
         }
-        if self.state.services.len() > self.scenario.cast.service_names.len() {
-            self.scenario.cast.service_names = self.state.services;
+        if self.state.services.len() > self.scenario.membership.service_names.len() {
+            self.scenario.membership.service_names = self.state.services;
         }
     }
 
@@ -403,7 +403,7 @@ impl State {
             machines: Machines::default(),
             crash_processes: Vec::new(),
             envelopes: Envelopes::default(),
-            links: Links::new(total.into(), scenario.cast.count(0)),
+            links: Links::new(total.into(), scenario.membership.count(0)),
             channels: scenario
                 .is_fifo()
                 .then(|| Box::new(Channels::new(total.into()))),
@@ -444,7 +444,7 @@ impl State {
             Arrivals::Closed(_) => workload.requests.min(scenario.concurrency().into()),
             _ => 1,
         };
-        let clients = scenario.cast.matching(NodeFilter::Asking);
+        let clients = scenario.membership.matching(NodeFilter::Requesting);
         for (index, client) in (0..).zip(clients) {
             let at = Time::ZERO + workload.first(client, index);
             for _ in 0..at_once {

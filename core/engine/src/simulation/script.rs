@@ -85,7 +85,7 @@ impl Run {
         self.state.counters.stats.other += 1;
         let event = self.count(Tag::ActionStarted, node, index.into(), 0);
         if self.recording {
-            self.log_event(event, node, NO_CAUSE, EventKind::Ordered(index));
+            self.log_event(event, node, NO_CAUSE, EventKind::ActionStarted(index));
         }
         self.forget_earlier_result(index);
         if let Some(warning) = warning {
@@ -95,7 +95,7 @@ impl Run {
             self.event_log.warnings.insert(index, warning);
             return;
         }
-        if injection.fault.lasts {
+        if injection.fault.has_duration {
             self.state.ongoing.push(index);
         }
         if let Some(until) = injection.until {
@@ -110,8 +110,8 @@ impl Run {
         self.state.monitor.on_action(&injection);
         let scope = Scope {
             args: &injection.args,
-            order: index,
-            cast: &self.scenario.cast,
+            action_index: index,
+            membership: &self.scenario.membership,
             now: self.state.now,
             spec: self.state.spec,
         };
@@ -163,7 +163,7 @@ impl Run {
 
     /// Clears what an earlier pass has noted about an action; the event log outlives a seek back.
     fn forget_earlier_result(&mut self, index: u32) {
-        self.event_log.idle.remove(&index);
+        self.event_log.no_effect.remove(&index);
         // A replay keeps the warnings that are only determined when the fault or the run ends.
         if !matches!(
             self.event_log.warnings.get(&index),
@@ -174,7 +174,7 @@ impl Run {
     }
 
     fn note_no_effect(&mut self, index: u32, reason: NoEffectReason) {
-        self.event_log.idle.insert(index, reason);
+        self.event_log.no_effect.insert(index, reason);
     }
 
     /// The actions that have begun, in that order, with what they have done so far.
@@ -189,7 +189,7 @@ impl Run {
                 continue;
             }
             let is_idle = is_waiting
-                || log.idle.get(&index).is_some()
+                || log.no_effect.get(&index).is_some()
                 || log.warnings.contains_key(&index)
                 || state.network.unused.all().binary_search(&index).is_ok()
                 || state.deviations.idle().any(|(action, _)| action == index);
@@ -229,7 +229,7 @@ impl Run {
         }
         let event = self.count(Tag::ActionEnded, NodeId(0), action.into(), 0);
         if self.recording {
-            self.log_event(event, NodeId(0), NO_CAUSE, EventKind::Lifted(action));
+            self.log_event(event, NodeId(0), NO_CAUSE, EventKind::ActionEnded(action));
         }
         self.follow_pause(action);
         self.release_held(nodes, action);
@@ -319,11 +319,11 @@ impl Run {
             NodeAction::Event { node, .. } => self.scripted_event(nodes, node, args, event),
             NodeAction::Expire(node) => self.expire_early(nodes, node, event),
             NodeAction::Command(node, command) => self.command(nodes, node, command, event),
-            NodeAction::Wear {
-                order: action,
+            NodeAction::RandomCrashes {
+                action,
                 node,
-                runs: mttf,
-                repair: mttr,
+                mttf,
+                mttr,
             } => {
                 self.start_random_crashes(action, node, mttf, mttr);
                 None
@@ -332,7 +332,7 @@ impl Run {
             NodeAction::Dictate {
                 message,
                 to,
-                like: pattern,
+                pattern,
                 choice,
             } => {
                 let obeyed = self.dictate(nodes, (MessageId(message), pattern), to, choice, event);
@@ -341,16 +341,16 @@ impl Run {
                         .warnings
                         .insert(index, ActionWarning::NoAlternative);
                 }
-                obeyed.is_none().then_some(NoEffectReason::NotAsked)
+                obeyed.is_none().then_some(NoEffectReason::NotIntercepted)
             }
             NodeAction::Tamper {
                 message,
                 to,
-                like: pattern,
+                pattern,
                 how,
             } => {
                 let found = self.tamper(nodes, (MessageId(message), pattern), to, how);
-                (!found).then_some(NoEffectReason::NotUnderWay)
+                (!found).then_some(NoEffectReason::NotInFlight)
             }
         }
     }
@@ -385,12 +385,12 @@ impl Run {
         event: EventId,
     ) -> Option<NoEffectReason> {
         self.start_first(nodes, node);
-        let timeouts = self.scenario.spec.alarms;
+        let timeouts = self.scenario.spec.timeouts;
         let Some(number) = self.earliest_timer(nodes, node, timeouts) else {
             if self.scenario.spec.extensions().forced_timeouts && nodes.summary(node).waiting > 0 {
                 return self.own_action(nodes, node, ("time-out", &Args::default()), event);
             }
-            return Some(NoEffectReason::Patient);
+            return Some(NoEffectReason::NoTimeoutPending);
         };
         let name = self.state.timers.get(number).name;
         self.state.timers.stop(number);
@@ -450,7 +450,7 @@ impl Run {
     /// Ends all faults of the network now, and cancels their scheduled ends.
     fn heal(&mut self, nodes: &mut dyn Nodes) -> Option<NoEffectReason> {
         let healed = self.state.network.heal(self.state.now);
-        let no_effect = healed.is_empty().then_some(NoEffectReason::Whole);
+        let no_effect = healed.is_empty().then_some(NoEffectReason::NothingToHeal);
         self.state
             .endings
             .retain(|(_, action)| healed.binary_search(action).is_err());
@@ -500,7 +500,7 @@ impl Run {
         self.state.monitor.on_restart(node);
         let now = self.state.now;
         self.state.change(node, |state| state.on_restart(now));
-        if kept != DiskState::Everything || self.scenario.cast.is_client(node) {
+        if kept != DiskState::Everything || self.scenario.membership.is_client(node) {
             self.state.last_disturbance = now;
         }
         let state = &mut self.state.nodes[node.index()];

@@ -67,8 +67,7 @@ pub struct Rendered {
     /// The sentence.
     pub text: String,
     /// The fields that appear in it, in order, with their values.
-    #[doc(alias = "values")]
-    pub told: Vec<(&'static str, Arg)>,
+    pub values: Vec<(&'static str, Arg)>,
 }
 
 impl<'a> Fields<'a> {
@@ -161,7 +160,7 @@ pub fn say(template: &str, fields: &Fields<'_>) -> Rendered {
         let mut whole = Rendered::default();
         if whole.add(part, fields) {
             rendered.text.push_str(&whole.text);
-            rendered.told.append(&mut whole.told);
+            rendered.values.append(&mut whole.values);
         }
         rest = after;
     }
@@ -190,8 +189,8 @@ impl Rendered {
     #[doc(hidden)]
     #[must_use]
     pub fn counting(self, membership: &Membership, max_named: usize) -> String {
-        let Self { mut text, told } = self;
-        for (_, value) in &told {
+        let Self { mut text, values } = self;
+        for (_, value) in &values {
             if let Arg::Nodes(nodes) = value
                 && nodes.len() > max_named
             {
@@ -245,7 +244,7 @@ impl Rendered {
                 let chosen = forms.clone().nth(form(count)).or(forms.next_back());
                 let chosen = chosen.unwrap_or_default();
                 if chosen.contains('#') {
-                    self.told.push((known, value.clone()));
+                    self.values.push((known, value.clone()));
                 }
                 self.text.push_str(&chosen.replace('#', &count.to_string()));
             }
@@ -260,7 +259,7 @@ impl Rendered {
                 } else {
                     text
                 });
-                self.told.push((known, value.clone()));
+                self.values.push((known, value.clone()));
             }
         }
         true

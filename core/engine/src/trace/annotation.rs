@@ -15,6 +15,5 @@ pub struct TimedAnnotation {
     /// At which node.
     pub node: NodeId,
     /// The annotation.
-    #[doc(alias = "annotation")]
-    pub deed: Annotation,
+    pub annotation: Annotation,
 }

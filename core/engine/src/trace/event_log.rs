@@ -5,7 +5,7 @@
 //! entries.
 //!
 //! Only events may be evicted: a caller that holds snapshots can recompute them, and sets the limit
-//! with [`World::remember`](crate::world::World::remember).
+//! with [`World::set_event_limit`](crate::world::World::set_event_limit).
 
 use crate::base::persistent_map::PersistentMap;
 use crate::base::time::Time;
@@ -41,8 +41,7 @@ pub struct RequestRecord {
     /// When the client sent it first.
     pub at: Time,
     /// When it accepted a result, and the result, if it did.
-    #[doc(alias = "response")]
-    pub answered: Option<(Time, u64)>,
+    pub response: Option<(Time, u64)>,
     /// When it gave up without a result, if it did, and whether it used a fallback.
     pub failed: Option<(Time, bool)>,
 }
@@ -52,7 +51,7 @@ impl RequestRecord {
     #[doc(hidden)]
     #[must_use]
     pub fn end(&self) -> Option<Time> {
-        (self.answered.map(|(at, _)| at)).or(self.failed.map(|(at, _)| at))
+        (self.response.map(|(at, _)| at)).or(self.failed.map(|(at, _)| at))
     }
 
     /// Whether it has been issued by an instant, and has not ended.
@@ -69,7 +68,7 @@ impl RequestRecord {
         let mut earlier = all[..self.op.number as usize - 1].iter();
         let previous = earlier.rfind(|it| it.op.identity == self.op.identity);
         previous
-            .and_then(|it| it.answered)
+            .and_then(|it| it.response)
             .map_or(self.at, |(at, _)| at.max(self.at))
     }
 }
@@ -91,19 +90,15 @@ pub struct Decided {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoEffectReason {
     /// No such message was in flight.
-    #[doc(alias = "NotInFlight")]
-    NotUnderWay,
+    NotInFlight,
     /// No Byzantine node was waiting for that choice.
-    #[doc(alias = "NotIntercepted")]
-    NotAsked,
+    NotIntercepted,
     /// The node was down.
     Down,
     /// There was nothing to heal.
-    #[doc(alias = "NothingToHeal")]
-    Whole,
+    NothingToHeal,
     /// The node had no timeout pending.
-    #[doc(alias = "NoTimeoutPending")]
-    Patient,
+    NoTimeoutPending,
     /// There was no leader.
     Leaderless,
 }
@@ -113,11 +108,11 @@ impl NoEffectReason {
     #[must_use]
     pub fn why(self) -> &'static str {
         match self {
-            Self::NotUnderWay => t!("No effect: no such message is in flight."),
-            Self::NotAsked => t!("No effect: no Byzantine node is waiting for that choice."),
+            Self::NotInFlight => t!("No effect: no such message is in flight."),
+            Self::NotIntercepted => t!("No effect: no Byzantine node is waiting for that choice."),
             Self::Down => t!("No effect: the node is down."),
-            Self::Whole => t!("No effect: there is nothing to heal."),
-            Self::Patient => t!("No effect: the node has no timeout pending."),
+            Self::NothingToHeal => t!("No effect: there is nothing to heal."),
+            Self::NoTimeoutPending => t!("No effect: the node has no timeout pending."),
             Self::Leaderless => t!("No effect: there is no leader."),
         }
     }
@@ -191,8 +186,7 @@ pub struct EventLog {
     /// What each node executed, in order; a value re-executed after a rollback appears twice.
     pub executed: Vec<Vec<Executed>>,
     /// The requests that each node issued, in order.
-    #[doc(alias = "requests")]
-    pub asked: Vec<Vec<RequestRecord>>,
+    pub requests: Vec<Vec<RequestRecord>>,
     /// The times at which operations were processed, in order.
     pub worked: Vec<Time>,
     /// The annotations for whole-run charts, in order.
@@ -204,8 +198,7 @@ pub struct EventLog {
     /// The operations for each digest, as far as sent messages carried them.
     pub(crate) values: PersistentMap<u64, Rc<[Op]>>,
     /// Script actions that had no effect, by their index in the script.
-    #[doc(alias = "no_effect")]
-    pub idle: NoEffectActions,
+    pub no_effect: NoEffectActions,
     /// Like `idle`, for `ActionWarning` reasons; [`warnings`](crate::analysis::no_effect::warnings)
     /// merges both.
     pub warnings: LiteMap<u32, ActionWarning>,
@@ -280,13 +273,13 @@ impl EventLog {
             events: Vec::new(),
             max_events: usize::MAX,
             executed: vec![Vec::new(); nodes],
-            asked: vec![Vec::new(); nodes],
+            requests: vec![Vec::new(); nodes],
             worked: Vec::new(),
             history: Vec::new(),
             later_violations: Vec::new(),
             decided: LiteMap::new(),
             values: PersistentMap::default(),
-            idle: LiteMap::new(),
+            no_effect: LiteMap::new(),
             warnings: LiteMap::new(),
             written: LiteMap::new(),
             stays: Stays::default(),
@@ -318,9 +311,9 @@ impl EventLog {
         written.retain(|(client, number), _| *number <= requests[client.index()]);
         let mut warnings = self.warnings.clone();
         warnings.retain(|action, _| begun.contains(action) && !open.contains(action));
-        let requests = self.asked.iter().zip(requests);
+        let requests = self.requests.iter().zip(requests);
         let known = |entry: &RequestRecord| RequestRecord {
-            answered: entry.answered.filter(|(at, _)| *at <= now),
+            response: entry.response.filter(|(at, _)| *at <= now),
             failed: entry.failed.filter(|(at, _)| *at <= now),
             ..*entry
         };
@@ -330,7 +323,7 @@ impl EventLog {
         }
         let mut no_effect = LiteMap::new();
         for (&action, &why) in self
-            .idle
+            .no_effect
             .iter()
             .filter(|(action, _)| begun.contains(action))
         {
@@ -342,7 +335,7 @@ impl EventLog {
             executed: executed
                 .map(|(list, extent)| list[..extent.written as usize].to_vec())
                 .collect(),
-            asked: requests
+            requests: requests
                 .map(|(list, count)| list[..*count as usize].iter().map(known).collect())
                 .collect(),
             worked: until(&self.worked, |at| *at <= now),
@@ -350,7 +343,7 @@ impl EventLog {
             later_violations: until(&self.later_violations, |(at, _)| *at <= now),
             decided,
             values: self.values.clone(),
-            idle: no_effect,
+            no_effect,
             warnings,
             written,
             stays,
@@ -470,7 +463,7 @@ impl EventLog {
         self.events.drain(..self.events.len().div_ceil(2));
         let first = self.events.first().map_or(0, |it| it.id);
         self.stays.retain(|key, _| key.0 >= first);
-        let requests = &self.asked;
+        let requests = &self.requests;
         let clients = requests.iter().filter(|list| !list.is_empty()).count();
         let recent = |op: &Op| {
             let all = requests[op.client.index()].len();

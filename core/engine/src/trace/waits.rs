@@ -62,7 +62,7 @@ impl EventLog {
     #[must_use]
     pub fn waits(&self, delivery: EventId) -> Waits {
         let Some((event, EventKind::Delivered(transit))) =
-            self.event(delivery).map(|it| (it, &it.what))
+            self.event(delivery).map(|it| (it, &it.kind))
         else {
             return Waits::default();
         };

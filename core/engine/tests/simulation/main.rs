@@ -96,7 +96,7 @@ impl Protocol for Ticker {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails::default()
     }
 
@@ -116,7 +116,7 @@ fn timer_memory_is_bounded_by_pending_timers() {
     let mut world = tickers();
     assert!(world.run_until(Time(250_000), u64::MAX));
     for node in 0..4 {
-        let ticks = world.sketch(NodeId(node)).done;
+        let ticks = world.summary(NodeId(node)).done;
         assert_eq!(ticks, 25_000);
     }
     let max = peak_timer_slots(world.scenario(), world.now());

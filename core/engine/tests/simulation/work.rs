@@ -119,7 +119,7 @@ impl Protocol for Worker {
         NodeSummary::default()
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let seen = self
             .seen
             .iter()
@@ -153,9 +153,9 @@ fn run_to_end(document: Value) -> Box<dyn World> {
 
 /// When each request of the first client was answered, in milliseconds.
 fn response_times(world: &dyn World) -> Vec<f64> {
-    let asked = world.event_log().asked[4].iter();
+    let asked = world.event_log().requests[4].iter();
     asked
-        .filter_map(|asked| asked.answered.map(|(at, _)| at.ms()))
+        .filter_map(|asked| asked.response.map(|(at, _)| at.ms()))
         .collect()
 }
 
@@ -164,7 +164,7 @@ fn events(world: &dyn World, is: impl Fn(&EventKind) -> bool) -> Vec<(f64, NodeI
         .event_log()
         .events
         .iter()
-        .filter(|event: &&Event| is(&event.what));
+        .filter(|event: &&Event| is(&event.kind));
     all.map(|event| (event.at.ms(), event.node)).collect()
 }
 
@@ -222,7 +222,7 @@ fn snapshot_restores_pending_work() {
 fn clock_faults_change_readings_but_not_random_draws() {
     let clock = |script: Value| {
         let world = run_to_end(json!({ "workload": { "requests": 0 }, "script": script }));
-        let seen = world.portrait(NodeId(2)).waiting;
+        let seen = world.details(NodeId(2)).waiting;
         let read = |line: &String| line.split(' ').next().and_then(|text| text.parse().ok());
         let readings: Vec<i64> = seen.iter().filter_map(read).collect();
         let bits = seen
@@ -269,7 +269,7 @@ fn random_crashes_end_with_their_action() {
             { "do": "wear", "node": 1, "mttf_ms": 900, "mttr_ms": 100, "until_ms": 90_000 }
         ]}),
     );
-    let broke = events(&*world, |what| *what == EventKind::WornOut);
+    let broke = events(&*world, |what| *what == EventKind::RandomCrash);
     let repaired = events(&*world, |what| *what == EventKind::Repaired);
     assert_eq!(broke.len(), repaired.len());
     assert!((60..130).contains(&broke.len()), "{} in 90 s", broke.len());
@@ -288,7 +288,12 @@ fn operations_come_at_their_rate_and_faster_in_a_surge() {
             json!({ "clients": 2, "until_ms": 1000, "script": script, "workload": {
             "requests": 1000, "arrivals": "even", "rate_per_s": 100, "work_ms": 0 } }),
         );
-        world.event_log().asked.iter().map(Vec::len).sum::<usize>()
+        world
+            .event_log()
+            .requests
+            .iter()
+            .map(Vec::len)
+            .sum::<usize>()
     };
     // Requests due exactly at the time limit count too.
     assert_eq!(count(json!([])), 101);

@@ -199,8 +199,8 @@ fn kept(world: &dyn World) -> Option<&'static Property> {
         .properties()
         .iter()
         .rev()
-        .filter(|status| status.judged);
-    let gravest = checked.max_by_key(|status| (status.promise.gravity, !status.holds()))?;
+        .filter(|status| status.checked);
+    let gravest = checked.max_by_key(|status| (status.promise.severity, !status.holds()))?;
     gravest.holds().then_some(gravest.promise)
 }
 

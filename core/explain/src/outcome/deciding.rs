@@ -144,7 +144,7 @@ async fn rest(
     let is_scene = evidence
         .run
         .acted()
-        .all(|fault| fault.action.at == Time::ZERO && fault.action.fault.lasts);
+        .all(|fault| fault.action.at == Time::ZERO && fault.action.fault.has_duration);
     if is_scene
         && action.is_none()
         && !evidence.explainer.is_consensus
@@ -225,7 +225,7 @@ async fn instant(
     // The first response from an instant on, to a request that was issued from another on.
     let served = |issued: Time, answered: Time| {
         let requests = issued_requests(world).filter(|it| it.at >= issued);
-        let responses = requests.filter_map(|it| Some(it.answered?.0));
+        let responses = requests.filter_map(|it| Some(it.response?.0));
         responses.filter(|at| *at >= answered).min()
     };
     // When the run took the turn that its reason tells.
@@ -279,10 +279,10 @@ async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
 
 /// When a timer that signals trouble first expires at a correct node, from an instant on.
 async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
-    let (alarms, mut found) = (world.scenario().spec.alarms, None);
+    let (alarms, mut found) = (world.scenario().spec.timeouts, None);
     replay(world, &mut |past, events| {
         let expires = |it: &&Event| {
-            matches!(it.what, EventKind::TimerFired { timer } if alarms.contains(&timer))
+            matches!(it.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))
                 && it.at >= from
                 && past.node_status(it.node).honest
         };

@@ -120,7 +120,7 @@ impl Record {
     /// Enters when the lasting faults end in the whole run, of which this is the beginning.
     pub(super) fn add_later_ends(&mut self, whole: &dyn World) {
         for (fault, later) in self.faults.iter_mut().zip(faults(whole)) {
-            if fault.action.fault.lasts {
+            if fault.action.fault.has_duration {
                 fault.action.until = later.action.until;
             }
         }

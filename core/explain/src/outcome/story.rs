@@ -236,7 +236,7 @@ pub(super) async fn main_reaction(scenario: &Scenario) -> Option<(Time, String)>
 /// follows only one of them.
 #[must_use]
 pub fn delays(run: &dyn World, fault_free: &dyn World) -> Vec<Span> {
-    let answered = issued_requests(run).filter(|request| request.answered.is_some());
+    let answered = issued_requests(run).filter(|request| request.response.is_some());
     // The requests of a program include probes, which differ from run to run.
     let counted = answered.filter(|_| !run.scenario().spec.is_programmable());
     let delay = watch::delay(run.scenario());

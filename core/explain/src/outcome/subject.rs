@@ -18,7 +18,7 @@ pub(super) fn is_given_up(scenario: &Scenario, property: &Property) -> bool {
     let design = FaultAssumptions::with_byzantine(scenario, 0);
     !story_explainer(scenario).is_consensus
         && !scenario.spec.is_programmable()
-        && design.broken.is_none()
+        && design.void_reason.is_none()
         && matches!(design.guarantee(property), Guarantee::Never(_))
 }
 

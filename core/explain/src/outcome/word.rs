@@ -142,8 +142,8 @@ fn title(evidence: &Evidence) -> String {
 /// The title for a violated property. A consensus protocol's gravest one is that decisions agree.
 pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
     let spec = evidence.run.setup.spec;
-    let mut all = spec.promises.iter();
-    if evidence.explainer.is_consensus && all.all(|other| other.gravity <= property.gravity) {
+    let mut all = spec.properties.iter();
+    if evidence.explainer.is_consensus && all.all(|other| other.severity <= property.severity) {
         return t!("Safety violated").into();
     }
     t!(

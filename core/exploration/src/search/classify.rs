@@ -34,7 +34,7 @@ pub(super) struct Claims {
 impl Claims {
     pub(super) fn of(scenario: &Scenario) -> Self {
         let mut defaults = Scenario::of(scenario.spec);
-        defaults.cast = scenario.cast;
+        defaults.membership = scenario.membership;
         defaults.latency = scenario.latency.clone();
         defaults.derive_timeouts(|_| true);
         let mut claims = Self {
@@ -64,13 +64,13 @@ impl Claims {
 
     /// Whether the correct protocol guarantees a property: `given` does not see removed rules.
     fn basis(&self, property: &Property, faults: &FaultAssumptions) -> Option<Basis> {
-        if (property.given)(faults).is_guaranteed() {
+        if (property.guarantee)(faults).is_guaranteed() {
             return Some(Basis::Guaranteed);
         }
         let mut by_default = faults.clone();
         (by_default.settings, by_default.quorums) =
             (self.defaults.settings.clone(), self.defaults.votes());
-        let is_guaranteed = (property.given)(&by_default).is_guaranteed();
+        let is_guaranteed = (property.guarantee)(&by_default).is_guaranteed();
         is_guaranteed.then_some(Basis::ByDefault)
     }
 }
@@ -81,7 +81,7 @@ pub(super) fn violation(search: &Search, world: &dyn World) -> Option<(&'static 
     let violated = world.properties().iter().filter(|it| !it.holds());
     let wanted = |name| search.property.is_none_or(|it| it.name == name);
     let mut violated: Vec<_> = violated.filter(|it| wanted(it.promise.name)).collect();
-    violated.sort_by_key(|it| (it.witnesses[0].at, Reverse(it.promise.gravity)));
+    violated.sort_by_key(|it| (it.witnesses[0].at, Reverse(it.promise.severity)));
     let properties = violated.into_iter().map(|it| it.promise);
     let judged =
         properties.filter_map(|property| Some((property, basis(search, world, property)?)));

@@ -54,7 +54,7 @@ impl Coverage {
         let rules = reached.counts().take(scenario.spec.rules.len());
         add(&mut self.rules, rules.map(|count| u64::from(count > 0)));
         let properties = || world.properties().iter();
-        add(&mut self.checked, properties().map(|it| it.judged.into()));
+        add(&mut self.checked, properties().map(|it| it.checked.into()));
         add(
             &mut self.violated,
             properties().map(|it| (!it.holds()).into()),

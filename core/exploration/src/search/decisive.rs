@@ -129,7 +129,7 @@ impl Probe for Replay {
             return true;
         }
         if let Some(template) = self.template {
-            let mut fields = Fields::new(&self.original.scenario().cast).node("who", node);
+            let mut fields = Fields::new(&self.original.scenario().membership).node("who", node);
             for (name, fact) in names.split(' ').zip(facts) {
                 fields = fields.with(name, fact_value(&*self.original, *fact));
             }

@@ -171,7 +171,7 @@ fn steps(
     rule: Option<&RemovableRule>,
 ) -> Vec<Step> {
     let property = world.properties()[index].promise;
-    let is_violation = |event: &&Event| matches!(event.what, EventKind::Broken { promise, .. } if usize::from(promise) == index);
+    let is_violation = |event: &&Event| matches!(event.kind, EventKind::Violated { property: promise, .. } if usize::from(promise) == index);
     let violation = world.event_log().events.iter().find(is_violation);
     let mut steps = background(&**world, witness, violation);
     steps.extend(state_changes(&**world, witness));
@@ -180,8 +180,9 @@ fn steps(
         template.and_then(|it| decisive::omission(world, it, (property, witness), violation));
     if let Some(it) = omission {
         // The rules that nodes cite at this instant describe the correct protocol.
-        let misleads =
-            |event: &Event| matches!(event.what, EventKind::Because(..)) && event.at == it.event.at;
+        let misleads = |event: &Event| {
+            matches!(event.kind, EventKind::RuleApplied(..)) && event.at == it.event.at
+        };
         let event = |step: &Step| world.event_log().event(step.event?);
         steps.retain(|step| !event(step).is_some_and(misleads));
         let text = t!("The removed rule would act here. {some}", some = it.text);
@@ -223,20 +224,20 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
     let before = log.events.iter();
     let before = before.take_while(|event| event.at <= witness.at && event.id <= last);
     // In a system without requests, rounds follow each other by the clock.
-    let elects = scenario.spec.roles.iter().any(|role| role.asks);
+    let elects = scenario.spec.roles.iter().any(|role| role.issues_requests);
     let (mut entries, mut leaders) = (Vec::new(), Vec::new());
     for event in before {
         let action = |index: u32, over| {
             let action = scenario.script.get(index as usize)?;
             Some(sentence(action, scenario, None, over).text)
         };
-        let text = match event.what {
-            EventKind::Ordered(index) => action(index, false),
-            EventKind::Lifted(index) => action(index, true),
+        let text = match event.kind {
+            EventKind::ActionStarted(index) => action(index, false),
+            EventKind::ActionEnded(index) => action(index, true),
             EventKind::Claimed(Claim::Entered { round, leader })
                 if elects && leader == Some(event.node) =>
             {
-                let fields = Fields::new(&scenario.cast).node("who", event.node);
+                let fields = Fields::new(&scenario.membership).node("who", event.node);
                 let fields = fields.node("leader", event.node).number("round", round);
                 let elected = scenario.spec.extensions().elected;
                 let template = elected.unwrap_or(scenario.spec.sentences.entered);
@@ -254,8 +255,8 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
     let causes = violation
         .into_iter()
         .flat_map(|event| log.causal_chain(event.id));
-    let rules = causes.filter_map(|event| match event.what {
-        EventKind::Because(rule, label) if rule.news => {
+    let rules = causes.filter_map(|event| match event.kind {
+        EventKind::RuleApplied(rule, label) if rule.narrated => {
             Some((event, applied(world, event.node, rule, label)))
         }
         _ => None,
@@ -277,9 +278,7 @@ fn contradicted<'a>(
     violation: &Event,
 ) -> Option<(&'a Event, String)> {
     let Scenario {
-        spec,
-        cast: membership,
-        ..
+        spec, membership, ..
     } = world.scenario();
     let earlier = world
         .event_log()
@@ -295,7 +294,7 @@ fn contradicted<'a>(
                 label,
             )
         };
-        let said = match &event.what {
+        let said = match &event.kind {
             EventKind::Claimed(Claim::Applied { label, ops, .. })
                 if label.sequence == witness.sequence =>
             {
@@ -317,8 +316,11 @@ fn contradicted<'a>(
                 && event.node != violation.node
                 && witness.nodes.contains(&event.node) =>
             {
-                let stage = spec.stages.get(usize::from(*stage)).filter(|it| it.firm)?;
-                say(stage.says, &fields(*label).number("votes", *votes))
+                let stage = spec
+                    .stages
+                    .get(usize::from(*stage))
+                    .filter(|it| it.is_final)?;
+                say(stage.description, &fields(*label).number("votes", *votes))
             }
             _ => return None,
         };
@@ -334,7 +336,7 @@ fn names(witness: &Witness, op: Op) -> bool {
 fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
     let names = Operations::of(world);
     let sent = issued_requests(world).find(|it| it.op == op)?.at;
-    let (client, some) = (world.scenario().cast.name(op.client), names.name(op));
+    let (client, some) = (world.scenario().membership.name(op.client), names.name(op));
     let text = match names.result(op, result) {
         Some(by) => t!(
             "{client} gets {by} in response to {some}, which it sent at {sent}.",

@@ -114,7 +114,7 @@ impl FaultClass {
     #[must_use]
     pub fn max_limit(self, scenario: &Scenario) -> u16 {
         match self {
-            Self::Byzantine => scenario.cast.matching(NodeFilter::Serving).count() as u16,
+            Self::Byzantine => scenario.membership.matching(NodeFilter::Serving).count() as u16,
             Self::Crashes | Self::StateLoss => scenario.servers(),
             Self::Clocks => (!scenario.spec.uses.untimed).into(),
             Self::Membership => scenario.spec.uses.commands.into(),
@@ -180,7 +180,7 @@ impl FaultModel {
         }
         let claims = Claims::of(scenario);
         let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
-        let lies = scenario.spec.no_lies.is_empty();
+        let lies = scenario.spec.why_no_false_messages.is_empty();
         let byzantine = (1..FaultClass::Byzantine.max_limit(scenario)).take_while(|liars| {
             lies && claims.all_hold(&FaultAssumptions::with_byzantine(scenario, (*liars).into()))
         });
@@ -190,7 +190,7 @@ impl FaultModel {
         };
         let crashes = (1..=minority).take_while(|down| {
             let mut faults = fault_free.clone();
-            faults.gone = (*down).into();
+            faults.down = (*down).into();
             claims.any_holds(&faults)
         });
         let mut faults = fault_free.clone();
@@ -199,7 +199,7 @@ impl FaultModel {
             use FaultEffect::{
                 Delay, Duplication, Loss, LossAmongCorrect, LossWithoutCrash, Ongoing,
             };
-            faults.adrift = u32::from(class == FaultClass::Clocks);
+            faults.faulty_clocks = u32::from(class == FaultClass::Clocks);
             faults.assume(match class {
                 FaultClass::Loss => &[Loss, LossAmongCorrect, LossWithoutCrash, Ongoing],
                 FaultClass::Partitions => {

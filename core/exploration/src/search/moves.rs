@@ -173,7 +173,7 @@ fn crash_while_sending(placement: &mut Placement<'_>) -> Vec<Value> {
 /// Restarts one server, or all of its role one after another, without any downtime.
 fn reboot(placement: &mut Placement<'_>) -> Vec<Value> {
     let (victim, start) = (placement.victim(), placement.start());
-    let membership = &placement.scenario.cast;
+    let membership = &placement.scenario.membership;
     let nodes = match placement.rng.one_in(2) {
         true => membership.nodes_of(membership.role_index(NodeId(victim))),
         false => victim..victim + 1,
@@ -192,7 +192,7 @@ fn lose_state(placement: &mut Placement<'_>) -> Vec<Value> {
 fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
     let all = placement.scenario.spec.behaviours.iter().copied();
     // The `puppet` behaviour needs interactive input.
-    let eligible = all.filter(|it| it.by != NodeFilter::Asking && it.name != "puppet");
+    let eligible = all.filter(|it| it.by != NodeFilter::Requesting && it.name != "puppet");
     let eligible: Vec<_> = eligible.collect();
     // Prefer the first behaviours in the list, which are the classic attacks.
     let first = placement.rng.choose([1, 3, eligible.len(), eligible.len()]);
@@ -204,7 +204,7 @@ fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
     let node = placement.rng.choose([0, node, node]);
     let mut action =
         json!({ "at_ms": start, "do": "corrupt", "node": node, "behaviour": behaviour.name });
-    for parameter in behaviour.knobs {
+    for parameter in behaviour.parameters {
         if !parameter.is_required() && placement.rng.one_in(2) {
             continue;
         }
@@ -212,7 +212,7 @@ fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
             .rng
             .between(1, placement.scenario.servers().into()) as usize;
         let others = placement.other_servers(node);
-        action[parameter.name] = match parameter.takes {
+        action[parameter.name] = match parameter.value_type {
             ParameterType::Groups => placement.sides(),
             ParameterType::Nodes => placement.rng.sample(others, count).into(),
             ParameterType::Kinds => json!([placement
@@ -340,7 +340,7 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
 }
 
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (spec, membership) = (placement.scenario.spec, &placement.scenario.cast);
+    let (spec, membership) = (placement.scenario.spec, &placement.scenario.membership);
     let extensions = spec.extensions();
     let Some(own) = placement.rng.pick(extensions.actions) else {
         return Vec::new();
@@ -349,8 +349,8 @@ fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
     let start = (placement.trigger.at + later).0.div_ceil(1000);
     let mut action = json!({ "at_ms": start, "do": own.name });
     let peers: Vec<u16> = membership.peers().collect();
-    for parameter in own.knobs {
-        action[parameter.name] = match parameter.takes {
+    for parameter in own.parameters {
+        action[parameter.name] = match parameter.value_type {
             ParameterType::Node(among) => {
                 let eligible = membership.matching(among);
                 let eligible = eligible.filter(|it| {

@@ -62,7 +62,9 @@ pub(super) fn written_traitor(scenario: &Scenario) -> Option<&'static Behaviour>
 pub(super) fn observe_all(scenario: &mut Scenario) {
     if !matches!(scenario.latency, Latency::Regions(_)) {
         let clients = scenario.clients().max(scenario.servers());
-        scenario.cast = scenario.cast.with(scenario.spec.roles.len() - 1, clients);
+        scenario.membership = scenario
+            .membership
+            .with(scenario.spec.roles.len() - 1, clients);
     }
 }
 

@@ -373,7 +373,7 @@ fn with_fewer_requests(scenario: &Scenario) -> Vec<Scenario> {
 /// Candidates that remove the second half of a large role, or one of a role's last nodes.
 fn without_nodes(scenario: &Scenario) -> Vec<Scenario> {
     let mut all = Vec::new();
-    for (role, nodes) in scenario.cast.role_ranges() {
+    for (role, nodes) in scenario.membership.role_ranges() {
         if nodes.len() > MAX_NODES {
             let half = nodes.clone().rev().take(nodes.len() / 2);
             all.push(half.fold(scenario.clone(), |it, node| without_node(&it, node)));
@@ -412,8 +412,8 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
         })
     };
     changed(scenario, |it| {
-        let role = it.cast.role_index(gone);
-        it.cast = it.cast.with(role, it.cast.count(role) - 1);
+        let role = it.membership.role_index(gone);
+        it.membership = it.membership.with(role, it.membership.count(role) - 1);
         it.script.retain_mut(keeps);
         if let Latency::Regions(regions) = &mut it.latency
             && gone.index() < regions.of.len()

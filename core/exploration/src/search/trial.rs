@@ -344,7 +344,7 @@ impl Trial {
     fn draw_race(&mut self, last: Option<&AppliedMove>) -> Option<(Move, Trigger, Span)> {
         let (mut kind, mut trigger, span) = self.draw(None)?;
         if self.is_long_race() {
-            let peers: Vec<u16> = self.base.cast.peers().collect();
+            let peers: Vec<u16> = self.base.membership.peers().collect();
             kind = self.rng.choose([moves::OWN, moves::REBOOT]);
             (trigger.node, trigger.peer) = (NodeId(self.rng.pick(&peers)?), None);
         }
@@ -415,7 +415,7 @@ impl Trial {
     /// If a request is stalled at the end of a run, repeats the run with a later end. Returns the
     /// longer run if a request is still stalled then.
     fn prolonged(&self, world: &dyn World) -> Option<Box<dyn World>> {
-        let is_due = || FaultAssumptions::of(world).progress() == LivenessExpectation::Promised;
+        let is_due = || FaultAssumptions::of(world).progress() == LivenessExpectation::Guaranteed;
         if self.base.spec.is_programmable()
             || !(world.ended() && has_stalled_request(world) && is_due())
         {
@@ -423,7 +423,7 @@ impl Trial {
         }
         let mut scenario = world.scenario().clone();
         scenario.script.iter_mut().for_each(FaultInjection::unbind);
-        let bound = (scenario.spec.answers_within)(&scenario).unwrap_or(LONGEST_WAIT);
+        let bound = (scenario.spec.response_bound)(&scenario).unwrap_or(LONGEST_WAIT);
         // Timeouts may have grown to the order of the time since the start.
         scenario.until =
             ceil_to_ms(Time(world.now().0.saturating_mul(5)) + bound).min(Time::ZERO + Span::MAX);
@@ -499,7 +499,7 @@ fn ceil_to_ms(time: Time) -> Time {
 /// Whether a request has waited for a quarter of the run. That is no verdict: it only chooses the
 /// trials that are worth a longer run.
 fn has_stalled_request(world: &dyn World) -> bool {
-    let is_open = |it: &&RequestRecord| it.answered.is_none() && it.failed.is_none();
+    let is_open = |it: &&RequestRecord| it.response.is_none() && it.failed.is_none();
     let long_ago = Time(world.now().0 / 4 * 3);
     issued_requests(world)
         .filter(is_open)
@@ -517,9 +517,9 @@ fn vary(scenario: &mut Scenario, search: &Search, rng: &mut TrialRng) {
         && !matches!(scenario.latency, Latency::Regions(_))
     {
         let count = scenario.clients().max(rng.choose([1, 2, 2, 3]));
-        let membership = (scenario.cast).with(roles.len() - 1, count.min(clients.bounds.1));
+        let membership = (scenario.membership).with(roles.len() - 1, count.min(clients.bounds.1));
         if (scenario.spec.check)(&scenario.settings, &membership).is_ok() {
-            scenario.cast = membership;
+            scenario.membership = membership;
         }
     }
     let hop = scenario.latency.p999().0.div_ceil(1000).max(1);

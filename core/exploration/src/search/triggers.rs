@@ -46,11 +46,12 @@ impl Triggers {
         let spec = world.scenario().spec;
         let (messages, claims) = (spec.rules.len(), spec.rules.len() + spec.kinds.len());
         let mut all = Self {
-            by_kind: vec![Vec::new(); claims + ClaimFilter::Asked as usize],
+            by_kind: vec![Vec::new(); claims + ClaimFilter::Requested as usize],
             ..Self::default()
         };
         let (mut leader, mut last_sender) = (None, vec![None; world.nodes()]);
-        let is_spared = |node| spec.is_programmable() && world.scenario().cast.is_client(node);
+        let is_spared =
+            |node| spec.is_programmable() && world.scenario().membership.is_client(node);
         for event in world
             .event_log()
             .events
@@ -58,8 +59,8 @@ impl Triggers {
             .filter(|it| !is_spared(it.node))
         {
             let (mut peer, mut kind) = (last_sender[event.node.index()], None);
-            let kind_index = match &event.what {
-                EventKind::Because(rule, _) => {
+            let kind_index = match &event.kind {
+                EventKind::RuleApplied(rule, _) => {
                     spec.rules.iter().position(|it| it.name == rule.name)
                 }
                 EventKind::Sent { kind: sent, to, .. } => {

@@ -34,7 +34,7 @@ impl View {
     /// The first later view of a run, without its script.
     pub(super) fn next_in(&self, world: &dyn World) -> Option<Self> {
         let mut events = world.event_log().events.iter();
-        events.find_map(|event| match event.what {
+        events.find_map(|event| match event.kind {
             EventKind::Claimed(Claim::Entered { round, leader }) if round > self.number => {
                 Some(Self {
                     number: round,
@@ -67,9 +67,9 @@ pub(super) fn contest(given: &Scenario, faults: &FaultModel) -> Option<Value> {
 /// A Byzantine behaviour of servers that needs no argument.
 pub(super) fn any_behaviour(given: &Scenario, rng: &mut TrialRng) -> Option<&'static str> {
     let all = given.spec.behaviours.iter().filter(|behaviour| {
-        behaviour.by != NodeFilter::Asking
+        behaviour.by != NodeFilter::Requesting
             && behaviour.name != "puppet"
-            && !behaviour.knobs.iter().any(Parameter::is_required)
+            && !behaviour.parameters.iter().any(Parameter::is_required)
     });
     rng.pick(&Vec::from_iter(all.map(|behaviour| behaviour.name)))
 }
@@ -86,9 +86,9 @@ pub(super) struct NormalCase {
 impl NormalCase {
     pub(super) fn of(world: &dyn World) -> Option<Self> {
         let (scenario, mut kinds) = (world.scenario(), Vec::new());
-        let is_server = |node| !scenario.cast.is_client(node);
+        let is_server = |node| !scenario.membership.is_client(node);
         for event in &world.event_log().events {
-            match event.what {
+            match event.kind {
                 EventKind::Delivered(it) if is_server(it.from) && is_server(event.node) => {
                     let name = scenario.spec.kinds.get(usize::from(it.kind))?.name;
                     kinds.extend(Some(name).filter(|it| !kinds.contains(it)));

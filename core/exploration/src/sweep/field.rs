@@ -133,7 +133,7 @@ impl SweepField {
 pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     let (document, spec) = (scenario.to_value(), scenario.spec);
     let mut all = counts(scenario, &document);
-    for (group, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+    for (group, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         let field = |parameter| setting(scenario, group, parameter);
         all.extend(parameters.iter().filter_map(field));
     }
@@ -233,7 +233,7 @@ fn counts(scenario: &Scenario, document: &Value) -> Vec<SweepField> {
             true => "clients".into(),
             false => format!("cast.{}", role.plural),
         };
-        let count = scenario.cast.count(index);
+        let count = scenario.membership.count(index);
         let min = role.bounds.0.max(if path == "nodes" { 3 } else { 1 });
         let max = count.saturating_mul(2).max(12).min(role.bounds.1);
         let range = integer_range(min.min(count.max(1)).into(), max.into());
@@ -249,11 +249,12 @@ fn setting(scenario: &Scenario, group: &str, parameter: &Parameter) -> Option<Sw
     let name = parameter.name;
     let value = match group {
         "workload" => scenario.workload.0.get(name).cloned(),
-        _ => (scenario.settings.0.get(name).cloned())
-            .or_else(|| (scenario.spec.meant)(name, &scenario.settings, &scenario.cast)),
+        _ => (scenario.settings.0.get(name).cloned()).or_else(|| {
+            (scenario.spec.derived_default)(name, &scenario.settings, &scenario.membership)
+        }),
     };
     let mut value = value.as_ref().map_or(Value::Null, write_value);
-    let range = match parameter.takes {
+    let range = match parameter.value_type {
         ParameterType::Span | ParameterType::Period => range_around("ms", &value),
         ParameterType::Number { min, max } if name.ends_with("per_mille") => {
             integer_range(min, max.min(2000))

@@ -18,13 +18,13 @@ pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
         "settings.quorum" => return Some("quorum".into()),
         "gap" => "gap_ms",
         "timeout" => spec
-            .knobs
+            .parameters
             .iter()
             .map(|it| it.name)
             .find(|it| it.ends_with("timeout_ms"))?,
         other => other,
     };
-    let mut groups = [("settings", spec.knobs), ("workload", spec.workload)].into_iter();
+    let mut groups = [("settings", spec.parameters), ("workload", spec.workload)].into_iter();
     let (group, _) = groups.find(|(_, parameters)| parameters.iter().any(|it| it.name == name))?;
     Some(format!("{group}.{name}"))
 }
@@ -155,7 +155,7 @@ fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem
         .find(|it| is_byzantine(it))
         .cloned()
         .unwrap_or(default);
-    let nodes: Vec<_> = scenario.cast.matching(NodeFilter::Serving).collect();
+    let nodes: Vec<_> = scenario.membership.matching(NodeFilter::Serving).collect();
     let count = Field::new(count, "f").whole(0, nodes.len() as i64)?;
     script.retain(|it| !is_byzantine(it));
     for node in &nodes[..count as usize] {

@@ -22,8 +22,8 @@ pub(super) fn set_all(
 ) -> Result<(), Problem> {
     let membership = membership(scenario, changes)?;
     let mut shared = shared_wear(scenario);
-    shared.retain(|(role, _)| membership.count(*role) != scenario.cast.count(*role));
-    if membership != scenario.cast {
+    shared.retain(|(role, _)| membership.count(*role) != scenario.membership.count(*role));
+    if membership != scenario.membership {
         // Until the values are written, each action keeps its index, by which fields name it.
         let mut scenario = scenario.clone();
         for index in shared.iter().flat_map(|it| it.1.clone()) {
@@ -52,14 +52,14 @@ fn membership(
     scenario: &Scenario,
     changes: &[(SweepField, &Value)],
 ) -> Result<Membership, Problem> {
-    let mut membership = scenario.cast;
+    let mut membership = scenario.membership;
     for (field, value) in changes {
         let Some(index) = field.role else {
             continue;
         };
         let role = &scenario.spec.roles[index];
         let count = if value.is_null() {
-            role.usual
+            role.default_count
         } else {
             let (min, max) = role.bounds;
             Field::new(value, &field.document_path).whole(min.into(), max.into())? as u16
@@ -81,8 +81,8 @@ fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
         else {
             continue;
         };
-        let role = scenario.cast.role_index(node);
-        let nodes = scenario.cast.nodes_of(role);
+        let role = scenario.membership.role_index(node);
+        let nodes = scenario.membership.nodes_of(role);
         let actions = start..start + nodes.len();
         let is_alike = |(action, node): (&FaultInjection, u16)| {
             let mut expected = first.clone();

@@ -66,7 +66,7 @@ fn divide(
     });
     let votes = (arrived.filter_map(delivered)).filter(|it| it.kind == transit.kind && matches(it));
     let senders = Vec::from_iter(votes.map(|it| it.from));
-    let membership = &request.run.world.scenario().cast;
+    let membership = &request.run.world.scenario().membership;
     let peers = membership.nodes_of(membership.role_index(transit.from));
     let peers = (peers.map(NodeId)).filter(|it| *it != transit.to && may_send(*it));
     let (heard, not_awaited) = peers.partition(|it| senders.contains(it));
@@ -76,7 +76,7 @@ fn divide(
 /// The quorum in a consensus protocol, where every server may vote.
 fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> Option<Quorum> {
     let (run, vote, about) = (request.run, hop.transit, request.about(hop.transit.kind));
-    let to_client = run.world.scenario().cast.is_client(vote.to);
+    let to_client = run.world.scenario().membership.is_client(vote.to);
     let may_count = match about {
         About::Request => run.input(request.response) == Some(hop.delivery),
         About::Number => vote.label.sequence > 0,
@@ -91,7 +91,7 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
         sends.any(|it| it == (vote.kind, vote.label))
     };
     let is_unicast = |hop: &Hop<'_>| {
-        let send = run.cause(hop.delivery).map(|it| &it.what);
+        let send = run.cause(hop.delivery).map(|it| &it.kind);
         matches!(send, Some(EventKind::Sent { to, .. }) if matches!(to, Recipients::One(_)))
     };
     let proposer = previous.filter(|it| !it.is_vote).map(|it| it.transit.from);
@@ -131,7 +131,7 @@ fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Optio
             it.at == question.sent && sent(it) == Some((question.kind, question.label))
         }));
     let was_asked = |node| {
-        copies.iter().any(|it| match &it.what {
+        copies.iter().any(|it| match &it.kind {
             EventKind::Sent { to, .. } => match to {
                 Recipients::One(one) => *one == node,
                 Recipients::These(all) => all.contains(&node),

@@ -77,7 +77,7 @@ impl<'a> Request<'a> {
 
     /// The owner of the message that an event sends or delivers.
     pub(super) fn owner(&self, event: &Event) -> Owner {
-        let (kind, label, to_client) = match &event.what {
+        let (kind, label, to_client) = match &event.kind {
             EventKind::Delivered(it) => (it.kind, it.label, it.to == self.op.client),
             EventKind::Sent {
                 kind, label, to, ..
@@ -113,7 +113,7 @@ impl<'a> Request<'a> {
         let at_client = event.node == self.op.client;
         let is_request = |kind| !at_client && self.about(kind) == About::Request;
         let mut earlier = self.at(event.node, event.id).rev();
-        let latest = earlier.find_map(|it| match &it.what {
+        let latest = earlier.find_map(|it| match &it.kind {
             _ if self.owner(it) != Owner::This => None,
             // A vote or a reply that changed nothing was not waited for.
             EventKind::Delivered(transit) => {
@@ -121,7 +121,7 @@ impl<'a> Request<'a> {
                 (self.is_job || is_request(transit.kind) || has_effect).then_some(it)
             }
             _ if self.is_job || at_client => None,
-            _ => (self.run.input(it)).filter(|it| matches!(it.what, EventKind::WorkDone { .. })),
+            _ => (self.run.input(it)).filter(|it| matches!(it.kind, EventKind::WorkDone { .. })),
         });
         let mut arrival = latest.or_else(|| at_client.then_some(self.issued))?;
         let Some(transit) = delivered(arrival).filter(|it| is_request(it.kind)) else {
@@ -130,9 +130,9 @@ impl<'a> Request<'a> {
         // A retransmission counts only if the node has refused or lost the earlier copy.
         let is_logged = self.slot.is_some();
         for it in earlier {
-            match &it.what {
+            match &it.kind {
                 EventKind::Repaired => break,
-                EventKind::Ordered(index) if self.is_outage(*index) => break,
+                EventKind::ActionStarted(index) if self.is_outage(*index) => break,
                 _ if self.owner(it) != Owner::This => {}
                 EventKind::Sent { to, .. } if *to == Recipients::One(transit.from) => break,
                 EventKind::Delivered(copy)

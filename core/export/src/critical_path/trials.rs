@@ -58,7 +58,7 @@ pub async fn measure(scenario: &Scenario) -> Measured {
             break;
         }
     }
-    let clients = world.event_log().asked.iter();
+    let clients = world.event_log().requests.iter();
     let each = clients.map(|it| of_client(it, world.ended()));
     each.max().unwrap_or(Measured::Unknown)
 }
@@ -67,10 +67,10 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
     let answered = Vec::from_iter(
         requests
             .iter()
-            .filter_map(|it| Some((it.answered?.0, it.at))),
+            .filter_map(|it| Some((it.response?.0, it.at))),
     );
     // A request that is still open counts as lost, unless the trial was cut short.
-    let is_lost = |it: &&RequestRecord| it.answered.is_none() && (has_ended || it.failed.is_some());
+    let is_lost = |it: &&RequestRecord| it.response.is_none() && (has_ended || it.failed.is_some());
     if requests.iter().filter(is_lost).count() > answered.len() {
         return Measured::Unanswered;
     }
@@ -112,5 +112,5 @@ pub async fn first_leader(scenario: &Scenario) -> (Option<NodeId>, bool) {
 
 fn leader(world: &dyn World) -> Option<NodeId> {
     let mut servers = (0..world.scenario().servers()).map(NodeId);
-    servers.find(|it| world.sketch(*it).leads && world.node_status(*it).up)
+    servers.find(|it| world.summary(*it).leads && world.node_status(*it).up)
 }

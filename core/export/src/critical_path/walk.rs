@@ -70,12 +70,12 @@ impl<'a> Walk<'a> {
         let mut cause = request.run.cause(event);
         // A deadline that yields to a message of the same instant is set again, for no time.
         while let Some(set) = cause
-            .filter(|it| matches!(it.what, EventKind::TimerSet { until, .. } if until == it.at))
+            .filter(|it| matches!(it.kind, EventKind::TimerSet { until, .. } if until == it.at))
         {
             cause = request.run.cause(set);
         }
         let since = cause.map_or(Time::ZERO, |it| it.at);
-        match event.what {
+        match event.kind {
             EventKind::Delivered(transit) => {
                 match request.owner(event) {
                     Owner::Other => return self.wait_for_turn(event),
@@ -187,7 +187,7 @@ impl<'a> Walk<'a> {
 /// Whether an event comes from outside the protocol.
 const fn is_action(event: &Event) -> bool {
     matches!(
-        event.what,
-        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Repaired
+        event.kind,
+        EventKind::ActionStarted(_) | EventKind::ActionEnded(_) | EventKind::Repaired
     )
 }

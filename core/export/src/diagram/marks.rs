@@ -82,7 +82,7 @@ impl Mark {
         let (sign, scenario) = (signs::sign(world, event)?, world.scenario());
         let name = sign.kind.name();
         let mut mark = Self::of_sign(event.id, sign);
-        if let EventKind::Claimed(Claim::Reached { stage, .. }) = event.what {
+        if let EventKind::Claimed(Claim::Reached { stage, .. }) = event.kind {
             if stage_label(event, scenario).is_none() {
                 // Only the system knows what the numbers in the claim mean.
                 (mark.label, mark.says) = (String::new(), name);

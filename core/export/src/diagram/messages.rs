@@ -68,7 +68,7 @@ impl Replay {
     pub(crate) fn new(run: &dyn World, from: Time) -> Self {
         let mut world = open(run.scenario());
         world.record(true);
-        world.remember(MAX_KEPT);
+        world.set_event_limit(MAX_KEPT);
         while world.due().is_some_and(|due| due < from) && world.step() {}
         let start = world.save();
         Self { world, start }
@@ -97,7 +97,7 @@ impl Replay {
             let events = &world.event_log().events;
             let step = event_index(events, first)..event_index(events, world.events());
             for event in &events[step] {
-                if let EventKind::Sent { message, .. } = event.what {
+                if let EventKind::Sent { message, .. } = event.kind {
                     newest = newest.max(Some(message));
                 }
             }
@@ -113,7 +113,7 @@ pub(super) fn of(
     replay: &mut Replay,
 ) -> Vec<Message> {
     let events = arrows::events(world, stretch);
-    let sends = events.iter().filter_map(|event| match event.what {
+    let sends = events.iter().filter_map(|event| match event.kind {
         EventKind::Sent { message, .. } => Some((message, event.id)),
         _ => None,
     });
@@ -140,7 +140,7 @@ pub(super) fn of(
     replay.world.in_flight(&mut |flight| {
         let arrow = Arrow {
             transit: flight.transit,
-            ended: flight.lands.max(stretch.to),
+            ended: flight.arrives_at.max(stretch.to),
             lost: None,
         };
         let mut message = message(arrow, None);

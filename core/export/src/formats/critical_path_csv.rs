@@ -27,8 +27,8 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         let message = format!("needs a system with clients, and {} has none", spec.name);
         return Err(Problem::new("format", message));
     }
-    let requests = world.event_log().asked.iter().flatten();
-    let answered = requests.filter(|it| it.answered.is_some_and(|(at, _)| stretch.holds(at)));
+    let requests = world.event_log().requests.iter().flatten();
+    let answered = requests.filter(|it| it.response.is_some_and(|(at, _)| stretch.holds(at)));
     let paths = Paths::between(world, Time::ZERO, stretch.to);
     let mut text = String::from(HEAD);
     for record in answered {
@@ -50,7 +50,7 @@ fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
         Subject::Action => "action",
     };
     let region = |node| match &scenario.latency {
-        Latency::Regions(it) => it.places.get(it.region_of(node)).map(|it| text_cell(it)),
+        Latency::Regions(it) => it.names.get(it.region_of(node)).map(|it| text_cell(it)),
         _ => None,
     };
     let not_awaited = segment.quorum.iter().flat_map(|it| &it.not_awaited);
@@ -59,7 +59,11 @@ fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
         .extend([segment.from.ms(), segment.to.ms(), segment.span().ms()].map(|it| it.to_string()));
     cells.push(text_cell(subject));
     cells.extend(segment.nodes.map(|it| it.to_string()));
-    cells.extend(segment.nodes.map(|it| text_cell(&scenario.cast.short(it))));
+    cells.extend(
+        segment
+            .nodes
+            .map(|it| text_cell(&scenario.membership.short(it))),
+    );
     cells.extend(segment.nodes.map(|it| region(it).unwrap_or_default()));
     cells.push(Vec::from_iter(not_awaited.map(NodeId::to_string)).join(" "));
     cells.join(",") + "\r\n"

@@ -80,7 +80,7 @@ fn head(world: &dyn World) -> String {
 
 /// Whether the table has the column `node_name`.
 pub(crate) fn has_names(scenario: &Scenario) -> bool {
-    scenario.cast.given_names().next().is_some()
+    scenario.membership.given_names().next().is_some()
 }
 
 /// Appends the `node_name` cell to the last row.
@@ -97,7 +97,7 @@ fn line(event: &Event, spec: &Spec) -> String {
 /// timestamps go in the row of its `Claim::Reached`.
 pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> String {
     let mut fields = trace_json::event(event, spec);
-    let about = match &event.what {
+    let about = match &event.kind {
         EventKind::Claimed(Claim::Reached { .. }) => {
             if let Some(own) = timeline.latest(event.node) {
                 fields["lamport"] = own.lamport.into();

@@ -61,12 +61,12 @@ fn item<'a>(world: &dyn World, timeline: &'a Timeline, record: &'a Event) -> Opt
         let order = world.scenario().script.get(index as usize);
         order.is_some_and(|order| order.fault.name == fault_names::EVENT)
     };
-    Some(match (&record.what, timeline.started_by(record.id)) {
+    Some(match (&record.kind, timeline.started_by(record.id)) {
         (EventKind::Delivered(transit), Some(event)) => Item::Event(event, Some(transit)),
         (_, Some(event)) => Item::Event(event, None),
         (EventKind::Dropped(transit, _), _) => Item::Loss(transit),
         (EventKind::Claimed(Claim::Reached { .. }), _) => return None,
-        (EventKind::Ordered(index), _) if places_event(*index) => return None,
+        (EventKind::ActionStarted(index), _) if places_event(*index) => return None,
         _ => Item::Sign(signs::sign(world, record)?),
     })
 }

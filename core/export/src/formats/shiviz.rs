@@ -51,7 +51,7 @@ const MAX_NAMED: u16 = 8;
 fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<String, Problem> {
     let events = arrows::events(world, stretch).iter();
     let is_told = |event: &&Event| {
-        matches!(event.what, EventKind::Sent { .. } | EventKind::Delivered(_))
+        matches!(event.kind, EventKind::Sent { .. } | EventKind::Delivered(_))
             || Marker::of(event, world.scenario()).is_some()
     };
     let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
@@ -64,7 +64,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
         match (&mark.timestamps, mark.node) {
             (Some(stamps), _) => told.insert(mark.event, format!("{says}, {stamps}")),
             (None, Some(_))
-                if diagram.timeline.is_none() && mark.kind != MarkKind::Sign(Kind::Broken) =>
+                if diagram.timeline.is_none() && mark.kind != MarkKind::Sign(Kind::Violated) =>
             {
                 told.insert(mark.event, says)
             }
@@ -111,7 +111,7 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
         .filter_map(|it| Some((it.event, it.node?)));
     let marked = BTreeMap::from_iter(marked);
     for event in arrows::events(world, diagram.stretch) {
-        let says = match &event.what {
+        let says = match &event.kind {
             EventKind::Sent { message, to, .. } => sent.get(message).map(|it| {
                 let (to, ms) = (recipients(world, event.node, to), event.at.ms());
                 format!("sends {} to {to} at {ms} ms", it.says())
@@ -122,7 +122,7 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
         let node = marked.get(&event.id).copied().unwrap_or(event.node);
         let clock = &mut clocks[node.index()];
         *clock.entry(node).or_default() += 1;
-        match &event.what {
+        match &event.kind {
             EventKind::Sent { message, .. } => {
                 carried.insert(*message, clock.clone());
             }
@@ -141,15 +141,15 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
 
 /// The recipients of a message, by name unless they are many and a whole role.
 fn recipients(world: &dyn World, from: NodeId, to: &Recipients) -> String {
-    let cast = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let nodes = match to {
         Recipients::One(node) => vec![*node],
         Recipients::These(nodes) => nodes.to_vec(),
         Recipients::Role { role, copies } => {
-            let all = cast.nodes_of((*role).into());
+            let all = membership.nodes_of((*role).into());
             if *copies > MAX_NAMED {
                 let other = if all.contains(&from.0) { "other " } else { "" };
-                return format!("all {other}{}", to.plural(cast));
+                return format!("all {other}{}", to.plural(membership));
             }
             all.map(NodeId).filter(|node| *node != from).collect()
         }

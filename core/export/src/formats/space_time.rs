@@ -196,7 +196,7 @@ impl Style {
             _ => {}
         }
         let is_drawn = |it: &&Event| {
-            matches!(it.what, EventKind::Sent { .. } | EventKind::Happened)
+            matches!(it.kind, EventKind::Sent { .. } | EventKind::Scripted)
                 || Arrow::of(it).is_some()
                 || Marker::of(it, world.scenario()).is_some()
         };

@@ -14,7 +14,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     let mut words = Vec::new();
     let mut add =
         |word: &str, value: Value| words.extend(typed(&value).map(|it| (word.into(), it)));
-    let is_resized = |role| from.cast.count(role) != to.cast.count(role);
+    let is_resized = |role| from.membership.count(role) != to.membership.count(role);
     for field in top_level::ALL {
         let differs = field
             .role(spec)
@@ -25,7 +25,7 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
     }
     for (word, role) in sizes::words(spec) {
         if is_resized(role) && role != spec.main_role() && top_level::find(word).is_none() {
-            add(word, to.cast.count(role).into());
+            add(word, to.membership.count(role).into());
         }
     }
     for (section, parameter) in parameters(spec) {

@@ -113,14 +113,18 @@ fn is_appended(name: &str) -> bool {
 /// Warnings about node numbers in a query's settings that look like another node's name.
 fn confusable_nodes(pairs: &[(String, String)], spec: &'static Spec) -> Vec<String> {
     let mut warnings = Vec::new();
-    for setting in spec.knobs.iter().filter(|it| takes_nodes(it.takes)) {
+    for setting in spec
+        .parameters
+        .iter()
+        .filter(|it| takes_nodes(it.value_type))
+    {
         let given = |pair: &&(String, String)| parameter(&pair.0, spec) == Some(setting.name);
         let Some((_, text)) = pairs.iter().rfind(given) else {
             continue;
         };
-        let cast = read_query(pairs).0.cast;
+        let membership = read_query(pairs).0.membership;
         let mut nodes = text.split([',', '|', '[', ']']);
-        if let Some(found) = nodes.find_map(|node| Confusable::of(node, &cast)) {
+        if let Some(found) = nodes.find_map(|node| Confusable::of(node, &membership)) {
             warnings.push(format!("{}: {}.", setting.name, found.warning()));
         }
     }
@@ -202,7 +206,7 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
         }
         let count = run
             .byzantine_by(run.until)
-            .filter(|it| !run.cast.is_client(*it))
+            .filter(|it| !run.membership.is_client(*it))
             .count();
         if count > f && given(ATTACK).is_none() {
             warnings.push((at, t!("f is {f}, but with those of its script the run has {count:# traitor|# traitors}.", f, count)));

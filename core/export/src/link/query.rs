@@ -189,7 +189,7 @@ pub(crate) fn attacked(scenario: &Scenario, given: Given<'_, '_>) -> Result<Scen
     let mut changed = attacks.with_traitors(scenario, count, name);
     if spec
         .behaviour(name)
-        .is_some_and(|behaviour| behaviour.by == NodeFilter::Asking)
+        .is_some_and(|behaviour| behaviour.by == NodeFilter::Requesting)
     {
         corrupt_clients(&mut changed, count, name)
             .map_err(|problem| refuse(problem.to_string()))?;
@@ -269,7 +269,7 @@ impl<'a> Reading<'a> {
     fn apply_list_length(&mut self) {
         let spec = self.scenario.spec;
         let length = |name: &str| {
-            let parameter = spec.knobs.iter().find(|it| it.name == name)?;
+            let parameter = spec.parameters.iter().find(|it| it.name == name)?;
             let list = values::read(parameter, spec, self.given(name)?).ok()?;
             list.as_array().map(Vec::len)
         };
@@ -341,7 +341,10 @@ fn absent(name: &str, text: &str) -> Option<Absent> {
 pub(super) fn parameters(
     spec: &'static Spec,
 ) -> impl Iterator<Item = (&'static str, &'static Parameter)> {
-    let settings = spec.knobs.iter().map(|parameter| ("settings", parameter));
+    let settings = spec
+        .parameters
+        .iter()
+        .map(|parameter| ("settings", parameter));
     settings.chain(
         spec.workload
             .iter()
@@ -461,7 +464,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
 
 /// The nodes that can be made Byzantine, and their default behaviour.
 fn corruptible(scenario: &Scenario) -> Result<(Vec<NodeId>, &'static str), String> {
-    let nodes = scenario.cast.matching(NodeFilter::Serving).collect();
+    let nodes = scenario.membership.matching(NodeFilter::Serving).collect();
     let spec = scenario.spec;
     let first = spec
         .behaviour("silent")
@@ -488,9 +491,12 @@ fn traitor_count(text: &str, most: usize) -> Result<usize, String> {
 /// first `count` nodes they stay, because published links rely on the numbers of their actions.
 pub(crate) fn make_room(document: &mut Value, count: usize) -> Result<(), String> {
     let scenario = read(document)?;
-    let is_initial = |it: &FaultInjection| is_initial_corruption(it, &scenario.cast);
+    let is_initial = |it: &FaultInjection| is_initial_corruption(it, &scenario.membership);
     let is_extra = |it: &FaultInjection| {
-        let mut first = scenario.cast.matching(NodeFilter::Serving).take(count);
+        let mut first = scenario
+            .membership
+            .matching(NodeFilter::Serving)
+            .take(count);
         is_initial(it) && !first.any(|node| it.corrupts(node).is_some())
     };
     if scenario.script.iter().any(is_extra)

@@ -46,7 +46,7 @@ pub(crate) fn shifts_roles(word: &str, spec: &Spec) -> bool {
 /// Whether the size alone would give a node's faults, region, name or weight to another node.
 pub(crate) fn misplaces_nodes(before: &Scenario, role: usize, count: u16) -> bool {
     let weights = Vec::from_iter(named(before.spec.name, Meaning::Weights));
-    let (after, _) = resize::resized(before, before.cast.with(role, count), &weights);
+    let (after, _) = resize::resized(before, before.membership.with(role, count), &weights);
     let [before, after] = [before, &after].map(Scenario::canonical);
     let differs = |name: &&str| before["settings"][name] != after["settings"][name];
     ["script", "latency", "names"]
@@ -97,5 +97,10 @@ fn resized(before: &Scenario, role: usize, count: u16) -> Scenario {
     let after = attacks
         .with_count(before, (role, count), &weights)
         .with_timeouts_following(before);
-    fitted(after.clone(), "", Some((before.cast.count(role), count))).unwrap_or(after)
+    fitted(
+        after.clone(),
+        "",
+        Some((before.membership.count(role), count)),
+    )
+    .unwrap_or(after)
 }

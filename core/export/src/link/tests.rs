@@ -213,7 +213,7 @@ fn a_bad_value_gives_a_notice_and_the_default() {
     ];
     let (scenario, notices) = read_query(&pairs(&query));
     let expected = Scenario {
-        cast: Scenario::default().cast.with(1, 2),
+        membership: Scenario::default().membership.with(1, 2),
         ..Scenario::default()
     };
     assert_eq!(scenario, expected);

@@ -60,7 +60,7 @@ pub(super) fn role(key: &str, spec: &Spec) -> Option<&'static Role> {
 }
 
 pub(super) fn parameters(parameters: &[Parameter], spec: &Spec) -> Fields {
-    let typed = |parameter: &Parameter| match parameter.takes {
+    let typed = |parameter: &Parameter| match parameter.value_type {
         ParameterType::TEXT | ParameterType::Number { .. }
             if matches!(parameter.name, "key" | "value") =>
         {
@@ -138,7 +138,7 @@ pub(super) fn paths_of(key: &str, spec: &Spec) -> Vec<String> {
         return paths;
     }
     paths.extend(role(key, spec).map(|role| format!("cast.{}", role.plural)));
-    for (section, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+    for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         let names = parameters
             .iter()
             .map(|parameter| parameter.name)

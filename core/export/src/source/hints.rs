@@ -129,7 +129,7 @@ fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<S
 /// The error message for an unknown top-level key, which may be a misspelt setting or link parameter.
 fn misspelt_word(spec: &Spec, key: &str) -> Option<String> {
     let own = spec
-        .knobs
+        .parameters
         .iter()
         .chain(spec.workload)
         .map(|it| it.name)
@@ -185,14 +185,13 @@ fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
 
 /// The error for a number in a choice that has the name of a role.
 fn size_of_role(spec: &Spec, entry: &Entry) -> Option<String> {
-    let setting = spec.knobs.iter().find(|it| it.name == entry.key)?;
+    let setting = spec.parameters.iter().find(|it| it.name == entry.key)?;
     let meant = quoted(&format!("cast.{}", role(&entry.key, spec)?.plural));
-    (matches!(setting.takes, ParameterType::Choice(_)) && entry.value.to_value().is_number()).then(
-        || {
+    (matches!(setting.value_type, ParameterType::Choice(_)) && entry.value.to_value().is_number())
+        .then(|| {
             t!(
                 "cannot be this number; for a number of nodes, write {meant}",
                 meant
             )
-        },
-    )
+        })
 }

@@ -99,8 +99,8 @@ fn drop_replaced_sizes(root: &mut Node, spec: &Spec) {
     let roles = written
         .filter_map(|it| top_level::find(spelling::find(&it.key, TOP_LEVEL_FIELDS)?)?.role(spec));
     let replaced = Vec::from_iter(roles.map(|it| spec.roles[it].plural));
-    if let Some(cast) = root.get_mut("cast").and_then(Node::entries_mut) {
-        cast.retain(|it| it.value.is_written() || !replaced.contains(&&*it.key));
+    if let Some(membership) = root.get_mut("cast").and_then(Node::entries_mut) {
+        membership.retain(|it| it.value.is_written() || !replaced.contains(&&*it.key));
     }
 }
 

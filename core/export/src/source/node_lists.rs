@@ -93,9 +93,12 @@ fn take_lists(
     };
     let mut lists = Vec::new();
     for entry in entries {
-        let parameter = fault.knobs.iter().find(|it| {
+        let parameter = fault.parameters.iter().find(|it| {
             it.name == entry.key
-                && matches!(it.takes, ParameterType::Node(_) | ParameterType::NodeOrAll)
+                && matches!(
+                    it.value_type,
+                    ParameterType::Node(_) | ParameterType::NodeOrAll
+                )
         });
         if parameter.is_some() {
             list_members(&mut entry.value, groups);

@@ -35,7 +35,7 @@ fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
         for (name, value) in fields {
             if parameters
                 .iter()
-                .any(|it| it.name == name && takes_nodes(it.takes))
+                .any(|it| it.name == name && takes_nodes(it.value_type))
             {
                 nodes(value, &format!("{path}.{name}"), scenario, visitor);
             }
@@ -44,12 +44,15 @@ fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
     fields(
         document.get_mut("settings"),
         "settings",
-        scenario.spec.knobs,
+        scenario.spec.parameters,
     );
     for (index, action) in scenario.script.iter().enumerate() {
         let name = action.args.name("behaviour");
         let behaviour = name.and_then(|it| scenario.spec.behaviour(it));
-        for parameters in [action.fault.knobs, behaviour.map_or(&[], |it| it.knobs)] {
+        for parameters in [
+            action.fault.parameters,
+            behaviour.map_or(&[], |it| it.parameters),
+        ] {
             let entry = document.get_mut("script").and_then(|it| it.get_mut(index));
             fields(entry, &format!("script[{index}]"), parameters);
         }
@@ -66,7 +69,7 @@ fn nodes(value: &mut Value, path: &str, scenario: &Scenario, visitor: &mut Visit
     let text = value
         .as_str()
         .map_or_else(|| value.to_string(), String::from);
-    if let Some(found) = Confusable::of(&text, &scenario.cast) {
+    if let Some(found) = Confusable::of(&text, &scenario.membership) {
         visitor(path, value, found);
     }
 }

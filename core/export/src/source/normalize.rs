@@ -63,7 +63,7 @@ pub(super) fn scenario(
 
 fn section(name: &str, node: &mut Node, spec: &'static Spec) -> Result<(), SourceError> {
     match (name, &mut node.content) {
-        ("settings", _) => object(node, &fields::parameters(spec.knobs, spec), name),
+        ("settings", _) => object(node, &fields::parameters(spec.parameters, spec), name),
         ("workload", _) => object(node, &fields::parameters(spec.workload, spec), name),
         ("latency", _) => latency(node),
         ("cast", Content::Object(entries)) => {
@@ -108,11 +108,11 @@ fn action_fields(action: &Node, spec: &Spec) -> Fields {
     };
     let mut fields = fields::action();
     if let Some(fault) = actions::known().find(|fault| given("do", fault.name)) {
-        fields.extend(fields::parameters(fault.knobs, spec));
+        fields.extend(fields::parameters(fault.parameters, spec));
     }
     let mut behaviours = spec.behaviours.iter();
     if let Some(behaviour) = behaviours.find(|behaviour| given("behaviour", behaviour.name)) {
-        fields.extend(fields::parameters(behaviour.knobs, spec));
+        fields.extend(fields::parameters(behaviour.parameters, spec));
     }
     fields
 }

@@ -80,7 +80,7 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
     let casts = fields
         .iter()
         .filter(|field| spelling::same(&field.key, "cast"));
-    let in_cast = Vec::from_iter(casts.flat_map(|cast| cast.value.entries()));
+    let in_cast = Vec::from_iter(casts.flat_map(|membership| membership.value.entries()));
     let named = Vec::from_iter(
         fields
             .iter()

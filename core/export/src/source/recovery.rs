@@ -83,9 +83,9 @@ enum Cause {
 
 /// Whether the valid values of a field depend on which nodes exist.
 fn depends_on_nodes(field: &str) -> bool {
-    let mut parameters = actions::known().flat_map(|fault| fault.knobs);
+    let mut parameters = actions::known().flat_map(|fault| fault.parameters);
     matches!(field, "f" | "quorum")
-        || parameters.any(|parameter| parameter.name == field && takes_nodes(parameter.takes))
+        || parameters.any(|parameter| parameter.name == field && takes_nodes(parameter.value_type))
 }
 
 /// Corrects a misspelt top-level key, so that what it holds is checked too.

@@ -67,9 +67,9 @@ pub(super) fn algorithm(root: &mut Node) -> Option<()> {
 /// Takes the number of nodes from a list such as `ids`, unless the file gives it.
 pub(super) fn node_count(root: &mut Node, spec: &Spec) -> Option<()> {
     let field = |name: &str| root.entries().iter().find(|it| it.key == name);
-    let mut cast = field("cast").into_iter().flat_map(|it| it.value.entries());
+    let mut membership = field("cast").into_iter().flat_map(|it| it.value.entries());
     if field("nodes").is_some()
-        || cast.any(|it| fields::role(&it.key, spec).is_some_and(|it| it.serves))
+        || membership.any(|it| fields::role(&it.key, spec).is_some_and(|it| it.serves))
     {
         return None;
     }
@@ -128,13 +128,13 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     let meant = || find(ACTIONS.iter().find(|it| same(it.0, word))?.1);
     let fault = find(word).or_else(meant)?;
     what.content = Content::Typed(fault.name.into());
-    let has = |name: &str| fault.knobs.iter().any(|it| it.name == name);
+    let has = |name: &str| fault.parameters.iter().any(|it| it.name == name);
     let of_behaviours = spec
         .behaviours
         .iter()
         .filter(|_| has("behaviour"))
-        .flat_map(|it| it.knobs);
-    let parameters = Vec::from_iter(fault.knobs.iter().chain(of_behaviours));
+        .flat_map(|it| it.parameters);
+    let parameters = Vec::from_iter(fault.parameters.iter().chain(of_behaviours));
     let parameter = |key: &str| {
         parameters
             .iter()
@@ -147,7 +147,7 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
         if let Some((_, name)) = meant.filter(|_| parameter(key).is_none()) {
             *key = (*name).into();
         }
-        let is_list = parameter(key).is_some_and(|it| it.takes == ParameterType::Kinds);
+        let is_list = parameter(key).is_some_and(|it| it.value_type == ParameterType::Kinds);
         if is_list && value.text().is_some() && !value.is_null() {
             value.content = Content::List(vec![value.clone()]);
         }

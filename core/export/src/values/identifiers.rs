@@ -26,10 +26,13 @@ pub(crate) struct Confusable {
 
 impl Confusable {
     /// Examines a node as it was written.
-    pub(crate) fn of(text: &str, cast: &Membership) -> Option<Self> {
+    pub(crate) fn of(text: &str, membership: &Membership) -> Option<Self> {
         let digits = text.trim();
-        let number = digits.parse().ok().filter(|it| *it < cast.total())?;
-        let (meant, selected) = (cast.name_with_number(digits)?, cast.short(NodeId(number)));
+        let number = digits.parse().ok().filter(|it| *it < membership.total())?;
+        let (meant, selected) = (
+            membership.name_with_number(digits)?,
+            membership.short(NodeId(number)),
+        );
         (meant != selected).then_some(Self {
             number,
             selected,

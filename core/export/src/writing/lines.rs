@@ -55,7 +55,7 @@ impl Lines {
                     None => line(event, scenario.spec),
                 };
                 if self.named {
-                    events_csv::add_name(&mut text, scenario.cast.given_name(event.node));
+                    events_csv::add_name(&mut text, scenario.membership.given_name(event.node));
                 }
             }
         }

@@ -41,7 +41,7 @@ fn annotations(world: &dyn World, rows: &mut Vec<Row>) {
             rows.push((name, "run".into(), text.into()));
         }
     }
-    let given = world.scenario().cast.given_names();
+    let given = world.scenario().membership.given_names();
     rows.extend(given.map(|(node, name)| ("node_name", names::key(world, node), name.into())));
 }
 
@@ -64,7 +64,7 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
         ..Counts::default()
     };
     for event in arrows::events(world, stretch) {
-        match &event.what {
+        match &event.kind {
             EventKind::Sent { kind, to, .. } => counts.sent[usize::from(*kind)] += to.copies(),
             EventKind::Delivered(transit) => counts.delivered[usize::from(transit.kind)] += 1,
             EventKind::Dropped(_, reason) => counts.dropped[*reason as usize] += 1,
@@ -92,11 +92,11 @@ fn counted(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
 
 /// Latencies of the requests that were outstanding at some instant of the time range.
 fn answered(world: &dyn World, stretch: Stretch, rows: &mut Vec<Row>) {
-    let asked = world.event_log().asked.iter().flatten();
+    let asked = world.event_log().requests.iter().flatten();
     let known = |asked: &&RequestRecord| asked.at <= stretch.to;
     let answer = |asked: &RequestRecord| {
         asked
-            .answered
+            .response
             .map(|(at, _)| at)
             .filter(|at| *at <= stretch.to)
     };

@@ -6,34 +6,34 @@ use quorumscope_engine::world::World;
 
 /// Nodes from top to bottom or left to right: clients first, as papers draw them.
 pub(crate) fn order(world: &dyn World) -> Vec<NodeId> {
-    world.scenario().cast.lanes().collect()
+    world.scenario().membership.lanes().collect()
 }
 
 /// A one-word identifier, such as `r0` or `c4`, which is independent of display names.
 pub(crate) fn short(world: &dyn World, node: NodeId) -> String {
-    format!("{}{node}", world.scenario().cast.role(node).letter).to_ascii_lowercase()
+    format!("{}{node}", world.scenario().membership.role(node).letter).to_ascii_lowercase()
 }
 
 /// The name that the scenario gives to a node, or else its one-word identifier.
 pub(crate) fn brief(world: &dyn World, node: NodeId) -> String {
-    let given = world.scenario().cast.given_name(node);
+    let given = world.scenario().membership.given_name(node);
     given.map_or_else(|| short(world, node), String::from)
 }
 
 /// The key of a node in data files, such as `balancer 0`.
 pub(crate) fn key(world: &dyn World, node: NodeId) -> String {
-    format!("{} {node}", t(world.scenario().cast.role(node).name))
+    format!("{} {node}", t(world.scenario().membership.role(node).name))
 }
 
 /// The display name, such as `replica 0`.
 pub(crate) fn long(world: &dyn World, node: NodeId) -> String {
-    world.scenario().cast.name(node)
+    world.scenario().membership.name(node)
 }
 
 /// The default title of a diagram: system, size and seed.
 pub(crate) fn title(world: &dyn World) -> String {
     let scenario = world.scenario();
-    let parts = scenario.cast.role_ranges();
+    let parts = scenario.membership.role_ranges();
     let parts: Vec<String> = parts
         .map(|(role, nodes)| role.counted(nodes.len() as u16))
         .collect();

@@ -82,7 +82,7 @@ impl Measurement {
     /// before a success. An attack without effect says nothing, so it comes last.
     fn rank(self) -> (u8, Option<OutcomeKind>, Reverse<u8>) {
         let (class, severity) = match self {
-            Self::Violated(property) => (0, property.gravity),
+            Self::Violated(property) => (0, property.severity),
             Self::Ended(kind) if kind < OutcomeKind::NotAttacked => (0, 0),
             Self::CutShort | Self::Rejected => (1, 0),
             Self::Ended(OutcomeKind::NotAttacked) => (3, 0),
@@ -205,7 +205,7 @@ impl BoundMap {
         let mut scenario = with_servers(&self.base, n);
         if let Some(name) = named(spec.name, Meaning::Tolerance).next()
             && let Some(knob::Value::Number(default)) =
-                (spec.meant)(name, &scenario.settings, &scenario.cast)
+                (spec.derived_default)(name, &scenario.settings, &scenario.membership)
             && default < f.into()
         {
             let raised = Some(knob::Value::Number(f.into()));
@@ -232,7 +232,7 @@ impl BoundMap {
     /// Reads the result of a job.
     #[must_use]
     pub fn measurement(&self, result: &Value) -> Measurement {
-        let mut properties = self.base.spec.promises.iter();
+        let mut properties = self.base.spec.properties.iter();
         let violated = properties.find(|it| result["violated"] == it.name);
         let kind = (OutcomeKind::ALL.iter()).find(|it| result["kind"] == it.name());
         match (violated, kind) {

@@ -127,7 +127,7 @@ impl ScriptMapper<'_> {
             return action_from_value(&action, self.other, "")
                 .map_err(|_| t!("{system} has no equivalent of it", system));
         }
-        if !(order.fault.fits)(spec) {
+        if !(order.fault.applies_to)(spec) {
             return Err(t!("this fault does not apply to {system}", system));
         }
         if order.fault.targets_message() {
@@ -135,7 +135,7 @@ impl ScriptMapper<'_> {
         }
         let fault = order.fault;
         for parameter in fault
-            .knobs
+            .parameters
             .iter()
             .filter(|parameter| !fault.uses(parameter, spec))
         {
@@ -197,7 +197,7 @@ impl ScriptMapper<'_> {
             return Ok(false);
         }
         let comparable = Comparable::of(from).classify(name).and_then(|ours| {
-            let mut lies = Comparable::of(to).lies.iter();
+            let mut lies = Comparable::of(to).behaviours.iter();
             let theirs = lies.find(|lie| lie.attack == ours.attack)?;
             let needs_leader = theirs.leader_only && !ours.leader_only;
             Some((to.behaviour(theirs.behaviour)?, needs_leader))
@@ -208,11 +208,12 @@ impl ScriptMapper<'_> {
                 system = short_title(to)
             ));
         };
-        let parameters = || action.fault.knobs.iter().chain(behaviour.knobs);
+        let parameters = || action.fault.parameters.iter().chain(behaviour.parameters);
         let args = &mut action.args.0;
         args.retain(|name, _| {
-            parameters()
-                .any(|parameter| parameter.name == *name && parameter.takes != ParameterType::Paths)
+            parameters().any(|parameter| {
+                parameter.name == *name && parameter.value_type != ParameterType::Paths
+            })
         });
         args.insert("behaviour", Value::Name(behaviour.name));
         Ok(needs_leader)
@@ -232,7 +233,8 @@ impl ScriptMapper<'_> {
         }
         // Symbolic references such as `leader` mean the same in both systems, and need no mapping.
         named.retain(|node| NodeArgument::decode(**node).fixed().is_some());
-        let new = |node: NodeId| !self.first.cast.is_client(node) && self.paired(node).is_none();
+        let new =
+            |node: NodeId| !self.first.membership.is_client(node) && self.paired(node).is_none();
         let mut leaders = None;
         if named.iter().any(|node| new(**node)) {
             let ours = match needs_leader {
@@ -252,7 +254,7 @@ impl ScriptMapper<'_> {
             *node = self.counterpart(*node, leaders).ok_or_else(|| {
                 t!(
                     "{node} has no counterpart in {system}",
-                    node = self.first.cast.name(*node),
+                    node = self.first.membership.name(*node),
                     system = short_title(self.other.spec)
                 )
             })?;
@@ -287,9 +289,9 @@ impl ScriptMapper<'_> {
         if let Some(known) = self.paired(node) {
             return Some(known);
         }
-        let client = self.first.cast.is_client(node);
-        let [ours, theirs] =
-            [&self.first.cast, &self.other.cast].map(|membership| peers(membership, client));
+        let client = self.first.membership.is_client(node);
+        let [ours, theirs] = [&self.first.membership, &self.other.membership]
+            .map(|membership| peers(membership, client));
         let same_index = |node: NodeId| {
             let place = ours.contains(&node.0).then(|| node.0 - ours.start)?;
             let number = theirs.start + place;
@@ -343,6 +345,6 @@ fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
 #[must_use]
 pub fn leading(world: &dyn World) -> Option<NodeId> {
     let servers = (0..world.scenario().servers()).map(NodeId);
-    let leaders = servers.filter(|node| world.node_status(*node).up && world.sketch(*node).leads);
-    leaders.max_by_key(|node| world.sketch(*node).round)
+    let leaders = servers.filter(|node| world.node_status(*node).up && world.summary(*node).leads);
+    leaders.max_by_key(|node| world.summary(*node).round)
 }

@@ -38,7 +38,7 @@ macro_rules! list {
         pub const LISTED: &[Listed] = &[$(Listed {
             name: $system::SYSTEM.spec.name,
             title: $system::SYSTEM.spec.title,
-            asks: $system::SYSTEM.spec.asks,
+            asks: $system::SYSTEM.spec.question,
             roles: &roles_of::<{ $system::SYSTEM.spec.roles.len() }>($system::SYSTEM.spec.roles),
             presets: &names_of::<{ $system::SYSTEM.presets.len() }>($system::SYSTEM.presets),
         }),*];
@@ -77,7 +77,7 @@ const fn roles_of<const COUNT: usize>(roles: &[Role]) -> [(Place, u16, bool); CO
     let mut all = [(Place::Ring, 0, false); COUNT];
     let mut at = 0;
     while at < COUNT {
-        all[at] = (roles[at].place, roles[at].usual, !roles[at].serves);
+        all[at] = (roles[at].place, roles[at].default_count, !roles[at].serves);
         at += 1;
     }
     all

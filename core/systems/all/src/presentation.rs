@@ -14,7 +14,7 @@ use quorumscope_engine::scenario::Scenario;
 const MESSAGES: Metric = Metric {
     name: "messages",
     title: "Messages",
-    says: "",
+    description: "",
     unit: Unit::Count,
     measure: |world| Some(world.stats().total_sent() as f64),
 };
@@ -52,11 +52,11 @@ impl<'a> Presentation<'a> {
                 scenario,
             };
         };
-        let mut parameters = scenario.spec.knobs.iter();
+        let mut parameters = scenario.spec.parameters.iter();
         Self {
             preset: Some(demo.name),
             sliders: demo.sliders,
-            text: parameters.find(|parameter| parameter.takes == ParameterType::TEXT),
+            text: parameters.find(|parameter| parameter.value_type == ParameterType::TEXT),
             account: Some(&demo.account),
             own_experiments: Some(demo.experiments),
             scenario,

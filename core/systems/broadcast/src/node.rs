@@ -77,7 +77,7 @@ impl Protocol for Node {
     }
 
     fn new(context: NodeContext<Settings>) -> Self {
-        let nodes = context.cast.total().into();
+        let nodes = context.membership.total().into();
         Self {
             seen: vec![SequenceSet::default(); nodes],
             held: HoldBack::new(nodes),
@@ -155,9 +155,9 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![
                 counted(text!("broadcasts"), self.sent_after.len() as u64),
                 counted(text!("held back"), self.held.len() as u64),
@@ -313,7 +313,7 @@ impl Node {
     /// What a message still needs before delivery [4 to 7, 9]. For Lamport's algorithm, this does
     /// not check that the message is first in timestamp order.
     pub(super) fn awaited(&self, message: &Broadcast) -> Option<Awaited> {
-        let nodes = (0..self.context.cast.total()).map(NodeId);
+        let nodes = (0..self.context.membership.total()).map(NodeId);
         let lacks = |(origin, count): (NodeId, u32)| {
             (self.vector[origin.index()] < count).then_some(Awaited::Message(origin, count))
         };
@@ -321,7 +321,7 @@ impl Node {
         match self.context.settings.algorithm {
             Algorithm::BestEffort | Algorithm::Reliable => None,
             Algorithm::Uniform => {
-                let majority = u32::from(self.context.cast.total()) / 2 + 1;
+                let majority = u32::from(self.context.membership.total()) / 2 + 1;
                 let copies = self.senders.get(&message.id.0)?.count_ones();
                 (copies < majority).then(|| Awaited::Copies(majority - copies))
             }
@@ -371,7 +371,7 @@ impl Node {
         debug_assert!(
             self.senders
                 .get(&id.0)
-                .is_none_or(|it| 2 * it.count_ones() > self.context.cast.total().into())
+                .is_none_or(|it| 2 * it.count_ones() > self.context.membership.total().into())
                 || self.context.flawed(flaw::NO_HOLD_BACK),
             "uniform delivery needs copies from a majority"
         );

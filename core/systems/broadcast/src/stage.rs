@@ -38,7 +38,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("broadcast-question"),
     speed: Some(8.0),
-    still_ms: 45,
+    thumbnail_ms: 45,
     panel: Panel::SpaceTime,
     settings: &["nodes", "algorithm", "latency", "messages", "also_check"],
 };

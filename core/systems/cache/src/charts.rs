@@ -23,6 +23,6 @@ pub(super) const ALL: &[&Chart] = &[
     &demo::curve::CHART,
 ];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }

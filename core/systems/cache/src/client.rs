@@ -48,9 +48,11 @@ struct Pending {
 
 impl Client {
     pub(super) fn new(context: NodeContext) -> Self {
-        let index = context.id().0 - context.cast.servers();
+        let index = context.id().0 - context.membership.servers();
         Self {
-            edges_by_distance: by_distance(&context.cast, index, |edge| context.latency_to(edge)),
+            edges_by_distance: by_distance(&context.membership, index, |edge| {
+                context.latency_to(edge)
+            }),
             context,
             avoided: Vec::new(),
             pending: Table::new(),
@@ -224,13 +226,13 @@ impl Client {
     pub(super) fn details(&self) -> NodeDetails {
         let nearest = self.edges_by_distance.first().copied().unwrap_or(ORIGIN);
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: op_names(&mut self.pending.values().map(|pending| pending.op)),
             facts: vec![
                 counted(text!("answered"), self.counters.answered),
                 counted(text!("failed"), self.counters.failed),
                 counted("turned elsewhere", self.counters.failovers),
-                (text!("nearest"), self.context.cast.name(nearest)),
+                (text!("nearest"), self.context.membership.name(nearest)),
             ],
             ..NodeDetails::default()
         }

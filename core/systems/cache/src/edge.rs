@@ -165,7 +165,7 @@ impl Edge {
         let (_, op) = waiter;
         self.entries.touch(op.key);
         out.because(rules::REVALIDATE, label(op));
-        self.respond(waiter, object, How::Old, out);
+        self.respond(waiter, object, How::Expired, out);
         if !self.coalescing.contains_key(&op.key) {
             self.start_fetch(op, Vec::new(), now, out);
         }
@@ -290,7 +290,7 @@ impl Edge {
             }
             _ => {
                 for waiter in joined {
-                    self.respond(waiter, object, How::Waited, out);
+                    self.respond(waiter, object, How::Coalesced, out);
                 }
             }
         }
@@ -299,8 +299,8 @@ impl Edge {
     fn respond(&mut self, (to, op): (NodeId, Op), object: Object, how: How, out: &mut Out<Cache>) {
         let count = match how {
             How::Hit => &mut self.counters.hits,
-            How::Waited => &mut self.counters.coalesced,
-            How::Old => &mut self.counters.expired,
+            How::Coalesced => &mut self.counters.coalesced,
+            How::Expired => &mut self.counters.expired,
             How::Miss | How::Origin => &mut self.counters.misses,
         };
         *count += 1;
@@ -352,7 +352,7 @@ impl Edge {
         if let Some(object) = expired {
             self.entries.touch(fetch.key);
             for waiter in fetch.waiters {
-                self.respond(waiter, object, How::Old, out);
+                self.respond(waiter, object, How::Expired, out);
             }
         }
     }
@@ -401,7 +401,7 @@ impl Edge {
         };
         let waiting = self.fetches.values().flat_map(|fetch| &fetch.waiters);
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log: self.entries.iter().map(cell).collect(),
             waiting: op_names(&mut waiting.map(|(_, op)| *op)),
             facts: vec![

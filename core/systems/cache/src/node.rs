@@ -71,7 +71,7 @@ impl Protocol for Cache {
     }
 
     fn new(context: NodeContext) -> Self {
-        match context.cast.role_index(context.id()) {
+        match context.membership.role_index(context.id()) {
             0 => Self::Origin(Rc::new(Origin::new(context))),
             EDGES => Self::Edge(Rc::new(Edge::new(context))),
             _ => Self::Client(Rc::new(Client::new(context))),
@@ -103,7 +103,7 @@ impl Protocol for Cache {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Origin(origin) => origin.details(),
             Self::Edge(edge) => edge.details(),

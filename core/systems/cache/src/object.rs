@@ -27,13 +27,11 @@ pub enum How {
     /// A cache hit.
     Hit,
     /// Coalesced with a fetch in progress [4].
-    #[doc(alias = "Coalesced")]
-    Waited,
+    Coalesced,
     /// A cache miss.
     Miss,
     /// From an expired entry, by stale-if-error [6] or stale-while-revalidate [9].
-    #[doc(alias = "Expired")]
-    Old,
+    Expired,
 }
 
 impl How {

@@ -295,7 +295,7 @@ impl Origin {
         };
         let copies = self.leases.values().map(Vec::len).sum::<usize>();
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log: self.disk.table.iter().map(cell).collect(),
             waiting: op_names(&mut self.puts.iter().map(|put| put.op)),
             facts: vec![

@@ -13,7 +13,7 @@ pub(super) const REASONS: &[Reason] = &[
         .into()
     }),
     Reason::new("object", |scenario| {
-        let settings = super::spec::settings(&scenario.settings, &scenario.cast);
+        let settings = super::spec::settings(&scenario.settings, &scenario.membership);
         match settings.lifetime() {
             Some(span) => t!(
                 "The cache entry is valid for up to {span}. While it is, GETs for this key are \

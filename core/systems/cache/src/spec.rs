@@ -94,7 +94,7 @@ const SENTENCES: Sentences = Sentences {
 /// After a fault, a client can turn to a spare edge cache [7].
 pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
     scenario.settings.name("routing") != Some("near")
-        || scenario.cast.count(EDGES) <= scenario.clients()
+        || scenario.membership.count(EDGES) <= scenario.clients()
         || scenario
             .script
             .iter()

@@ -45,7 +45,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("caching"),
     speed: Some(40.0),
-    still_ms: 400,
+    thumbnail_ms: 400,
     panel: Panel::Chart(2),
     settings: &[
         "edges",
@@ -86,7 +86,7 @@ fn regions<'a>(run: &Run<'a>) -> Option<&'a Regions> {
 }
 
 fn is_crowded(run: &Run<'_>) -> bool {
-    regions(run).is_some_and(|regions| regions.places.len() > MAX_WIDE_REGIONS)
+    regions(run).is_some_and(|regions| regions.names.len() > MAX_WIDE_REGIONS)
 }
 
 /// The server that a client uses while nothing fails; none if that depends on the key.
@@ -120,7 +120,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
     /// With more links than this between clients and hashed caches, none is drawn.
     const MAX_LINKS: usize = 256;
     let (membership, edges) = (run.membership(), run.membership().nodes_of(EDGES));
-    let places = regions(run).map_or(1, |regions| regions.places.len().max(1));
+    let places = regions(run).map_or(1, |regions| regions.names.len().max(1));
     let mut client_groups = vec![Vec::new(); usize::from(membership.servers()) * places];
     let mut links = Vec::new();
     for edge in edges.clone() {
@@ -196,8 +196,8 @@ fn outcome(how: How) -> &'static str {
     match how {
         How::Hit => t!("hit"),
         How::Miss => t!("miss"),
-        How::Waited => t!("coalesced"),
-        How::Old => t(text!("card" | "expired")),
+        How::Coalesced => t!("coalesced"),
+        How::Expired => t(text!("card" | "expired")),
         How::Origin => t!("uncached"),
     }
 }

@@ -38,10 +38,10 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
 
 /// A member's pointers, and those of the ideal ring. They are checked on the present state.
 fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts> {
-    let (node, ring, cast) = (
+    let (node, ring, membership) = (
         violation.node(0)?,
         &checker.ring,
-        &violation.world.scenario().cast,
+        &violation.world.scenario().membership,
     );
     let (id, pointers) = (ring.settings.peer(node).id, ring.pointers(node));
     let ideal: Peers = ring
@@ -51,10 +51,10 @@ fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts
         .collect();
     let (actual, some) = match pointers.predecessor {
         _ if pointers.successors != ideal => {
-            let some = names(cast, &pointers.successors);
+            let some = names(membership, &pointers.successors);
             (
                 fact(node, t!("successors {some}", some)).or(some),
-                names(cast, &ideal),
+                names(membership, &ideal),
             )
         }
         known => {

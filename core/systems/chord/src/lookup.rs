@@ -78,7 +78,9 @@ impl Node {
         if request.is_reported() && settings.is_recursive {
             out.set_timer(
                 Timer::Lookup(serial),
-                settings.timeout.times(self.context.cast.total().into()),
+                settings
+                    .timeout
+                    .times(self.context.membership.total().into()),
             );
             self.route(request, &Route::Recursive { path: Peers::new() }, out);
         } else {

@@ -68,7 +68,7 @@ impl Node {
     pub(crate) fn schedule_stabilization(&self, out: &mut Out<Self>) {
         let period = self.context.settings.period;
         if period > Span::ZERO {
-            let share = Span(period.0 / u64::from(self.context.cast.total()));
+            let share = Span(period.0 / u64::from(self.context.membership.total()));
             out.set_timer(Timer::Stabilize, share.times(u64::from(self.me.node.0) + 1));
         }
     }

@@ -188,9 +188,9 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![
                 counted(text!("identifier"), u64::from(self.me.id)),
                 counted(text!("keys"), self.keys.len() as u64),

@@ -36,7 +36,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("chord-lookup"),
     speed: Some(7.0),
-    still_ms: 45,
+    thumbnail_ms: 45,
     panel: Panel::SpaceTime,
     settings: &["nodes", "routing", "fingers", "successors", "stabilize_ms"],
 };

@@ -55,7 +55,7 @@ impl ClockNode {
         self.round.clear();
         let sent = moment.local();
         self.request_sent = Some(sent);
-        for other in (0..self.context.cast.total()).map(NodeId) {
+        for other in (0..self.context.membership.total()).map(NodeId) {
             if other != self.context.id() {
                 out.send(other, Msg::Poll { sent });
             }

@@ -20,12 +20,12 @@ const CLOCKS: Chart = Chart::new("clocks", Source::Run(plot))
     .question("How far is each clock from true time?");
 
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let nodes = (0..membership.total()).map(NodeId);
     let dials: Vec<Dial> = nodes
         .map(|node| {
-            let portrait = world.portrait(node);
-            let within = portrait
+            let details = world.details(node);
+            let within = details
                 .fact(ERROR_BOUND)
                 .and_then(|text| text.parse::<f64>().ok());
             let off = error(world, node);
@@ -47,7 +47,7 @@ fn plot(world: &dyn World) -> Plot {
         })
         .collect();
     Plot {
-        says: caption(world),
+        caption: caption(world),
         shape: Shape::Dials(dials),
     }
 }

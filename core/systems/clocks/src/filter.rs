@@ -68,7 +68,7 @@ impl ClockNode {
 
     /// The best sample of each server that has replied.
     pub(super) fn candidates(&self) -> Vec<Sample> {
-        let servers = self.context.cast.nodes_of(SERVERS).map(NodeId);
+        let servers = self.context.membership.nodes_of(SERVERS).map(NodeId);
         let best = servers.filter_map(|server| self.best_of(server));
         best.copied().collect()
     }
@@ -78,7 +78,7 @@ impl ClockNode {
     pub(super) fn select(&self, now: i64) -> Option<Selection> {
         let mut truechimers = self.candidates();
         let intervals: Vec<(i64, i64)> = truechimers.iter().map(|one| one.interval(now)).collect();
-        let interval = marzullo(&intervals, self.context.cast.count(SERVERS).into())?;
+        let interval = marzullo(&intervals, self.context.membership.count(SERVERS).into())?;
         truechimers.retain(|one| {
             let (low, high) = one.interval(now);
             (low..=high).contains(&interval.0)

@@ -8,8 +8,7 @@ use serde_json::Value;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Msg {
     /// A time request [6].
-    #[doc(alias = "TimeRequest")]
-    Ask {
+    TimeRequest {
         /// The requester's send timestamp.
         sent: i64,
     },
@@ -44,7 +43,7 @@ pub enum Msg {
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
-            Self::Ask { .. } => 0,
+            Self::TimeRequest { .. } => 0,
             Self::Time { .. } => 1,
             Self::Poll { .. } => 2,
             Self::Reading { .. } => 3,
@@ -59,7 +58,9 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         let ms = |micros: i64| micros as f64 / 1000.0;
         match *self {
-            Self::Ask { sent } | Self::Poll { sent } => object!({ "own_clock_ms": ms(sent) }),
+            Self::TimeRequest { sent } | Self::Poll { sent } => {
+                object!({ "own_clock_ms": ms(sent) })
+            }
             Self::Time { sent, server } => {
                 object!({ "your_clock_ms": ms(sent), "time_ms": ms(server.1) })
             }

@@ -174,14 +174,14 @@ impl Protocol for ClockNode {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let mut facts = vec![(spec::OFFSET, self.offset.to_string())];
         let within = self
             .error_bound
             .map(|within| (spec::ERROR_BOUND, within.0.to_string()));
         facts.extend(within);
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts,
             ..NodeDetails::default()
         }
@@ -208,7 +208,7 @@ const TICK: Span = Span::from_ms(100);
 impl ClockNode {
     /// Whether this node has the time server role, which includes the Berkeley coordinator.
     pub(crate) fn is_server(&self) -> bool {
-        self.context.cast.role_index(self.context.id()) == spec::SERVERS
+        self.context.membership.role_index(self.context.id()) == spec::SERVERS
     }
 
     /// The corrected clock reading.
@@ -318,7 +318,7 @@ impl ClockNode {
 
     fn on_message(&mut self, from: NodeId, msg: Msg, moment: &Moment, out: &mut Out<Self>) {
         match msg {
-            Msg::Ask { sent } => self.on_request(from, sent, moment, out),
+            Msg::TimeRequest { sent } => self.on_request(from, sent, moment, out),
             Msg::Time { sent, server } => {
                 let reply = Reply { from, sent, server };
                 self.on_reply(reply, moment, out);

@@ -105,7 +105,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .when(has_time_left)
     .promises("not clock_set(time_ms > at_ms + 300) and apart_ms > before.apart_ms"),
     Experiment::inject(text!("Make a clock run fast"), |scenario| {
-        let node = scenario.cast.nodes_of(1).next()?;
+        let node = scenario.membership.nodes_of(1).next()?;
         Some(json!({ "do": "drift", "node": node, "ppm": 200_000 }))
     })
     .when(has_time_left)

@@ -30,7 +30,7 @@ pub(super) enum SyncFailure {
 impl ClockNode {
     /// Sends a time request to every server (NTP) or to the first (Cristian).
     pub(super) fn send_requests(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let servers = self.context.cast.nodes_of(SERVERS);
+        let servers = self.context.membership.nodes_of(SERVERS);
         let servers = servers.map(NodeId);
         let count = match self.context.settings.mode {
             Mode::Ntp => usize::MAX,
@@ -45,7 +45,7 @@ impl ClockNode {
                 .retain(|one| self.polls - one.poll < FILTER_SIZE);
         }
         for server in servers.take(count) {
-            out.send(server, Msg::Ask { sent });
+            out.send(server, Msg::TimeRequest { sent });
         }
     }
 
@@ -176,7 +176,7 @@ impl ClockNode {
         let (low, high) = selection.interval;
         debug_assert!(low <= high, "the selected interval is not empty");
         debug_assert!(
-            2 * selection.truechimers.len() > self.context.cast.count(SERVERS).into(),
+            2 * selection.truechimers.len() > self.context.membership.count(SERVERS).into(),
             "the truechimers are a majority of all servers"
         );
         let within = Span(high.abs_diff(low).div_ceil(2));
@@ -198,7 +198,7 @@ impl ClockNode {
             Mode::Ntp => {
                 let (replied, all) = (
                     self.candidates().len(),
-                    self.context.cast.count(SERVERS).into(),
+                    self.context.membership.count(SERVERS).into(),
                 );
                 let failed = (waited || replied == all) && self.select(now).is_none();
                 failed.then_some(match replied {

@@ -49,7 +49,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("drift-and-resync"),
     speed: Some(35.0),
-    still_ms: 70,
+    thumbnail_ms: 70,
     panel: Panel::Chart(1),
     settings: &["mode", "period_ms", "latency", "spread_ms", "slew", "nodes"],
 };
@@ -274,7 +274,7 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     MessageLabel::new(match *msg {
-        Msg::Ask { .. } => Text::from(t!("time request")).or(t!("time?")),
+        Msg::TimeRequest { .. } => Text::from(t!("time request")).or(t!("time?")),
         Msg::Poll { .. } => t!("poll").into(),
         Msg::Time {
             server: (_, clock), ..

@@ -18,7 +18,7 @@ pub(super) const COMPARABLE: Comparable = Comparable {
 pub(super) const COUNTERPARTS: &[Counterpart] = &[Counterpart::new(
     "paxos",
     |scenario| {
-        let acceptors = scenario.cast.count(1);
+        let acceptors = scenario.membership.count(1);
         let doubt = settings::read(&scenario.settings).doubt.ms();
         json!({ "protocol": "paxos", "cast": { "acceptors": acceptors },
             "script": [{ "at_ms": doubt, "do": "propose", "node": acceptors + 1, "value": "B" }] })

@@ -162,10 +162,10 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let log: Vec<&str> = self.log.iter().map(|it| t(it.name())).collect();
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![(text!("log"), log.join(", "))],
             ..NodeDetails::default()
         }
@@ -202,7 +202,7 @@ impl Node {
     }
 
     fn participants(&self) -> u32 {
-        self.context.cast.count(1).into()
+        self.context.membership.count(1).into()
     }
 
     /// Whether the termination protocol of 3PC replaces asking for the decision [8].
@@ -359,7 +359,7 @@ impl Node {
                 .as_ref()
                 .is_some_and(|it| it.heard.contains(node))
         };
-        let participants = self.context.cast.nodes_of(1).map(NodeId);
+        let participants = self.context.membership.nodes_of(1).map(NodeId);
         let missing = participants.filter(|node| !has_acked(*node)).collect();
         because(rules::RESEND, out);
         out.send_to(To::These(missing), self.decision());

@@ -35,7 +35,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("commit-blocked"),
     speed: Some(12.0),
-    still_ms: 265,
+    thumbnail_ms: 265,
     panel: Panel::SpaceTime,
     settings: &[
         "participants",

@@ -16,8 +16,8 @@ use quorumscope_engine::{t, text};
 /// All charts, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[&MATRIX, &TIMELINE, &gauge::GAUGE, &curve::CURVE];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const MATRIX: Chart = Chart::new("whom", Source::Run(matrix))
@@ -39,7 +39,7 @@ const STATES: &[Key] = &[
 const MAX_NODES: u16 = 40;
 
 fn matrix(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let nodes: Vec<NodeId> = (0..membership.total().min(MAX_NODES)).map(NodeId).collect();
     let head = |node: &NodeId| Head {
         name: membership.short(*node),
@@ -54,7 +54,7 @@ fn matrix(world: &dyn World) -> Plot {
     };
     let (mut wrong, mut right) = (0, 0);
     let rows = nodes.iter().map(|by| {
-        let log = world.portrait(*by).log;
+        let log = world.details(*by).log;
         let mut state = |node: &NodeId| {
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
             let (suspects, up) = (
@@ -74,7 +74,7 @@ fn matrix(world: &dyn World) -> Plot {
     });
     let rows = rows.collect();
     Plot {
-        says: match (right, wrong) {
+        caption: match (right, wrong) {
             (0, 0) => t!("No node is suspected.").into(),
             (right, 0) => t!(
                 "{right:# suspicion|# suspicions}, and no false positives.",
@@ -112,7 +112,7 @@ fn timeline(world: &dyn World) -> Plot {
         key("crash detected", Look::Main),
         key("false positive", Look::Bad),
     ];
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let all = suspicions(world);
     let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
     for one in &all {
@@ -142,7 +142,7 @@ fn timeline(world: &dyn World) -> Plot {
     rows.truncate(MAX_LANES);
     rows.sort_by_cached_key(|(head, _)| (head.node, head.name.len(), head.name.clone()));
     Plot {
-        says: match all.len() {
+        caption: match all.len() {
             0 => t!("No node has been suspected so far.").into(),
             some => t!(
                 "{some:# suspicion|# suspicions} so far, including {wrong:# false positive|# false positives}.",

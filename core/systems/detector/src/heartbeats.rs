@@ -81,7 +81,7 @@ impl Monitor {
         let now = self.clock(moment);
         // After a lost disk, derive the heartbeat number from the clock, or peers would ignore the
         // heartbeats as old.
-        let passed = now.max(0).unsigned_abs() / self.context.settings.beat.0.max(1);
+        let passed = now.max(0).unsigned_abs() / self.context.settings.heartbeat_interval.0.max(1);
         self.count = self.count.max(passed as u32);
         if let Algorithm::Heartbeats(heartbeats) = &mut self.algorithm {
             for (peer, other) in (0..).map(NodeId).zip(&mut heartbeats.peers) {
@@ -104,14 +104,14 @@ impl Monitor {
     /// Starts a period: sends a heartbeat or, with SWIM, a probe.
     pub(super) fn on_period(&mut self, moment: &Moment, out: &mut Out<Self>) {
         self.period_start = moment.monotonic();
-        out.set_timer(Timer::Beat, self.context.settings.beat);
+        out.set_timer(Timer::Beat, self.context.settings.heartbeat_interval);
         if let Algorithm::Probes(_) = self.algorithm {
             return self.probe(out);
         }
         match self.context.settings.central_monitor() {
             Some(monitor) if monitor == self.context.id() => return,
-            Some(monitor) => out.send(monitor, Msg::Beat(self.count)),
-            None => out.multicast(Msg::Beat(self.count)),
+            Some(monitor) => out.send(monitor, Msg::Heartbeat(self.count)),
+            None => out.multicast(Msg::Heartbeat(self.count)),
         }
         self.count += 1;
     }

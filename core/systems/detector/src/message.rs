@@ -11,8 +11,7 @@ use serde_json::Value;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Msg {
     /// A heartbeat, with its sequence number [14].
-    #[doc(alias = "Heartbeat")]
-    Beat(u32),
+    Heartbeat(u32),
     /// A SWIM probe [17].
     Ping {
         /// The number of the probe period.
@@ -34,8 +33,7 @@ pub enum Msg {
         news: Gossip,
     },
     /// A ping-req: asks the recipient to probe another node [17].
-    #[doc(alias = "PingReq")]
-    Ask {
+    PingReq {
         /// The number of the probe period.
         period: u32,
         /// The node to probe.
@@ -49,8 +47,8 @@ impl Msg {
     /// The piggybacked updates.
     pub(crate) const fn gossip(&self) -> Gossip {
         match *self {
-            Self::Beat(_) => [None; 2],
-            Self::Ping { news, .. } | Self::Ack { news, .. } | Self::Ask { news, .. } => news,
+            Self::Heartbeat(_) => [None; 2],
+            Self::Ping { news, .. } | Self::Ack { news, .. } | Self::PingReq { news, .. } => news,
         }
     }
 }
@@ -58,27 +56,27 @@ impl Msg {
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
-            Self::Beat(_) => 0,
+            Self::Heartbeat(_) => 0,
             Self::Ping { .. } => 1,
             Self::Ack { .. } => 2,
-            Self::Ask { .. } => 3,
+            Self::PingReq { .. } => 3,
         }
     }
 
     fn label(&self) -> Label {
-        let (Self::Beat(number)
+        let (Self::Heartbeat(number)
         | Self::Ping { period: number, .. }
         | Self::Ack { period: number, .. }
-        | Self::Ask { period: number, .. }) = *self;
+        | Self::PingReq { period: number, .. }) = *self;
         period_label(number)
     }
 
     fn contents(&self) -> Value {
         let fields = match self {
-            Self::Beat(number) => object!({ "beat": number }),
+            Self::Heartbeat(number) => object!({ "beat": number }),
             Self::Ping { period, by, .. } => object!({ "period": period, "asked_by": by }),
             Self::Ack { period, whom, .. } => object!({ "period": period, "alive": whom }),
-            Self::Ask { period, whom, .. } => object!({ "period": period, "ask": whom }),
+            Self::PingReq { period, whom, .. } => object!({ "period": period, "ask": whom }),
         };
         gossip::with_gossip(fields, self.gossip())
     }

@@ -67,7 +67,7 @@ impl Protocol for Monitor {
     }
 
     fn new(context: NodeContext) -> Self {
-        let total = context.cast.total();
+        let total = context.membership.total();
         Self {
             suspects: vec![false; total.into()],
             count: 0,
@@ -84,7 +84,7 @@ impl Protocol for Monitor {
         match input {
             Input::Start => self.start(moment, out),
             Input::Message { from, msg } => match *msg {
-                Msg::Beat(number) => self.on_heartbeat(from.sender(), number, moment, out),
+                Msg::Heartbeat(number) => self.on_heartbeat(from.sender(), number, moment, out),
                 msg => self.on_swim_message(from.sender(), msg, out),
             },
             Input::Timer(Timer::Beat) => self.on_period(moment, out),
@@ -122,13 +122,13 @@ impl Protocol for Monitor {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
-        let others = (0..self.context.cast.total()).map(NodeId);
+    fn details(&self) -> NodeDetails {
+        let others = (0..self.context.membership.total()).map(NodeId);
         let others =
             others.filter(|other| self.context.settings.monitors(self.context.id(), *other));
         let cell = |other: NodeId| Cell {
             slot: u64::from(other.0) + 1,
-            name: Some(self.context.cast.name(other)),
+            name: Some(self.context.membership.name(other)),
             stage: Some(u8::from(self.suspects[other.index()])),
             value: Some(
                 if self.suspects[other.index()] {
@@ -142,14 +142,14 @@ impl Protocol for Monitor {
                 Algorithm::Heartbeats(beats) => Some(beats.timeout(other).0),
                 Algorithm::Probes(_) => None,
             },
-            rhythm: match &self.algorithm {
+            arrival_stats: match &self.algorithm {
                 Algorithm::Heartbeats(beats) => beats.arrival_stats(other, &self.context.settings),
                 Algorithm::Probes(_) => None,
             },
             ..Cell::default()
         };
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             log: others.map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("beats"), self.count.into())],

@@ -32,7 +32,7 @@ impl Probes {
 impl Monitor {
     /// Round robin: every peer is probed once in n - 1 periods.
     fn next_target(&self) -> Option<NodeId> {
-        let total = self.context.cast.total();
+        let total = self.context.membership.total();
         let distance = 1 + (self.count % u32::from(total.max(2) - 1)) as u16;
         (total > 1).then(|| NodeId((self.context.id().0 + distance) % total))
     }
@@ -82,7 +82,7 @@ impl Monitor {
         if asks_nobody {
             return self.suspect(whom, out);
         }
-        let (total, own) = (self.context.cast.total(), self.context.id());
+        let (total, own) = (self.context.membership.total(), self.context.id());
         let ring = (1..total).map(|distance| NodeId((whom.0 + distance) % total));
         let helpers = ring.filter(|other| *other != own);
         let helpers: Vec<NodeId> = helpers.take(self.context.settings.k as usize).collect();
@@ -96,7 +96,7 @@ impl Monitor {
         out.because(rules::SECOND_OPINION, super::period_label(self.count));
         for helper in helpers {
             let (period, news) = (self.count, self.gossip(helper));
-            out.send(helper, Msg::Ask { period, whom, news });
+            out.send(helper, Msg::PingReq { period, whom, news });
         }
     }
 
@@ -114,7 +114,7 @@ impl Monitor {
                 };
                 out.send(from, ack);
             }
-            Msg::Ask { period, whom, .. } => {
+            Msg::PingReq { period, whom, .. } => {
                 let (by, news) = (Some(from), self.gossip(whom));
                 out.send(whom, Msg::Ping { period, by, news });
             }
@@ -133,7 +133,7 @@ impl Monitor {
                 out.send(by, ack);
             }
             Msg::Ack { period, whom, .. } => self.on_ack(from, period, whom, out),
-            Msg::Beat(_) => {}
+            Msg::Heartbeat(_) => {}
         }
     }
 

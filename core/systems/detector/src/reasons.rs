@@ -16,7 +16,7 @@ pub(super) const REASONS: &[Reason] = &[Reason::new("beat", |scenario| {
         _ => t!(
             "A crashed node cannot report its crash. So every node sends a heartbeat every \
              {beat}. A missing heartbeat may mean a crash, a lost message or only a delay.",
-            beat = settings.beat
+            beat = settings.heartbeat_interval
         ),
     }
 })];

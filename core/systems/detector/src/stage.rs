@@ -48,7 +48,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("crashed-or-slow"),
     speed: Some(70.0),
-    still_ms: 1020,
+    thumbnail_ms: 1020,
     panel: Panel::Chart(1),
     settings: &["timeout_ms", "beat_ms", "loss", "mode", "monitors"],
 };
@@ -76,20 +76,20 @@ fn quality(world: &dyn World) -> (Option<Span>, u64, u64) {
     let history = world.history();
     let recent = &history[first_counted(world)..];
     // Find the nodes that were down when the window began, by undoing its crashes and restarts.
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let mut down: Vec<bool> = nodes.map(|node| !world.node_status(node).up).collect();
     for past in recent.iter().rev() {
-        if let Annotation::Down | Annotation::Up = past.deed {
-            down[past.node.index()] = past.deed == Annotation::Up;
+        if let Annotation::Down | Annotation::Up = past.annotation {
+            down[past.node.index()] = past.annotation == Annotation::Up;
         }
     }
     let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
     let (mut total, mut detections, mut false_positives) = (0, 0, 0);
     let was_silent = silences(world);
     for past in recent {
-        match past.deed {
+        match past.annotation {
             Annotation::Down | Annotation::Up => {
-                down[past.node.index()] = past.deed == Annotation::Down;
+                down[past.node.index()] = past.annotation == Annotation::Down;
                 crashed_at[past.node.index()] = Some(past.at);
             }
             Annotation::Suspects(peer, true) if !down[peer.index()] => {
@@ -145,12 +145,12 @@ fn headline(run: &Run<'_>) -> Headline {
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let name = |node| run.membership().short(node);
     let (text, routine) = match *msg {
-        Msg::Beat(_) => return heartbeat(run, transit),
+        Msg::Heartbeat(_) => return heartbeat(run, transit),
         Msg::Ping { by: None, .. } => (t!("ping").into(), false),
         Msg::Ping { by: Some(by), .. } => (t!("ping for {node}", node = name(by)), false),
         Msg::Ack { whom, .. } if whom == transit.from => (t!("ack").into(), true),
         Msg::Ack { whom, .. } => (t!("ack from {node}", node = name(whom)), false),
-        Msg::Ask { whom, .. } => (format!("{} {}", t!("ping-req"), name(whom)), false),
+        Msg::PingReq { whom, .. } => (format!("{} {}", t!("ping-req"), name(whom)), false),
     };
     let Some(update) = msg.gossip().into_iter().flatten().next() else {
         let short = run.world.default_label(transit).text.full;

@@ -161,14 +161,14 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let mut facts = vec![counted(text!("identifier"), u64::from(self.identifier))];
         facts.extend(
             self.leader_identifier()
                 .map(|it| counted(text!("leader"), u64::from(it))),
         );
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts,
             ..NodeDetails::default()
         }

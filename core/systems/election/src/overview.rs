@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 pub(super) const OPENING: Opening = Opening {
     preset: Some("election-failover"),
     speed: Some(40.0),
-    still_ms: 925,
+    thumbnail_ms: 925,
     panel: Panel::SpaceTime,
     settings: &["nodes", "algorithm", "starters", "ids", "timeout_ms"],
 };
@@ -78,7 +78,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         Some(json!({ "do": "elect", "node": 0 }))
     })
     .when(|world| {
-        let node = world.sketch(NodeId(0));
+        let node = world.summary(NodeId(0));
         node.phase == "idle" && node.leader.is_some()
     })
     .promises(
@@ -100,7 +100,7 @@ fn has_settled(world: &dyn World) -> bool {
         .script
         .iter()
         .filter(|action| matches!(action.fault.name, names::CRASH | names::RESTART));
-    live.all(|node| world.sketch(node).leader.is_some_and(is_up))
+    live.all(|node| world.summary(node).leader.is_some_and(is_up))
         && changes.all(|action| action.at < world.now() || action.at > world.now() + Span(1))
 }
 

@@ -47,7 +47,7 @@ fn read(message: &dyn Any, out: &mut Statements<'_>) {
     let Some(msg) = message.downcast_ref::<Msg>() else {
         return;
     };
-    let Some(signatures) = &msg.seals else {
+    let Some(signatures) = &msg.signatures else {
         return out.add(statement(
             out.sender(),
             (ORDER, msg.round),
@@ -109,7 +109,7 @@ fn two_orders(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     let [one, other] = statements else {
         return String::new();
     };
-    let who = audit.scenario().cast.name(one.signer);
+    let who = audit.scenario().membership.name(one.signer);
     let (first, second) = (t(order_of(one).name()), t(order_of(other).name()));
     match audit.is_signed() {
         true => t!(

@@ -11,8 +11,8 @@ use quorumscope_engine::world::World;
 /// All charts, in the order of their tabs.
 pub(super) const ALL: &[&Chart] = &[&received::TOLD, &tree::TREE, &growth::GROWTH];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const ATTACK: u8 = 0;
@@ -32,6 +32,6 @@ fn state(order: Option<&str>) -> u8 {
 
 /// A general's decision, if he has made one.
 fn decision_of(world: &dyn World, node: NodeId) -> Option<&'static str> {
-    let summary = world.sketch(node);
+    let summary = world.summary(node);
     (summary.done > 0).then_some(summary.phase)
 }

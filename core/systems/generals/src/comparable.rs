@@ -3,7 +3,7 @@
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 
 pub(crate) const COMPARABLE: Comparable = Comparable {
-    lies: &[
+    behaviours: &[
         ClassifiedBehaviour::by_any("split", Attack::Equivocation),
         ClassifiedBehaviour::by_any("both", Attack::Equivocation),
     ],

@@ -13,12 +13,12 @@ pub(super) fn placeholder(order: Order, round: u32, sender: NodeId) -> Msg {
         order,
         round,
         path: Path::of(sender),
-        seals: Some(SignatureChain::from([])),
+        signatures: Some(SignatureChain::from([])),
     }
 }
 
 fn is_placeholder(msg: &Msg) -> bool {
-    msg.seals
+    msg.signatures
         .as_ref()
         .is_some_and(|signatures| signatures.is_empty())
 }
@@ -71,20 +71,20 @@ fn with_order(order: Order, msg: &Msg, accomplices: &[&General]) -> Option<Msg> 
     if is_placeholder(msg) {
         return Some(Msg {
             order,
-            seals: None,
+            signatures: None,
             ..msg.clone()
         });
     }
     if order == msg.order {
         return Some(msg.clone());
     }
-    let signatures = match &msg.seals {
+    let signatures = match &msg.signatures {
         None => None,
         Some(genuine) => Some(re_sign(order, genuine, accomplices)?),
     };
     Some(Msg {
         order,
-        seals: signatures,
+        signatures,
         ..msg.clone()
     })
 }

@@ -84,8 +84,7 @@ pub struct Msg<O = Order> {
     /// The relay path.
     pub path: Path,
     /// The signature chain, in SM(m).
-    #[doc(alias = "signatures")]
-    pub seals: Option<SignatureChain<O>>,
+    pub signatures: Option<SignatureChain<O>>,
 }
 
 impl<O> Message for Msg<O>
@@ -106,7 +105,7 @@ where
 
     fn contents(&self) -> Value {
         let content = object!({ "order": self.order.to_string(), "path": self.path.to_string() });
-        match &self.seals {
+        match &self.signatures {
             None => content,
             Some(seals) => {
                 let by: Vec<NodeId> = seals.iter().map(Signed::by).collect();
@@ -118,7 +117,7 @@ where
     /// Corruption flips an oral order; in a signed one it is detected.
     fn garbled(&self, _: u64) -> Option<Self> {
         let order = O::from(self.order.into().other());
-        self.seals.is_none().then(|| Self {
+        self.signatures.is_none().then(|| Self {
             order,
             ..self.clone()
         })

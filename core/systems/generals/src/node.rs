@@ -63,8 +63,7 @@ pub enum Timer {
     /// Fires right after `Round`, so that messages arriving exactly at the deadline count.
     Close,
     /// Resolves the next level of the message tree.
-    #[doc(alias = "Resolve")]
-    Weigh,
+    Resolve,
 }
 
 impl Protocol for General {
@@ -100,7 +99,7 @@ impl Protocol for General {
             Input::Message { from, msg } => self.receive(from, msg, out),
             Input::Timer(Timer::Round) => out.set_timer(Timer::Close, Span::ZERO),
             Input::Timer(Timer::Close) => self.end_round(out),
-            Input::Timer(Timer::Weigh) => self.resolve_tree(out),
+            Input::Timer(Timer::Resolve) => self.resolve_tree(out),
             _ => {}
         }
     }
@@ -122,7 +121,7 @@ impl Protocol for General {
         self.summary()
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         self.details()
     }
 
@@ -130,11 +129,18 @@ impl Protocol for General {
         match timer {
             Timer::Round => text!("round"),
             Timer::Close => text!("close"),
-            Timer::Weigh => text!("weigh"),
+            Timer::Resolve => text!("weigh"),
         }
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, accomplices: &[&Self]) -> Vec<Msg> {
+    fn false_messages(
+        &self,
+        lie: &str,
+        msg: &Msg,
+        to: NodeId,
+        bits: u64,
+        accomplices: &[&Self],
+    ) -> Vec<Msg> {
         lies::lie(lie, msg, (to, bits), accomplices)
     }
 
@@ -202,7 +208,7 @@ impl General {
         let is_commander = self.is_commander();
         match &mut self.state {
             AlgorithmState::King(phase_king) => {
-                let first = self.context.settings.starts.is_none();
+                let first = self.context.settings.initial_attackers.is_none();
                 if self.round == 1 + u32::from(first) {
                     let stage = phase_king.value.initial_stage();
                     out.claim(reached(stage, self.commander, 1));
@@ -232,7 +238,7 @@ impl General {
             order,
             round: 1,
             path: Path::of(self.context.id()),
-            seals: signatures,
+            signatures,
         });
     }
 
@@ -243,7 +249,10 @@ impl General {
         let is_early = match self.state {
             AlgorithmState::King(_) => msg.round > self.round,
             // OM and SM store orders by path, so only those of a later commander are buffered.
-            _ => self.context.settings.each && msg.path.first() > Some(self.commander),
+            _ => {
+                self.context.settings.interactive_consistency
+                    && msg.path.first() > Some(self.commander)
+            }
         };
         if is_early {
             return self.early.push((from, msg.clone()));
@@ -264,7 +273,7 @@ impl General {
                 Rc::make_mut(tree).receive(msg.path, msg.order, &self.context);
             }
             AlgorithmState::Signed(orders) => {
-                if let Some(signatures) = &msg.seals {
+                if let Some(signatures) = &msg.signatures {
                     let signed_order = (msg.order, signatures, self.round);
                     orders.receive(signed_order, (self.commander, &self.context), out);
                 }
@@ -329,7 +338,7 @@ impl General {
             return;
         };
         if !Rc::make_mut(tree).resolve_level(&self.context) {
-            return out.set_timer(Timer::Weigh, Span::ZERO);
+            return out.set_timer(Timer::Resolve, Span::ZERO);
         }
         if let Some(verdict) = tree.decision() {
             self.decide(verdict.order, verdict.votes.0.into(), out);
@@ -354,7 +363,9 @@ impl General {
     /// For interactive consistency, starts the next commander's instance.
     fn next_commander(&mut self, out: &mut Out<Self>) {
         let next = NodeId(self.commander.0 + 1);
-        if !self.context.settings.each || next.0 >= self.context.cast.total() {
+        if !self.context.settings.interactive_consistency
+            || next.0 >= self.context.membership.total()
+        {
             return;
         }
         self.commander = next;

@@ -49,7 +49,7 @@ impl General {
             slot: Path::of(*commander).number(),
             name: Some(t!(
                 "order of {commander}",
-                commander = self.context.cast.name(*commander)
+                commander = self.context.membership.name(*commander)
             )),
             stage: Some(order.decided_stage()),
             value: Some(order.to_string()),
@@ -62,12 +62,14 @@ impl General {
             AlgorithmState::Signed(orders) => seen(orders),
             AlgorithmState::King(subject) => {
                 let phases = subject.phases.iter().zip(0..);
-                phases.map(|one| phase(one, &self.context.cast)).collect()
+                phases
+                    .map(|one| phase(one, &self.context.membership))
+                    .collect()
             }
         };
         let order = self.context.settings.order_of(self.context.id());
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log: match cells.is_empty() {
                 true => self.decisions.iter().map(decision_cell).collect(),
                 false => cells,

@@ -45,14 +45,15 @@ pub(crate) fn unheard_commander(world: &dyn World, node: NodeId) -> Option<NodeI
     let AlgorithmState::Oral(tree) = &general.state else {
         return None;
     };
-    let is_lieutenant = !general.is_commander() && !general.context.settings.each;
+    let is_lieutenant =
+        !general.is_commander() && !general.context.settings.interactive_consistency;
     (is_lieutenant && tree.received.first()?.first()?.is_none()).then_some(general.commander)
 }
 
 /// How many decisions a general makes in a whole run.
 fn decisions_due(world: &dyn World, general: &General) -> usize {
     match general.state {
-        _ if general.context.settings.each => world.nodes() - 1,
+        _ if general.context.settings.interactive_consistency => world.nodes() - 1,
         AlgorithmState::King(_) => 1,
         _ => usize::from(!general.is_commander()),
     }
@@ -128,7 +129,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
 
 async fn held(world: &dyn World) -> Option<Reason> {
     let settings = &generals(world).first()?.context.settings;
-    if settings.each {
+    if settings.interactive_consistency {
         return same_vector(world);
     }
     let commander = NodeId(0);
@@ -256,7 +257,7 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
     let row = |count: &&Count| VoteRow {
         heading: t!(
             "counted by {node}",
-            node = world.scenario().cast.short(count.general)
+            node = world.scenario().membership.short(count.general)
         ),
         votes: Vec::from_iter(count.votes.iter().map(|(by, order)| (*by, order.index()))),
         result: match count.is_tied {

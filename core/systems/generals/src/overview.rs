@@ -71,14 +71,14 @@ fn most_configurable(scenario: &Scenario, most: u32) -> u32 {
     let plain = tolerance::lowered(scenario);
     let is_enough = |f: &u32| {
         let raised = tolerance::raised(&plain, *f as usize);
-        raised.is_ok_and(|it| settings(&it.settings, &it.cast).m >= *f)
+        raised.is_ok_and(|it| settings(&it.settings, &it.membership).m >= *f)
     };
     (1..=most).take_while(is_enough).count() as u32
 }
 
 /// The algorithm's bound on traitors, unless a setting voids it.
 fn bound(scenario: &Scenario) -> Bound {
-    let settings = settings(&scenario.settings, &scenario.cast);
+    let settings = settings(&scenario.settings, &scenario.membership);
     let (factor, extra) = settings.algorithm.bound();
     let mut bound = Bound::byzantine(scenario, factor, extra);
     let most = settings.algorithm.most_traitors(scenario.total_nodes());

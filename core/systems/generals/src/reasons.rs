@@ -5,9 +5,10 @@ use quorumscope_engine::declarations::lesson::Reason;
 use quorumscope_engine::t;
 
 /// The explanations, in the order in which the protocol sends the messages.
-pub(super) const REASONS: &[Reason] = &[Reason::new("attack", |scenario| {
-    let settings = spec::settings(&scenario.settings, &scenario.cast);
-    match settings.algorithm {
+pub(super) const REASONS: &[Reason] =
+    &[Reason::new("attack", |scenario| {
+        let settings = spec::settings(&scenario.settings, &scenario.membership);
+        match settings.algorithm {
         Algorithm::Om => t!(
             "A traitorous commander can send conflicting orders. So each lieutenant relays what \
              he received to the others, round by round, and takes the majority."
@@ -22,8 +23,8 @@ pub(super) const REASONS: &[Reason] = &[Reason::new("attack", |scenario| {
             "A general with a strong majority, such as {some} matching values, keeps his value. \
              The others adopt the king's. Among {kings:# king|# kings}, at least one must be \
              loyal.",
-            some = scenario.cast.total().saturating_sub(settings.m as u16),
+            some = scenario.membership.total().saturating_sub(settings.m as u16),
             kings = settings.m + 1
         ),
     }
-})];
+    })];

@@ -59,7 +59,7 @@ const VALUES: Values = Values {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-generals-liar"),
     speed: Some(18.0),
-    still_ms: 145,
+    thumbnail_ms: 145,
     panel: Panel::Chart(1),
     settings: &[
         "generals",
@@ -120,7 +120,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let rounds = run.nodes.iter().map(|general| general.round);
     let (some, all) = (rounds.max().unwrap_or(0), run.node(NodeId(0)).rounds());
     let round = Figure::new(t!("round"), t!("{some} of {all}", some, all));
-    let outcome = match settings.each {
+    let outcome = match settings.interactive_consistency {
         true => {
             let commanders = run.nodes.iter().map(|general| general.commander);
             let commander = commanders.max().unwrap_or_default();
@@ -156,7 +156,7 @@ fn loyal_decision(run: &Run<'_>) -> Text {
 /// Whether this decision goes against the order of a correct commander.
 fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
     let settings = settings(run);
-    let commands = settings.each || settings.starts.is_none();
+    let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
     commands && !faulty::is_faulty(run.world, commander) && order != settings.order_of(commander)
 }
 

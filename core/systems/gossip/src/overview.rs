@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 pub(super) const OPENING: Opening = Opening {
     preset: Some("gossip-push"),
     speed: Some(200.0),
-    still_ms: 1230,
+    thumbnail_ms: 1230,
     panel: Panel::SpaceTime,
     settings: &["nodes", "spread", "data_type", "k", "period_ms"],
 };

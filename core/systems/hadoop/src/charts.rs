@@ -43,14 +43,14 @@ const REPLICA_LEGEND: &[Key] = &[
     key(text!("corrupted"), Look::Bad),
 ];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 /// A row header for each DataNode, grouped by rack.
 fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
     let scenario = world.scenario();
-    let membership = &scenario.cast;
+    let membership = &scenario.membership;
     let racks = settings(&scenario.settings, membership).racks;
     let nodes = membership.nodes_of(DATANODES);
     let (first, count) = (nodes.start, nodes.len() as u32);
@@ -70,7 +70,7 @@ fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
 
 fn blocks(world: &dyn World) -> Plot {
     let replication =
-        settings(&world.scenario().settings, &world.scenario().cast).replication as usize;
+        settings(&world.scenario().settings, &world.scenario().membership).replication as usize;
     let mut replicas: LiteMap<u64, usize> = LiteMap::new();
     for block in lost_blocks(world) {
         replicas.insert(block, 0);
@@ -80,7 +80,7 @@ fn blocks(world: &dyn World) -> Plot {
         let up = head.note.is_empty();
         let details = head
             .node
-            .map(|node| world.portrait(node))
+            .map(|node| world.details(node))
             .unwrap_or_default();
         let log = details.log.iter().map(|cell| {
             let state = match (cell.stage, cell.value.as_deref()) {
@@ -129,7 +129,7 @@ fn blocks(world: &dyn World) -> Plot {
         .filter(|column| !column.note.is_empty())
         .count();
     Plot {
-        says: replication_summary(ids.len(), lost, too_few - lost, replication),
+        caption: replication_summary(ids.len(), lost, too_few - lost, replication),
         shape: Shape::Matrix(Matrix {
             of: (text!("DataNode"), text!("block")),
             states: REPLICA_LEGEND,
@@ -149,7 +149,7 @@ fn lost_blocks(world: &dyn World) -> Vec<u64> {
     if blocks.is_empty() {
         return blocks;
     }
-    for namenode in 0..world.scenario().cast.nodes_of(DATANODES).start {
+    for namenode in 0..world.scenario().membership.nodes_of(DATANODES).start {
         let state = world.visuals().state(NodeId(namenode));
         let listed = state["blocks"].as_array().into_iter().flatten();
         let missing = listed.filter(|block| block["replicas"][0].is_null());
@@ -203,7 +203,7 @@ const TASK_LEGEND: &[Key] = &[
 
 fn tasks(world: &dyn World) -> Plot {
     let now = world.now();
-    let first = world.scenario().cast.nodes_of(DATANODES).start;
+    let first = world.scenario().membership.nodes_of(DATANODES).start;
     let mut rows: Vec<(Head, Vec<Piece>)> = datanode_heads(world)
         .map(|head| (head, Vec::new()))
         .collect();
@@ -216,7 +216,7 @@ fn tasks(world: &dyn World) -> Plot {
         let (Some(open), Some((_, intervals))) = (open.get_mut(index), rows.get_mut(index)) else {
             continue;
         };
-        match event.deed {
+        match event.annotation {
             Annotation::Began(task) => open.push((Some(task), event.at)),
             Annotation::Ended(task, done) => {
                 if let Some(at) = open
@@ -240,7 +240,7 @@ fn tasks(world: &dyn World) -> Plot {
                     .map(|(task, since)| interval(task, (since, event.at), true));
                 intervals.extend(down);
             }
-            Annotation::Took(..) | Annotation::Suspects(..) => {}
+            Annotation::Fetched(..) | Annotation::Suspects(..) => {}
         }
     }
     let running = open
@@ -257,7 +257,7 @@ fn tasks(world: &dyn World) -> Plot {
     let intervals = rows.iter().flat_map(|(_, intervals)| intervals);
     let dropped = intervals.filter(|it| it.state == DROPPED).count();
     Plot {
-        says: t!(
+        caption: t!(
             "{running:# task is|# tasks are} running. {dropped:# attempt was|# attempts were} killed or lost.",
             running,
             dropped
@@ -282,12 +282,12 @@ fn interval(task: Option<Task>, (from, to): (Time, Time), is_useful: bool) -> Pi
             ticks: Vec::new(),
         };
     };
-    let kind = TASK_LEGEND[usize::from(task.sort)].name;
+    let kind = TASK_LEGEND[usize::from(task.kind)].name;
     let name = format!("{} {}", t(kind), task.number + 1);
     Piece {
         from,
         to,
-        state: if is_useful { task.sort } else { DROPPED },
+        state: if is_useful { task.kind } else { DROPPED },
         name: match task.attempt {
             1 => name,
             attempt => t!("{task}, attempt {attempt}", task = name, attempt),
@@ -307,17 +307,20 @@ const SHUFFLE_LEGEND: &[Key] = &[
 
 fn shuffle(world: &dyn World) -> Plot {
     let scenario = world.scenario();
-    let settings = settings(&scenario.settings, &scenario.cast);
+    let settings = settings(&scenario.settings, &scenario.membership);
     let (maps, reduces) = (settings.blocks as usize, settings.reduces as usize);
     let history = world.history().iter();
-    let job = history.clone().rev().find_map(|event| match event.deed {
-        Annotation::Began(task) => Some(task.job),
-        _ => None,
-    });
+    let job = history
+        .clone()
+        .rev()
+        .find_map(|event| match event.annotation {
+            Annotation::Began(task) => Some(task.job),
+            _ => None,
+        });
     let mut states = vec![vec![None; maps]; reduces];
     for event in history {
-        match event.deed {
-            Annotation::Ended(task, true) if Some(task.job) == job && task.sort == 0 => {
+        match event.annotation {
+            Annotation::Ended(task, true) if Some(task.job) == job && task.kind == 0 => {
                 for state in states
                     .iter_mut()
                     .filter_map(|row| row.get_mut(task.number as usize))
@@ -326,12 +329,12 @@ fn shuffle(world: &dyn World) -> Plot {
                 }
             }
             // A new attempt has fetched nothing yet.
-            Annotation::Began(task) if Some(task.job) == job && task.sort == 1 => {
+            Annotation::Began(task) if Some(task.job) == job && task.kind == 1 => {
                 if let Some(row) = states.get_mut(task.number as usize) {
                     row.iter_mut().for_each(|state| *state = state.map(|_| 0));
                 }
             }
-            Annotation::Took(task, map) if Some(task.job) == job => {
+            Annotation::Fetched(task, map) if Some(task.job) == job => {
                 let row = states.get_mut(task.number as usize);
                 if let Some(state) = row.and_then(|row| row.get_mut(map as usize)) {
                     *state = Some(1);
@@ -353,7 +356,7 @@ fn shuffle(world: &dyn World) -> Plot {
         (1..=count).map(head).collect::<Vec<_>>()
     };
     Plot {
-        says: t!(
+        caption: t!(
             "{fetched} of {all} map output partitions have been fetched: each reduce task needs one from \
                 each map task.",
             fetched,
@@ -377,14 +380,14 @@ const WORD_COUNTS: Chart = Chart::new("words", Source::Run(words))
 
 fn words(world: &dyn World) -> Plot {
     let scenario = world.scenario();
-    let settings = settings(&scenario.settings, &scenario.cast);
+    let settings = settings(&scenario.settings, &scenario.membership);
     // The most recent result, and its client.
-    let clients = scenario.cast.matching(NodeFilter::Asking);
+    let clients = scenario.membership.matching(NodeFilter::Requesting);
     let responses = clients.flat_map(|client| {
-        let request = &world.event_log().asked[client.index()][..world.asked(client)];
+        let request = &world.event_log().requests[client.index()][..world.request_count(client)];
         request
             .iter()
-            .filter_map(|request| Some((request.answered?.0, request.op)))
+            .filter_map(|request| Some((request.response?.0, request.op)))
     });
     let last = responses
         .filter(|(at, _)| *at <= world.now())
@@ -416,7 +419,7 @@ fn words(world: &dyn World) -> Plot {
         (head, bars.to_vec())
     });
     Plot {
-        says: description.into(),
+        caption: description.into(),
         shape: Shape::Bars(Bars {
             axis: Axis {
                 title: text!("occurrences"),

@@ -94,7 +94,7 @@ pub struct Client {
 impl Client {
     pub(super) fn new(context: NodeContext) -> Self {
         Self {
-            namenode: NodeId(context.cast.nodes_of(NAMENODES).start),
+            namenode: NodeId(context.membership.nodes_of(NAMENODES).start),
             workflows: Vec::new(),
             last_result: None,
             deadlines: Deadlines::new(),
@@ -184,23 +184,23 @@ impl Client {
         let (attempt, op_id) = (workflow.attempt, operation_id(workflow.op));
         let (msg, timeout) = match &workflow.step {
             Step::Allocating { excluded } => (
-                Msg::Allocate {
+                Msg::AddBlock {
                     file: File::Input(op_id),
-                    place: workflow.block_index,
-                    turn: attempt,
-                    without: excluded.as_slice().into(),
+                    block_index: workflow.block_index,
+                    attempt,
+                    excluded: excluded.as_slice().into(),
                 },
                 settings.ack,
             ),
-            Step::Closing => (Msg::Complete { course: op_id }, settings.ack),
+            Step::Closing => (Msg::Complete { op_id }, settings.ack),
             Step::AwaitingJob => (
                 Msg::Submit {
                     op: workflow.op,
-                    turn: attempt,
+                    submission: attempt,
                 },
                 settings.job_timeout,
             ),
-            Step::Locating => (Msg::Locate { course: op_id }, settings.ack),
+            Step::Locating => (Msg::GetBlockLocations { op_id }, settings.ack),
             Step::Writing { .. } | Step::Reading { .. } => return,
         };
         self.set_timeout(index, now, timeout);
@@ -272,7 +272,8 @@ impl Client {
 
     /// Switches to the other NameNode, if there are two.
     fn switch_namenode(&mut self) {
-        let namenodes = self.context.cast.count(NAMENODES) + self.context.cast.count(STANDBYS);
+        let namenodes =
+            self.context.membership.count(NAMENODES) + self.context.membership.count(STANDBYS);
         self.namenode = NodeId((self.namenode.0 + 1) % namenodes.max(1));
     }
 
@@ -282,10 +283,10 @@ impl Client {
             move |workflow: &Workflow| (workflow.op.client, workflow.op.number) == (client, number)
         };
         match msg {
-            Msg::Placed {
+            Msg::AddBlockReply {
                 file: File::Input((_, number)),
-                place: block_index,
-                turn: attempt,
+                block_index,
+                attempt,
                 block,
                 nodes,
             } => {
@@ -300,16 +301,12 @@ impl Client {
                 }
             }
             Msg::Ack { block } => self.on_ack(*block, now, out),
-            Msg::Completed {
-                course: (_, number),
-            } => {
+            Msg::Completed { op_id: (_, number) } => {
                 if let Some(index) = self.workflows.iter().position(has_number(*number)) {
                     self.on_completed(index, now, out);
                 }
             }
-            Msg::Finished {
-                course: (_, number),
-            } => {
+            Msg::Finished { op_id: (_, number) } => {
                 let index = self.workflows.iter().position(has_number(*number));
                 let awaits_job =
                     |index: &usize| matches!(self.workflows[*index].step, Step::AwaitingJob);
@@ -319,8 +316,8 @@ impl Client {
                     self.advance(index, Step::Locating, now, out);
                 }
             }
-            Msg::Located {
-                course: (_, number),
+            Msg::BlockLocations {
+                op_id: (_, number),
                 blocks,
             } => {
                 let index = self.workflows.iter().position(has_number(*number));
@@ -381,9 +378,9 @@ impl Client {
             Msg::Block {
                 block,
                 nodes: Rc::clone(nodes),
-                place: 0,
+                pipeline_index: 0,
                 content: Content::new(counts),
-                answered: true,
+                needs_ack: true,
             },
         );
         self.set_timeout(index, now, timeout);
@@ -462,7 +459,7 @@ impl Client {
                 continue;
             };
             if !content.is_intact() {
-                out.send(self.namenode, Msg::BadCopy { block, at: from });
+                out.send(self.namenode, Msg::ReportBadBlocks { block, at: from });
                 return self.read_next_replicas(index, now, out);
             }
             sums.add(&content.tally());
@@ -528,7 +525,7 @@ impl Client {
             None => {}
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: self
                 .workflows
                 .iter()

@@ -87,7 +87,7 @@ pub(super) fn generate_block(op: Op, block_index: u32, words: u32) -> Counts {
 pub(super) fn word_at(op: Op, block_index: u32, index: u32) -> usize {
     let position = u64::from(block_index) << 32 | u64::from(index);
     let all = CUMULATIVE_WEIGHTS[WORDS.len() - 1];
-    let sample = below(mix(op.ticket ^ mix(position.wrapping_add(1))), all);
+    let sample = below(mix(op.random_bits ^ mix(position.wrapping_add(1))), all);
     CUMULATIVE_WEIGHTS.partition_point(|cumulative| *cumulative <= sample)
 }
 
@@ -133,7 +133,7 @@ mod tests {
     #[test]
     fn each_word_is_in_exactly_one_partition() {
         let op = Op {
-            ticket: 7,
+            random_bits: 7,
             ..Op::plain(NodeId(5), 1, false)
         };
         let all = generate_block(op, 3, 1000);

@@ -149,8 +149,8 @@ impl DataNode {
             Input::Start => self.start(out),
             Input::Message { from, msg } => self.on_message(from.sender(), msg, now, out),
             Input::Done(Timer::Store(block)) => self.on_stored(block, out),
-            Input::Done(Timer::Piece(work_id)) => self.on_work_done(work_id, now, out),
-            Input::Timer(Timer::Beat) => self.send_heartbeat(out),
+            Input::Done(Timer::TaskStep(work_id)) => self.on_work_done(work_id, now, out),
+            Input::Timer(Timer::Heartbeat) => self.send_heartbeat(out),
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
                 while let Some(deadline) = self.deadlines.due(now) {
@@ -174,7 +174,7 @@ impl DataNode {
         if self.incarnation > 1 {
             self.register(None, out);
         }
-        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
+        out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat);
     }
 
     /// The blocks on its disk.
@@ -188,8 +188,8 @@ impl DataNode {
 
     fn register(&mut self, to: Option<NodeId>, out: &mut Out<Hadoop>) {
         let (incarnation, blocks) = (self.incarnation, self.blocks());
-        let msg = Msg::Register {
-            life: incarnation,
+        let msg = Msg::BlockReport {
+            incarnation,
             blocks,
         };
         match to {
@@ -200,7 +200,7 @@ impl DataNode {
 
     /// Sends to both the active and the standby NameNode [32].
     fn send_to_namenodes(&self, msg: Msg, out: &mut Out<Hadoop>) {
-        if self.context.cast.count(STANDBYS) > 0 {
+        if self.context.membership.count(STANDBYS) > 0 {
             out.send_to(To::Role(STANDBYS as u8), msg.clone());
         }
         out.send_to(To::Role(NAMENODES as u8), msg);
@@ -208,19 +208,13 @@ impl DataNode {
 
     /// Sends blockReceived to every NameNode.
     fn send_block_received(&mut self, block: Block, out: &mut Out<Hadoop>) {
-        let membership = &self.context.cast;
+        let membership = &self.context.membership;
         for namenode in membership
             .nodes_of(NAMENODES)
             .chain(membership.nodes_of(STANDBYS))
         {
             let sequence = self.deduplicator.next(NodeId(namenode));
-            out.send(
-                NodeId(namenode),
-                Msg::Received {
-                    block,
-                    line: sequence,
-                },
-            );
+            out.send(NodeId(namenode), Msg::BlockReceived { block, sequence });
         }
     }
 
@@ -232,9 +226,9 @@ impl DataNode {
             Msg::Block {
                 block,
                 nodes,
-                place: index,
+                pipeline_index: index,
                 content,
-                answered: needs_ack,
+                needs_ack,
             } => {
                 let upstream = needs_ack.then_some(from);
                 self.on_write_block(*block, (nodes, *index), content, upstream, now, out);
@@ -248,10 +242,7 @@ impl DataNode {
             }
             Msg::Data { block, content } => self.on_data(from, *block, content, now, out),
             Msg::Replicate { block, to } => self.replicate(*block, *to, out),
-            Msg::Delete {
-                block,
-                line: sequence,
-            } => {
+            Msg::Delete { block, sequence } => {
                 if self.deduplicator.receive(from, *sequence) && self.disk.get(*block).is_some() {
                     self.disk.retain(|held, _| held != block);
                     self.block_report = None;
@@ -276,7 +267,7 @@ impl DataNode {
                 after,
                 entries,
             } => out.send(from, self.journal.on_edits(*epoch, *after, entries)),
-            Msg::Epoch { epoch } => out.send(from, self.journal.on_new_epoch(*epoch)),
+            Msg::NewEpoch { epoch } => out.send(from, self.journal.on_new_epoch(*epoch)),
             _ => self.on_task_message(from, msg, now, out),
         }
     }
@@ -284,8 +275,10 @@ impl DataNode {
     fn on_task_message(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
         match *msg {
             Msg::Fetch { attempt, map } => self.on_fetch(from, attempt, map, out),
-            Msg::Moved { job, map, to } => self.on_output_location((job, map), to, now, out),
-            Msg::Placed {
+            Msg::OutputLocation { job, map, to } => {
+                self.on_output_location((job, map), to, now, out)
+            }
+            Msg::AddBlockReply {
                 file,
                 block,
                 ref nodes,
@@ -370,7 +363,7 @@ impl DataNode {
         self.work_id += 1;
         let until = |steps: u8| total.0 * u64::from(steps) / u64::from(TASK_STEPS);
         let span = Span(until(tenths + 1) - until(tenths));
-        out.work(Timer::Piece(self.work_id), span, Resource::Core);
+        out.work(Timer::TaskStep(self.work_id), span, Resource::Core);
         self.work_id
     }
 
@@ -390,7 +383,7 @@ impl DataNode {
 
     /// Sends a heartbeat [4].
     fn send_heartbeat(&mut self, out: &mut Out<Hadoop>) {
-        out.set_timer(Timer::Beat, self.context.settings.heartbeat);
+        out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat);
         let busy = !self.maps.is_empty() || !self.reduces.is_empty();
         if busy && self.context.flawed(flaw::SILENT_AT_WORK) {
             return;
@@ -411,7 +404,7 @@ impl DataNode {
         let heartbeat = Rc::new(heartbeat);
         self.send_to_namenodes(
             Msg::Heartbeat {
-                life: incarnation,
+                incarnation,
                 beat: heartbeat,
             },
             out,
@@ -470,7 +463,7 @@ impl DataNode {
             log.insert(index, cell);
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log,
             waiting: maps.chain(reduces).collect(),
             facts: self.facts(),

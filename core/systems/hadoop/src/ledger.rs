@@ -12,16 +12,13 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A block is allocated in a file.
-    #[doc(alias = "AddBlock")]
-    Place {
+    AddBlock {
         /// The file.
         file: File,
         /// The block's index in the file.
-        #[doc(alias = "block_index")]
-        place: u32,
+        block_index: u32,
         /// The number of the write attempt.
-        #[doc(alias = "attempt")]
-        turn: u32,
+        attempt: u32,
         /// The block.
         block: Block,
     },
@@ -73,8 +70,7 @@ impl EditLog {
 
     /// Whether a block was allocated in the current epoch.
     pub(super) fn allocated_in_epoch(&self, block: Block) -> bool {
-        let is_allocation =
-            |entry: &&Entry| matches!(entry.change, Change::Place { block: id, .. } if id == block);
+        let is_allocation = |entry: &&Entry| matches!(entry.change, Change::AddBlock { block: id, .. } if id == block);
         // Search from the end, because most lookups are for recent blocks.
         let latest = (0..self.log.len()).rev();
         let allocation = latest
@@ -97,7 +93,7 @@ impl EditLog {
                 new.for_each(|entry| self.log.push(entry.clone()));
             }
         }
-        Msg::Edited {
+        Msg::EditAck {
             epoch: self.epoch,
             have: if self.synced { self.entry_count() } else { 0 },
         }
@@ -107,12 +103,12 @@ impl EditLog {
     pub(super) fn on_new_epoch(&mut self, epoch: u32) -> Msg {
         if epoch <= self.epoch {
             let (epoch, have) = (self.epoch, self.entry_count());
-            return Msg::Edited { epoch, have };
+            return Msg::EditAck { epoch, have };
         }
         self.observe_epoch(epoch);
         let log = self.log.iter().cloned().collect();
         let log = Rc::new(log);
-        Msg::Promised { epoch, log }
+        Msg::NewEpochReply { epoch, log }
     }
 
     fn observe_epoch(&mut self, epoch: u32) {
@@ -158,7 +154,7 @@ mod tests {
 
     fn acked(response: &Msg) -> (u32, u32) {
         match response {
-            Msg::Edited { epoch, have } => (*epoch, *have),
+            Msg::EditAck { epoch, have } => (*epoch, *have),
             other => panic!("{other:?}"),
         }
     }
@@ -177,11 +173,13 @@ mod tests {
     fn a_promise_fences_older_epochs() {
         let mut journal = EditLog::default();
         journal.on_edits(1, 0, &entries(1, 0..3));
-        assert!(matches!(journal.on_new_epoch(2), Msg::Promised { log, .. } if log.len() == 3));
+        assert!(
+            matches!(journal.on_new_epoch(2), Msg::NewEpochReply { log, .. } if log.len() == 3)
+        );
         assert_eq!(acked(&journal.on_edits(1, 3, &entries(1, 3..4))), (2, 0));
         assert!(matches!(
             journal.on_new_epoch(2),
-            Msg::Edited { epoch: 2, .. }
+            Msg::EditAck { epoch: 2, .. }
         ));
         // A new epoch's NameNode first replaces the whole log.
         assert_eq!(acked(&journal.on_edits(2, 3, &entries(2, 3..4))), (2, 0));

@@ -23,31 +23,24 @@ pub(super) const PENDING: NodeId = NodeId(0);
 #[derive(Clone, Debug)]
 pub enum Msg {
     /// `addBlock`: requests the next block of a file [1].
-    #[doc(alias = "AddBlock")]
-    Allocate {
+    AddBlock {
         /// The file.
         file: File,
         /// The block's index in the file.
-        #[doc(alias = "block_index")]
-        place: u32,
+        block_index: u32,
         /// The number of the write attempt.
-        #[doc(alias = "attempt")]
-        turn: u32,
+        attempt: u32,
         /// DataNodes to exclude because they timed out.
-        #[doc(alias = "excluded")]
-        without: Nodes,
+        excluded: Nodes,
     },
     /// The addBlock reply, with the write pipeline.
-    #[doc(alias = "AddBlockReply")]
-    Placed {
+    AddBlockReply {
         /// The file.
         file: File,
         /// The block's index in the file.
-        #[doc(alias = "block_index")]
-        place: u32,
+        block_index: u32,
         /// The write attempt of the request.
-        #[doc(alias = "attempt")]
-        turn: u32,
+        attempt: u32,
         /// The block.
         block: Block,
         /// The DataNodes, in pipeline order.
@@ -60,13 +53,11 @@ pub enum Msg {
         /// The DataNodes, in pipeline order.
         nodes: Nodes,
         /// The recipient's index in the pipeline.
-        #[doc(alias = "pipeline_index")]
-        place: u8,
+        pipeline_index: u8,
         /// The block's data.
         content: Rc<Content>,
         /// Whether the sender expects an acknowledgement; false for re-replication.
-        #[doc(alias = "needs_ack")]
-        answered: bool,
+        needs_ack: bool,
     },
     /// The sender and the DataNodes downstream have stored a block.
     Ack {
@@ -74,32 +65,26 @@ pub enum Msg {
         block: Block,
     },
     /// blockReceived: a DataNode reports a new replica to the NameNode.
-    #[doc(alias = "BlockReceived")]
-    Received {
+    BlockReceived {
         /// The block.
         block: Block,
         /// A sequence number, for deduplication.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// Closes a file.
     Complete {
         /// The file.
-        #[doc(alias = "op_id")]
-        course: OperationId,
+        op_id: OperationId,
     },
     /// The NameNode confirms that the file is closed.
     Completed {
         /// The file.
-        #[doc(alias = "op_id")]
-        course: OperationId,
+        op_id: OperationId,
     },
     /// A DataNode registers with its block report.
-    #[doc(alias = "BlockReport")]
-    Register {
+    BlockReport {
         /// The DataNode's incarnation: its start count.
-        #[doc(alias = "incarnation")]
-        life: u32,
+        incarnation: u32,
         /// Its blocks.
         blocks: Rc<[Block]>,
     },
@@ -108,8 +93,7 @@ pub enum Msg {
     /// A heartbeat, which also repairs lost reports [4].
     Heartbeat {
         /// The DataNode's incarnation: its start count.
-        #[doc(alias = "incarnation")]
-        life: u32,
+        incarnation: u32,
         /// Its status.
         beat: Rc<HeartbeatStatus>,
     },
@@ -125,12 +109,10 @@ pub enum Msg {
         /// The block.
         block: Block,
         /// A sequence number, for deduplication.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// reportBadBlocks: a reader found a checksum mismatch [8].
-    #[doc(alias = "ReportBadBlocks")]
-    BadCopy {
+    ReportBadBlocks {
         /// The block.
         block: Block,
         /// The DataNode with the corrupt replica.
@@ -141,8 +123,7 @@ pub enum Msg {
         /// The client's operation.
         op: Op,
         /// The number of the submission.
-        #[doc(alias = "submission")]
-        turn: u32,
+        submission: u32,
     },
     /// Launches a task attempt on a DataNode [20].
     Assign {
@@ -190,8 +171,7 @@ pub enum Msg {
         asked: NodeId,
     },
     /// The new location of a map output [23].
-    #[doc(alias = "OutputLocation")]
-    Moved {
+    OutputLocation {
         /// The job.
         job: Job,
         /// The map.
@@ -214,22 +194,17 @@ pub enum Msg {
     /// The job is complete.
     Finished {
         /// The client's operation.
-        #[doc(alias = "op_id")]
-        course: OperationId,
+        op_id: OperationId,
     },
     /// `getBlockLocations`, for a job's output.
-    #[doc(alias = "GetBlockLocations")]
-    Locate {
+    GetBlockLocations {
         /// The client's operation.
-        #[doc(alias = "op_id")]
-        course: OperationId,
+        op_id: OperationId,
     },
     /// The getBlockLocations reply.
-    #[doc(alias = "BlockLocations")]
-    Located {
+    BlockLocations {
         /// The client's operation.
-        #[doc(alias = "op_id")]
-        course: OperationId,
+        op_id: OperationId,
         /// Each block with its replica locations.
         blocks: Rc<[(Block, Nodes)]>,
     },
@@ -255,22 +230,19 @@ pub enum Msg {
         entries: Rc<[Entry]>,
     },
     /// Acknowledges edits.
-    #[doc(alias = "EditAck")]
-    Edited {
+    EditAck {
         /// The highest epoch that the sender has seen.
         epoch: u32,
         /// The number of edits that the sender has stored.
         have: u32,
     },
     /// `newEpoch`: fences older NameNodes at the JournalNodes [32].
-    #[doc(alias = "NewEpoch")]
-    Epoch {
+    NewEpoch {
         /// The proposed epoch.
         epoch: u32,
     },
     /// A JournalNode promises to reject older epochs.
-    #[doc(alias = "NewEpochReply")]
-    Promised {
+    NewEpochReply {
         /// The epoch.
         epoch: u32,
         /// The JournalNode's whole edit log.
@@ -344,11 +316,11 @@ impl Msg {
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
-            Self::Allocate { .. } => 0,
-            Self::Placed { .. } => 1,
+            Self::AddBlock { .. } => 0,
+            Self::AddBlockReply { .. } => 1,
             Self::Block { .. } => 2,
             Self::Ack { .. } => 3,
-            Self::Received { .. } => 4,
+            Self::BlockReceived { .. } => 4,
             Self::Complete { .. } => 5,
             Self::Completed { .. } => 6,
             Self::Submit { .. } => 7,
@@ -358,24 +330,24 @@ impl Message for Msg {
             Self::Fetch { .. } => 11,
             Self::Partition { .. } => 12,
             Self::FetchFailed { .. } => 13,
-            Self::Moved { .. } => 14,
+            Self::OutputLocation { .. } => 14,
             Self::ReduceDone { .. } => 15,
             Self::Kill { .. } => 16,
             Self::Finished { .. } => 17,
-            Self::Locate { .. } => 18,
-            Self::Located { .. } => 19,
+            Self::GetBlockLocations { .. } => 18,
+            Self::BlockLocations { .. } => 19,
             Self::Read { .. } => 20,
             Self::Data { content, .. } => content.partition.map_or(21, |_| 12),
-            Self::Register { .. } => 22,
+            Self::BlockReport { .. } => 22,
             Self::RegisterAgain => 23,
             Self::Heartbeat { .. } => 24,
             Self::Replicate { .. } => 25,
             Self::Delete { .. } => 26,
-            Self::BadCopy { .. } => 27,
+            Self::ReportBadBlocks { .. } => 27,
             Self::Edit { .. } => 28,
-            Self::Edited { .. } => 29,
-            Self::Epoch { .. } => 30,
-            Self::Promised { .. } => 31,
+            Self::EditAck { .. } => 29,
+            Self::NewEpoch { .. } => 30,
+            Self::NewEpochReply { .. } => 31,
         }
     }
 
@@ -386,24 +358,24 @@ impl Message for Msg {
             return task_label(map);
         }
         match *self {
-            Self::Placed { block, .. }
+            Self::AddBlockReply { block, .. }
             | Self::Block { block, .. }
             | Self::Ack { block }
-            | Self::Received { block, .. }
+            | Self::BlockReceived { block, .. }
             | Self::Replicate { block, .. }
             | Self::Delete { block, .. }
-            | Self::BadCopy { block, .. }
+            | Self::ReportBadBlocks { block, .. }
             | Self::Read { block }
             | Self::Data { block, .. } => block_label(block),
-            Self::Allocate { file, .. } => match file {
+            Self::AddBlock { file, .. } => match file {
                 File::Input(op_id) => operation_label(op_id),
-                File::Output(attempt) => operation_label(attempt.job.course),
+                File::Output(attempt) => operation_label(attempt.job.op_id),
             },
-            Self::Complete { course: op_id }
-            | Self::Completed { course: op_id }
-            | Self::Finished { course: op_id }
-            | Self::Locate { course: op_id }
-            | Self::Located { course: op_id, .. } => operation_label(op_id),
+            Self::Complete { op_id }
+            | Self::Completed { op_id }
+            | Self::Finished { op_id }
+            | Self::GetBlockLocations { op_id }
+            | Self::BlockLocations { op_id, .. } => operation_label(op_id),
             Self::Submit { op, .. } => operation_label(operation_id(op)),
             Self::Assign { attempt, .. }
             | Self::MapDone { attempt }
@@ -413,12 +385,12 @@ impl Message for Msg {
             Self::Fetch { map, .. }
             | Self::Partition { map, .. }
             | Self::FetchFailed { map, .. }
-            | Self::Moved { map, .. } => task_label(map),
+            | Self::OutputLocation { map, .. } => task_label(map),
             Self::Edit { epoch, .. }
-            | Self::Edited { epoch, .. }
-            | Self::Epoch { epoch }
-            | Self::Promised { epoch, .. } => epoch_label(epoch),
-            Self::Register { .. } | Self::RegisterAgain | Self::Heartbeat { .. } => {
+            | Self::EditAck { epoch, .. }
+            | Self::NewEpoch { epoch }
+            | Self::NewEpochReply { epoch, .. } => epoch_label(epoch),
+            Self::BlockReport { .. } | Self::RegisterAgain | Self::Heartbeat { .. } => {
                 Label::default()
             }
         }
@@ -426,16 +398,24 @@ impl Message for Msg {
 
     fn contents(&self) -> Value {
         match self {
-            Self::Allocate { place, turn, .. } => object!({ "place": place + 1, "try": turn }),
-            Self::Placed { block, nodes, .. } => object!({ "block": block, "workers": nodes }),
+            Self::AddBlock {
+                block_index,
+                attempt: submission,
+                ..
+            } => object!({ "place": block_index + 1, "try": submission }),
+            Self::AddBlockReply { block, nodes, .. } => {
+                object!({ "block": block, "workers": nodes })
+            }
             Self::Block {
                 block,
                 nodes,
-                place,
+                pipeline_index: block_index,
                 content,
                 ..
             } => {
-                let next = nodes.get(usize::from(*place) + 1..).unwrap_or_default();
+                let next = nodes
+                    .get(usize::from(*block_index) + 1..)
+                    .unwrap_or_default();
                 object!({ "block": block, "then": next, "words": content.tally().to_value() })
             }
             Self::Data { block, content } => {
@@ -446,20 +426,17 @@ impl Message for Msg {
                 }
             }
             Self::Ack { block }
-            | Self::Received { block, .. }
+            | Self::BlockReceived { block, .. }
             | Self::Delete { block, .. }
             | Self::Read { block } => object!({ "block": block }),
             Self::Replicate { block, to } => object!({ "block": block, "to": to }),
-            Self::BadCopy { block, at } => object!({ "block": block, "at": at }),
-            Self::Register {
-                life: incarnation,
+            Self::ReportBadBlocks { block, at } => object!({ "block": block, "at": at }),
+            Self::BlockReport {
+                incarnation,
                 blocks,
             } => object!({ "starts": incarnation, "blocks": blocks }),
-            Self::Heartbeat {
-                life: incarnation,
-                beat,
-            } => beat.contents(*incarnation),
-            Self::Submit { op, turn } => object!({ "op": op.to_string(), "try": turn }),
+            Self::Heartbeat { incarnation, beat } => beat.contents(*incarnation),
+            Self::Submit { op, submission } => object!({ "op": op.to_string(), "try": submission }),
             Self::Assign { attempt, input, .. } => assignment(attempt, input),
             Self::MapDone { attempt } | Self::MapFailed { attempt } | Self::Kill { attempt } => {
                 task(attempt)
@@ -472,8 +449,8 @@ impl Message for Msg {
                 object!({ "map": map + 1, "words": WordCounts::from(*counts).to_value() })
             }
             Self::FetchFailed { map, asked, .. } => object!({ "map": map + 1, "asked": asked }),
-            Self::Moved { map, to, .. } => object!({ "map": map + 1, "to": to }),
-            Self::Located { blocks, .. } => object!({ "blocks": blocks }),
+            Self::OutputLocation { map, to, .. } => object!({ "map": map + 1, "to": to }),
+            Self::BlockLocations { blocks, .. } => object!({ "blocks": blocks }),
             Self::Edit {
                 epoch,
                 after,
@@ -481,13 +458,13 @@ impl Message for Msg {
             } => {
                 object!({ "epoch": epoch, "after": after, "changes": entries.len() })
             }
-            Self::Edited { epoch, have } => object!({ "epoch": epoch, "written": have }),
-            Self::Epoch { epoch } => object!({ "epoch": epoch }),
-            Self::Promised { epoch, log } => object!({ "epoch": epoch, "changes": log.len() }),
+            Self::EditAck { epoch, have } => object!({ "epoch": epoch, "written": have }),
+            Self::NewEpoch { epoch } => object!({ "epoch": epoch }),
+            Self::NewEpochReply { epoch, log } => object!({ "epoch": epoch, "changes": log.len() }),
             Self::Complete { .. }
             | Self::Completed { .. }
             | Self::Finished { .. }
-            | Self::Locate { .. }
+            | Self::GetBlockLocations { .. }
             | Self::RegisterAgain => object!({}),
         }
     }
@@ -505,7 +482,7 @@ impl Message for Msg {
         }
     }
 
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         match self {
             Self::Submit { op, .. } => Some(op.client),
             _ => None,

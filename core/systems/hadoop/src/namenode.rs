@@ -95,7 +95,7 @@ impl NameNode {
             namespace: Namespace::default(),
             replicas: ReplicaMap::default(),
             datanodes: DataNodes::new(
-                &context.cast,
+                &context.membership,
                 (settings.racks, settings.slots),
                 shared_slots,
                 true,
@@ -127,7 +127,7 @@ impl NameNode {
                 ReplicaMap::default()
             },
             datanodes: DataNodes::new(
-                &self.context.cast,
+                &self.context.membership,
                 (settings.racks, settings.slots),
                 self.context.flawed(flaw::ONE_KIND_OF_SLOT),
                 remembers,
@@ -184,7 +184,7 @@ impl NameNode {
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, msg } => self.on_message(from.sender(), msg, moment, out),
-            Input::Timer(Timer::Beat) => self.send_heartbeat(out),
+            Input::Timer(Timer::Heartbeat) => self.send_heartbeat(out),
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
                 while let Some(deadline) = self.deadlines.due(now) {
@@ -253,42 +253,41 @@ impl NameNode {
         if self.on_journal_message(from, msg, now, moment, out) {
             return;
         }
-        if let Msg::Register {
-            life: incarnation,
+        if let Msg::BlockReport {
+            incarnation,
             blocks,
         } = msg
         {
             return self.register(from, (*incarnation, blocks), moment, out);
         }
-        let is_datanode = self.context.cast.role_index(from) == super::DATANODES;
+        let is_datanode = self.context.membership.role_index(from) == super::DATANODES;
         if is_datanode && !self.datanodes.record_contact(from, now) {
             // A DataNode that was declared dead must register again [6].
             return out.send(from, Msg::RegisterAgain);
         }
         match msg {
             Msg::Heartbeat {
-                life: incarnation,
+                incarnation,
                 beat: heartbeat,
             } => self.on_heartbeat(from, (*incarnation, heartbeat), moment, out),
-            Msg::Received {
-                block,
-                line: sequence,
-            } => {
+            Msg::BlockReceived { block, sequence } => {
                 if self.deduplicator.receive(from, *sequence) {
                     self.datanodes.cancel_delete(from, *block);
                     self.on_blocks_received(from, &[*block], moment, out);
                 }
             }
             _ if !self.is_active() => {}
-            Msg::BadCopy { block, at } => self.on_bad_replica(*block, *at, now, moment, out),
-            Msg::Allocate {
+            Msg::ReportBadBlocks { block, at } => {
+                self.on_bad_replica(*block, *at, now, moment, out)
+            }
+            Msg::AddBlock {
                 file,
-                place: index,
-                turn: attempt,
-                without: excluded,
+                block_index: index,
+                attempt,
+                excluded,
             } => self.allocate(from, (*file, *index, *attempt), excluded, moment, out),
-            Msg::Complete { course: op_id } => self.complete(from, *op_id, moment, out),
-            Msg::Locate { course: op_id } => self.locate(from, *op_id, out),
+            Msg::Complete { op_id } => self.complete(from, *op_id, moment, out),
+            Msg::GetBlockLocations { op_id } => self.locate(from, *op_id, out),
             _ => self.on_job_message(from, msg, moment, out),
         }
     }
@@ -320,7 +319,7 @@ impl NameNode {
                 .namespace
                 .is_closed(op_id, self.context.settings.blocks)
         {
-            return self.respond(from, Msg::Completed { course: op_id }, out);
+            return self.respond(from, Msg::Completed { op_id }, out);
         }
         let allowed = match &file {
             File::Input(op_id) => self.namespace.may_allocate(*op_id, index, attempt),
@@ -338,18 +337,18 @@ impl NameNode {
         let block = existing.unwrap_or_else(|| self.namespace.next_block_id());
         out.because(rules::PLACE, block_label(block));
         if existing.is_none() {
-            let change = Change::Place {
+            let change = Change::AddBlock {
                 file,
-                place: index,
-                turn: attempt,
+                block_index: index,
+                attempt,
                 block,
             };
             self.log_edit(change, moment, out);
         }
-        let response = Msg::Placed {
+        let response = Msg::AddBlockReply {
             file,
-            place: index,
-            turn: attempt,
+            block_index: index,
+            attempt,
             block,
             nodes,
         };
@@ -371,7 +370,7 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         if !self.safe_mode && self.close(op_id, moment, out) {
-            self.respond(from, Msg::Completed { course: op_id }, out);
+            self.respond(from, Msg::Completed { op_id }, out);
         }
     }
 
@@ -409,14 +408,7 @@ impl NameNode {
             )
         };
         let blocks = blocks.iter().map(with_locations).collect();
-        self.respond(
-            from,
-            Msg::Located {
-                course: op_id,
-                blocks,
-            },
-            out,
-        );
+        self.respond(from, Msg::BlockLocations { op_id, blocks }, out);
     }
 
     /// Logs an edit, and applies it.
@@ -503,7 +495,7 @@ impl NameNode {
             facts.push(count("changes written", self.journal.log().len() as u64));
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: self
                 .jobs
                 .iter()

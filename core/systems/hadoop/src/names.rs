@@ -14,11 +14,9 @@ pub type OperationId = (NodeId, u32);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Job {
     /// The client operation that it belongs to.
-    #[doc(alias = "op_id")]
-    pub course: OperationId,
+    pub op_id: OperationId,
     /// The submission number, from 1; it rises with each resubmission [7].
-    #[doc(alias = "submission")]
-    pub turn: u32,
+    pub submission: u32,
 }
 
 /// One attempt at a task [25].
@@ -38,12 +36,12 @@ impl Attempt {
     /// The attempt as the charts identify it.
     pub(super) const fn to_task(self) -> Task {
         let Job {
-            course: (client, number),
-            turn: submission,
+            op_id: (client, number),
+            submission,
         } = self.job;
         Task {
             job: (client.0 as u32) << 16 | (number & 0xff) << 8 | submission & 0xff,
-            sort: self.reduce as u8,
+            kind: self.reduce as u8,
             number: self.task,
             attempt: self.number as u16,
         }
@@ -80,7 +78,7 @@ pub(super) const fn operation_label((client, number): OperationId) -> Label {
 
 /// A hash that identifies a job submission.
 pub(super) const fn job_digest(job: Job) -> u64 {
-    mix(operation_label(job.course).digest ^ job.turn as u64)
+    mix(operation_label(job.op_id).digest ^ job.submission as u64)
 }
 
 /// A block's label in traces.

@@ -38,11 +38,9 @@ pub(crate) mod stages {
 #[derive(Clone, Debug)]
 pub enum Hadoop {
     /// The active or standby NameNode.
-    #[doc(alias = "NameNode")]
-    Master(Rc<NameNode>),
+    NameNode(Rc<NameNode>),
     /// A DataNode, which also runs tasks.
-    #[doc(alias = "DataNode")]
-    Worker(Rc<DataNode>),
+    DataNode(Rc<DataNode>),
     /// A client that submits word count jobs.
     Client(Rc<Client>),
 }
@@ -53,13 +51,11 @@ pub enum Timer {
     /// A node's earliest deadline; all its timeouts share this timer.
     Deadline,
     /// The next heartbeat of a DataNode or NameNode.
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
     /// The disk write of a block.
     Store(u32),
     /// One step of a task.
-    #[doc(alias = "TaskStep")]
-    Piece(u32),
+    TaskStep(u32),
 }
 
 impl Protocol for Hadoop {
@@ -71,8 +67,8 @@ impl Protocol for Hadoop {
         |run, node| Some(stage::principal(run, node));
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |run, node| match run.node(node)
     {
-        Self::Master(namenode) => namenode.timeout_left(run.local_time(node)),
-        Self::Worker(datanode) => datanode.timeout_left(run.local_time(node)),
+        Self::NameNode(namenode) => namenode.timeout_left(run.local_time(node)),
+        Self::DataNode(datanode) => datanode.timeout_left(run.local_time(node)),
         Self::Client(client) => client.timeout_left(run.local_time(node)),
     };
     const STAGING: Staging<Self> = stage::STAGING;
@@ -84,57 +80,57 @@ impl Protocol for Hadoop {
     }
 
     fn new(context: NodeContext) -> Self {
-        match context.cast.role_index(context.id()) {
-            NAMENODES | STANDBYS => Self::Master(Rc::new(NameNode::new(context))),
-            DATANODES => Self::Worker(Rc::new(DataNode::new(context))),
+        match context.membership.role_index(context.id()) {
+            NAMENODES | STANDBYS => Self::NameNode(Rc::new(NameNode::new(context))),
+            DATANODES => Self::DataNode(Rc::new(DataNode::new(context))),
             _ => Self::Client(Rc::new(Client::new(context))),
         }
     }
 
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
         match self {
-            Self::Master(namenode) => Rc::make_mut(namenode).step(input, moment, out),
-            Self::Worker(datanode) => Rc::make_mut(datanode).step(input, moment, out),
+            Self::NameNode(namenode) => Rc::make_mut(namenode).step(input, moment, out),
+            Self::DataNode(datanode) => Rc::make_mut(datanode).step(input, moment, out),
             Self::Client(client) => Rc::make_mut(client).step(input, moment, out),
         }
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
         match self {
-            Self::Master(namenode) => Self::Master(Rc::new(namenode.rebooted(kept))),
-            Self::Worker(datanode) => Self::Worker(Rc::new(datanode.rebooted(kept))),
+            Self::NameNode(namenode) => Self::NameNode(Rc::new(namenode.rebooted(kept))),
+            Self::DataNode(datanode) => Self::DataNode(Rc::new(datanode.rebooted(kept))),
             Self::Client(client) => Self::Client(Rc::new(client.rebooted())),
         }
     }
 
     fn sketch(&self) -> NodeSummary {
         match self {
-            Self::Master(namenode) => namenode.summary(),
-            Self::Worker(datanode) => datanode.summary(),
+            Self::NameNode(namenode) => namenode.summary(),
+            Self::DataNode(datanode) => datanode.summary(),
             Self::Client(client) => client.summary(),
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
-            Self::Master(namenode) => namenode.details(),
-            Self::Worker(datanode) => datanode.details(),
+            Self::NameNode(namenode) => namenode.details(),
+            Self::DataNode(datanode) => datanode.details(),
             Self::Client(client) => client.details(),
         }
     }
 
     fn facts(&self) -> Facts {
         match self {
-            Self::Worker(datanode) => datanode.facts(),
-            other => other.portrait().facts,
+            Self::DataNode(datanode) => datanode.facts(),
+            other => other.details().facts,
         }
     }
 
     fn is_deadline(&self, timer: Timer) -> bool {
         timer == Timer::Deadline
             && match self {
-                Self::Master(namenode) => namenode.awaits_message(),
-                Self::Worker(datanode) => datanode.awaits_message(),
+                Self::NameNode(namenode) => namenode.awaits_message(),
+                Self::DataNode(datanode) => datanode.awaits_message(),
                 Self::Client(client) => client.awaits_message(),
             }
     }
@@ -142,9 +138,9 @@ impl Protocol for Hadoop {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::Deadline => text!("deadline"),
-            Timer::Beat => text!("beat"),
+            Timer::Heartbeat => text!("beat"),
             Timer::Store(_) => text!("store"),
-            Timer::Piece(_) => text!("work"),
+            Timer::TaskStep(_) => text!("work"),
         }
     }
 }

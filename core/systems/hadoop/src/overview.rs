@@ -95,7 +95,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash the NameNode"), |scenario| {
         on_spare(scenario, "crash", 0)
     })
-    .when(|world| busy_datanode(world).is_some() || world.sketch(NodeId(0)).done == 0)
+    .when(|world| busy_datanode(world).is_some() || world.summary(NodeId(0)).done == 0)
     .promises("answered < before.answered"),
 ];
 
@@ -107,11 +107,11 @@ fn on_datanode(scenario: &Scenario, name: &str) -> Option<Value> {
 /// A DataNode that is running a task, and that the script leaves alone.
 fn busy_datanode(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
-    let mut all = scenario.cast.nodes_of(crate::DATANODES).map(NodeId);
-    all.rfind(|node| world.sketch(*node).waiting > 0 && !is_named(scenario, *node))
+    let mut all = scenario.membership.nodes_of(crate::DATANODES).map(NodeId);
+    all.rfind(|node| world.summary(*node).waiting > 0 && !is_named(scenario, *node))
 }
 
 /// Such a DataNode in a map task: late in a reduce task, a slowdown would not delay the job.
 fn mapping_datanode(world: &dyn World) -> Option<NodeId> {
-    busy_datanode(world).filter(|node| world.sketch(*node).phase == "mapping")
+    busy_datanode(world).filter(|node| world.summary(*node).phase == "mapping")
 }

@@ -60,7 +60,7 @@ pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
 
 /// Whether a given text, and no generated one, is the input file.
 pub(crate) fn has_input_text(scenario: &Scenario) -> bool {
-    !settings::read(&scenario.settings, &scenario.cast)
+    !settings::read(&scenario.settings, &scenario.membership)
         .lines
         .is_empty()
 }
@@ -126,8 +126,8 @@ const SENTENCES: Sentences = Sentences {
 
 /// Each DataNode has one core per task slot, and its configured speed [20].
 fn machine(scenario: &Scenario, node: NodeId) -> Machine {
-    let settings = settings::read(&scenario.settings, &scenario.cast);
-    let datanodes = scenario.cast.nodes_of(DATANODES);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
+    let datanodes = scenario.membership.nodes_of(DATANODES);
     let index = node.0.wrapping_sub(datanodes.start);
     Machine {
         cores: 2 * settings.slots as u16,

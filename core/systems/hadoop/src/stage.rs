@@ -32,8 +32,8 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
     arrangement,
     headline,
     card: |run, node| match run.node(node) {
-        Hadoop::Master(namenode) => namenode::card(run, node, namenode),
-        Hadoop::Worker(datanode) => datanode::card(run, node, datanode),
+        Hadoop::NameNode(namenode) => namenode::card(run, node, namenode),
+        Hadoop::DataNode(datanode) => datanode::card(run, node, datanode),
         Hadoop::Client(client) => client::card(run, node, client),
     },
     shared_card: client::shared_card,
@@ -56,7 +56,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("parallelism"),
     speed: Some(100.0),
-    still_ms: 3010,
+    thumbnail_ms: 3010,
     panel: Panel::Chart(1),
     settings: &["workers", "replication", "blocks", "backups", "racks"],
 };
@@ -104,7 +104,7 @@ fn is_about_replicas(run: &Run<'_>) -> bool {
     let scenario = run.world.scenario();
     let at_datanodes = scenario.script.iter().filter(|action| {
         let node = action.args.fixed_node("node");
-        node.is_some_and(|node| matches!(run.node(node), Hadoop::Worker(_)))
+        node.is_some_and(|node| matches!(run.node(node), Hadoop::DataNode(_)))
     });
     let crashes = (at_datanodes.clone()).filter(|action| action.fault.name == names::CRASH);
     let mut kept = at_datanodes.map(|action| action.args.name("keeps"));
@@ -164,8 +164,8 @@ fn headline(run: &Run<'_>) -> Headline {
 
 fn settings<'a>(run: &Run<'a>) -> &'a Settings {
     match &run.nodes[0] {
-        Hadoop::Master(namenode) => &namenode.context.settings,
-        Hadoop::Worker(datanode) => &datanode.context.settings,
+        Hadoop::NameNode(namenode) => &namenode.context.settings,
+        Hadoop::DataNode(datanode) => &datanode.context.settings,
         Hadoop::Client(client) => &client.context.settings,
     }
 }
@@ -177,7 +177,7 @@ fn is_up(run: &Run<'_>, node: NodeId) -> bool {
 /// The NameNode and its standby.
 fn namenodes<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a NameNode)> + use<'a> {
     (0..).zip(run.nodes).map_while(|(node, state)| match state {
-        Hadoop::Master(namenode) => Some((NodeId(node), &**namenode)),
+        Hadoop::NameNode(namenode) => Some((NodeId(node), &**namenode)),
         _ => None,
     })
 }
@@ -227,8 +227,8 @@ fn counts_text(counts: &WordCounts) -> Text {
 
 pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     match run.node(node) {
-        Hadoop::Master(namenode) => namenode::principal(run, namenode),
-        Hadoop::Worker(datanode) => datanode::principal(datanode),
+        Hadoop::NameNode(namenode) => namenode::principal(run, namenode),
+        Hadoop::DataNode(datanode) => datanode::principal(datanode),
         Hadoop::Client(client) => client::principal(run, client),
     }
 }

@@ -139,7 +139,7 @@ impl Message for Msg {
         SIGNED + payload + self.qc().map_or(0, |qc| sizes.certificate(&qc.voters))
     }
 
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         match self {
             Self::Request(op) => Some(op.client),
             _ => None,

@@ -131,7 +131,7 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Replica(replica) => node_view::details(replica),
             Self::Client(client) => client.details(),
@@ -162,7 +162,7 @@ impl Protocol for Node {
         self.replica().is_some_and(|it| it.attack.has_deviated)
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+    fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         attacks::lie(lie, msg, bits)
     }
 

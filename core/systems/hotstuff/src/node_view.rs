@@ -76,7 +76,7 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
             .map(|it| cell(replica, it, stage(replica, it))),
     );
     NodeDetails {
-        sketch: summary(replica),
+        summary: summary(replica),
         log: cells,
         waiting: op_names(&mut replica.pending.iter().copied()),
         facts: vec![

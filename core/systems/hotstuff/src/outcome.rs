@@ -53,8 +53,8 @@ fn replica(world: &dyn World, node: NodeId) -> Option<&Replica> {
 
 /// Leaders take turns without a claim, so a timeout first tells whose turn it is.
 fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
-    match event.what {
-        EventKind::Because(rule, label) if rule.name == rules::TIME_OUT.name => {
+    match event.kind {
+        EventKind::RuleApplied(rule, label) if rule.name == rules::TIME_OUT.name => {
             let leader = replica(past, event.node)?.leader_of(label.view);
             Some(Leadership::Rotated(label.view, leader))
         }

@@ -232,7 +232,7 @@ const HIDDEN_LOCK: Preset = Preset {
 const STALE_LEADER: Preset = Preset {
     name: "hotstuff-stale-leader",
     title: "Locks stop a stale proposal",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "Only replica 0 learns that the first block is committed. The next leader is Byzantine, and \
         proposes another block at the same height, without the newest quorum certificate.",
     watch: "At 1040 ms the locked replicas refuse. View 3 commits the first block everywhere.",
@@ -256,7 +256,7 @@ const STALE_LEADER: Preset = Preset {
 const FORKING: Preset = Preset {
     name: "hotstuff-forking",
     title: "The forking attack",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "A Byzantine leader builds on a QC that is two blocks old. That is still the replicas' lock, \
         so they vote for its block, and two blocks of correct leaders are orphaned.",
     watch: "At 70 ms, the block of view 4 abandons those of views 2 and 3. Their requests are proposed \

@@ -38,7 +38,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("hotstuff-phases"),
-    still_ms: 150,
+    thumbnail_ms: 150,
     settings: &[
         "replicas",
         "byzantine",
@@ -120,6 +120,6 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
             "locked_view": replica.lock.view,
             "voted_view": replica.voted.0,
         }),
-        None => object!({ "answered": run.world.sketch(node).done }),
+        None => object!({ "answered": run.world.summary(node).done }),
     }
 }

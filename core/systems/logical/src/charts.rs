@@ -15,8 +15,8 @@ const STAMPS: Chart = Chart::new("stamps", Source::Run(plot))
     .title("Timestamps")
     .question("Which events are ordered by happened-before?");
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const SELF: u8 = 0;
@@ -36,8 +36,8 @@ const MAX_EVENTS: usize = 40;
 /// The events that are shown, node by node.
 fn latest(world: &dyn World) -> Vec<(NodeId, Cell)> {
     let mut all = Vec::new();
-    for node in (0..world.scenario().cast.total()).map(NodeId) {
-        let log = world.portrait(node).log.into_iter();
+    for node in (0..world.scenario().membership.total()).map(NodeId) {
+        let log = world.details(node).log.into_iter();
         all.extend(log.rev().take(MAX_EVENTS).map(|cell| (node, cell)));
     }
     all.sort_by_key(|(node, cell)| (cell.round, *node));
@@ -63,7 +63,7 @@ fn names(world: &dyn World, events: &[(NodeId, Cell)]) -> Vec<String> {
 
 /// A matrix of whether the row's event happened before the column's.
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let all = latest(world);
     let names = names(world, &all);
     let head = |(index, (node, cell)): (usize, &(NodeId, Cell))| Head {
@@ -97,7 +97,7 @@ fn plot(world: &dyn World) -> Plot {
     });
     let [events, ordered, apart, misled] = pairs(world);
     Plot {
-        says: match events {
+        caption: match events {
             0 | 1 => t!("Nothing to compare yet.").into(),
             _ => t!(
                 "Among {events} events, {ordered} pairs are causally ordered and {apart} are concurrent; \

@@ -76,7 +76,7 @@ impl Protocol for Process {
     fn new(context: NodeContext) -> Self {
         Self {
             lamport: 0,
-            vector: vec![0; context.cast.total().into()].into(),
+            vector: vec![0; context.membership.total().into()].into(),
             events: Rc::default(),
             ordered_pairs: 0,
             events_left: context.settings.events,
@@ -89,7 +89,7 @@ impl Protocol for Process {
             Input::Start => self.schedule_event(moment, out),
             Input::Timer(()) => {
                 self.events_left = self.events_left.saturating_sub(1);
-                let nodes = self.context.cast.total();
+                let nodes = self.context.membership.total();
                 // About half of the events are sends.
                 let to = NodeId((moment.bits(1) % u64::from(nodes.max(1))) as u16);
                 let sends = moment.bits(2) & 1 == 1 && to != self.context.id();
@@ -120,7 +120,7 @@ impl Protocol for Process {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let cell = |(slot, event): (u64, &Event)| Cell {
             slot,
             name: Some(t!("event {slot}", slot)),
@@ -137,7 +137,7 @@ impl Protocol for Process {
             ..Cell::default()
         };
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             log: (1..).zip(self.events.iter()).map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("events"), self.events.len() as u64)],

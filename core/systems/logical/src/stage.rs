@@ -26,7 +26,7 @@ pub(super) const STAGING: Staging<Process> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("vector-tells"),
     speed: Some(4.0),
-    still_ms: 26,
+    thumbnail_ms: 26,
     panel: Panel::LargeSpaceTime,
     settings: &["nodes", "events", "latency", "gap_ms"],
 };

@@ -176,9 +176,9 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![
                 counted(text!("Lamport clock"), self.clock.into()),
                 counted(text!("queued requests"), self.queue.len() as u64),
@@ -207,7 +207,7 @@ impl Node {
 
     pub(crate) fn role(&self) -> Role {
         self.algorithm()
-            .role(self.context.id(), self.context.cast.total())
+            .role(self.context.id(), self.context.membership.total())
     }
 
     /// Its latest request.
@@ -222,7 +222,7 @@ impl Node {
     pub(crate) fn permissions_needed(&self) -> u32 {
         match self.algorithm() {
             Algorithm::Maekawa => self.other_voters().len() as u32 + 1,
-            _ => u32::from(self.context.cast.total()) - 1,
+            _ => u32::from(self.context.membership.total()) - 1,
         }
     }
 

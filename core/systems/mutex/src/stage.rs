@@ -36,7 +36,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("mutex-contention"),
     speed: Some(20.0),
-    still_ms: 75,
+    thumbnail_ms: 75,
     panel: Panel::SpaceTime,
     settings: &[
         "algorithm",

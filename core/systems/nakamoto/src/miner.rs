@@ -33,7 +33,7 @@ impl Miner {
             store: Store::default(),
             tip: Block::default(),
             mined: 0,
-            blocks_by: vec![0; context.cast.total().into()],
+            blocks_by: vec![0; context.membership.total().into()],
             dropped_tip: None,
             context,
         }

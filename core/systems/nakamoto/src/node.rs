@@ -111,9 +111,9 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![
                 counted(text!("blocks found"), u64::from(self.miner.mined)),
                 counted(text!("blocks withheld"), self.withheld() as u64),

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 pub(super) const OPENING: Opening = Opening {
     preset: Some("nakamoto-attacker"),
     speed: Some(800.0),
-    still_ms: 6100,
+    thumbnail_ms: 6100,
     panel: Panel::SpaceTime,
     settings: &[
         "miners",
@@ -137,7 +137,7 @@ fn honest_majority(scenario: &Scenario) -> Bound {
     let holds = share < 0.5;
     let node = attackers_miner(scenario);
     let description = if holds && attackers().all(|it| it != node) {
-        let node = scenario.cast.name(node);
+        let node = scenario.membership.name(node);
         t!("That power belongs to {node}, which is honest.", node)
     } else if holds {
         t!("Honest miners have the majority.").into()

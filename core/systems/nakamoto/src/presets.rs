@@ -148,7 +148,7 @@ const SHORT_BRANCH: Preset = Preset {
 const ATTACKER: Preset = Preset {
     name: "nakamoto-attacker",
     title: "A weak attacker",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "Miner 0 has 10 % of the power, and attempts a double spend whenever it finds a block. \
         The merchant waits for four confirmations.",
     watch: "The dashed secret branch falls behind the honest chain.",

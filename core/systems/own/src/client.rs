@@ -109,7 +109,7 @@ impl Client {
                 let choices = Choices {
                     read: op.read,
                     key: op.key,
-                    bits: op.ticket,
+                    bits: op.random_bits,
                 };
                 self.issue(context, choices, Origin::Workload(op), out);
             }
@@ -248,7 +248,7 @@ impl Client {
 
     /// A number that only the next request of this client has.
     fn unique_number(&self, context: &Context) -> u64 {
-        let earlier = self.history.len() as u64 * u64::from(context.cast.clients());
+        let earlier = self.history.len() as u64 * u64::from(context.membership.clients());
         earlier + u64::from(client_index(context)) + 1
     }
 
@@ -282,8 +282,8 @@ impl Client {
         body["msg_id"] = (index + 1).into();
         let operation = Operation {
             node: context.id(),
-            client: address(&context.cast, context.id()),
-            server: NodeId(client_index(context) % context.cast.servers()),
+            client: address(&context.membership, context.id()),
+            server: NodeId(client_index(context) % context.membership.servers()),
             index,
             is_probe: origin == Origin::Probe,
             by_traitor: false,
@@ -380,5 +380,5 @@ impl Client {
 }
 
 const fn client_index(context: &Context) -> u16 {
-    context.id().0 - context.cast.servers()
+    context.id().0 - context.membership.servers()
 }

@@ -94,7 +94,7 @@ impl Protocol for Node {
     fn new(context: Context) -> Self {
         let role = match context.serves() {
             true => Role::Server(Box::default()),
-            false if context.id().0 >= context.cast.total() => Role::Service(Box::default()),
+            false if context.id().0 >= context.membership.total() => Role::Service(Box::default()),
             false => Role::Client(Client::new(&context).into()),
         };
         Self { context, role }
@@ -197,9 +197,9 @@ impl Protocol for Node {
         self.client().map_or(idle, Client::sketch)
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: match &self.role {
                 Role::Server(it) => stage::facts(it),
                 Role::Client(_) => Vec::new(),

@@ -130,7 +130,10 @@ impl Server {
         if let Some(failure) = &step.failure {
             return (failure.kind == FailureKind::Machine).then(|| failure.clone());
         }
-        let (servers, limits) = (context.cast.servers(), context.settings.program.limits());
+        let (servers, limits) = (
+            context.membership.servers(),
+            context.settings.program.limits(),
+        );
         let rates = (self.rates).get_or_insert_with(|| Rates::new(servers.into(), limits));
         rates.charge(now, input, step)
     }
@@ -191,7 +194,7 @@ impl Server {
             _ => return None,
         };
         self.received += 1;
-        let src = msg.src(&context.cast, from);
+        let src = msg.src(&context.membership, from);
         self.requests.note(src, &msg.body);
         let body = match &mut self.traitor {
             Some(traitor) => traitor.received(context, from, msg),
@@ -204,14 +207,14 @@ impl Server {
     }
 
     fn start(&mut self, context: &Context) -> Start {
-        let (settings, servers) = (&context.settings, context.cast.servers().into());
+        let (settings, servers) = (&context.settings, context.membership.servers().into());
         let other = self.traitor.as_ref().and_then(|it| it.program.as_ref());
         self.process = Some(Process::new(other.map_or(&settings.program, |it| &it.1)));
         self.starts += 1;
         Start {
             index: context.id().0.into(),
             servers,
-            clients: context.cast.clients().into(),
+            clients: context.membership.clients().into(),
             restarts: self.starts - 1,
             secret: settings.secret,
             disk: Fields::clone(&self.disk).into_iter().collect(),
@@ -262,14 +265,14 @@ impl Server {
     /// Whether a traitor's own program answers a request that it never got, of another server's
     /// client. That is not sent, because it would displace the reply of a correct server.
     fn is_foreign_reply(&self, context: &Context, client: u32, msg: &Msg) -> bool {
-        let to = node_at(&context.cast, Address::Client(client));
+        let to = node_at(&context.membership, Address::Client(client));
         self.traitor.as_ref().is_some_and(|it| it.program.is_some())
-            && to.0 % context.cast.servers() != context.id().0
+            && to.0 % context.membership.servers() != context.id().0
             && (self.requests.get(client, &parsed(&msg.body)["in_reply_to"])).is_none()
     }
 
     fn send(&mut self, context: &Context, dest: Address, mut msg: Msg, out: &mut Out<Node>) {
-        let to = node_at(&context.cast, dest);
+        let to = node_at(&context.membership, dest);
         if to == context.id() {
             out.set_timer(Timer::Loopback(self.loopback.len()), LOOPBACK_DELAY);
             return self.loopback.push(msg);

@@ -52,7 +52,10 @@ impl ServiceNode {
         let Some(service) = msg.service.filter(|_| !is_reply) else {
             return;
         };
-        let caller = node_at(&context.cast, msg.src(&context.cast, from.sender()));
+        let caller = node_at(
+            &context.membership,
+            msg.src(&context.membership, from.sender()),
+        );
         let request = Request::read(msg);
         let (reply, is_stale) = self.answer(service, &request, caller, moment);
         self.answered += 1;

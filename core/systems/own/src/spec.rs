@@ -117,7 +117,8 @@ const CALL: Fault = ACTION
     .description("A client sends a request with a given body to its server, besides its workload.")
     .start_template(|_| "{Node} sends the request {body}.")
     .parameters(&[
-        Parameter::new("node", ParameterType::Node(NodeFilter::Asking)).description("The client."),
+        Parameter::new("node", ParameterType::Node(NodeFilter::Requesting))
+            .description("The client."),
         Parameter::new("body", ParameterType::TEXT)
             .title("Body")
             .description("The request: a JSON object with a type."),

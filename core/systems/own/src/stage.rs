@@ -48,7 +48,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("own-set"),
-    still_ms: 70,
+    thumbnail_ms: 70,
     settings: &["servers", "loss", "type", "latency", "tolerates"],
     ..Opening::DEFAULT
 };

@@ -81,7 +81,7 @@ impl Traitor {
     /// The body of a message as this twin receives it. A request that it alters is one more
     /// operation, whose outcome nobody knows.
     pub(crate) fn received(&mut self, context: &Context, from: NodeId, msg: &Msg) -> Rc<str> {
-        let is_altered = self.twin > 0 && msg.src.is_none() && context.cast.is_client(from);
+        let is_altered = self.twin > 0 && msg.src.is_none() && context.membership.is_client(from);
         let Some(request) = is_altered.then(|| self.alter(parsed(&msg.body))).flatten() else {
             return Rc::clone(&msg.body);
         };
@@ -89,7 +89,7 @@ impl Traitor {
         let body = request.to_string().into();
         let operation = Operation {
             node: context.id(),
-            client: address(&context.cast, from),
+            client: address(&context.membership, from),
             server: context.id(),
             index: self.altered * MAX_TWINS + usize::from(self.twin),
             is_probe: false,
@@ -148,7 +148,10 @@ impl Traitor {
         if self.program.is_some() {
             self.events.push(Event::ArbitraryRequests);
         }
-        let (servers, limits) = (context.cast.servers(), context.settings.program.limits());
+        let (servers, limits) = (
+            context.membership.servers(),
+            context.settings.program.limits(),
+        );
         let rates = (self.rates).get_or_insert_with(|| Rates::new(servers.into(), limits));
         rates.charge(now, input, step)
     }

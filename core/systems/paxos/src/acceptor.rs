@@ -50,8 +50,8 @@ impl Acceptor {
                 rule,
                 [
                     value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.cast),
-                    promised = &*promised.name(&context.cast)
+                    ballot = &*it.ballot.name(&context.membership),
+                    promised = &*promised.name(&context.membership)
                 ]
             )
         };
@@ -77,7 +77,7 @@ impl Acceptor {
                 );
                 out.claim(reached(ACCEPTED, proposal.label()));
                 out.send(from, Msg::Accepted(proposal));
-                if context.settings.all_learn && context.cast.count(LEARNERS) > 0 {
+                if context.settings.all_learn && context.membership.count(LEARNERS) > 0 {
                     out.send_to(To::Role(LEARNERS as u8), Msg::Accepted(proposal));
                 }
             }
@@ -108,7 +108,7 @@ impl Acceptor {
                 rule,
                 [
                     value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.cast)
+                    ballot = &*it.ballot.name(&context.membership)
                 ]
             )
         });
@@ -119,8 +119,8 @@ impl Acceptor {
                 flaw::FORGET_BALLOT,
                 [
                     value = it.value.name(),
-                    ballot = &*it.ballot.name(&context.cast),
-                    promised = &*promised.name(&context.cast)
+                    ballot = &*it.ballot.name(&context.membership),
+                    promised = &*promised.name(&context.membership)
                 ]
             ) {
                 it.ballot = promised;

@@ -20,11 +20,11 @@ pub(super) const COUNTERPARTS: &[Counterpart] = &[Counterpart::new(
     |scenario| {
         let requests = vec![
             json!({ "do": "request" });
-            settings::read(&scenario.settings, &scenario.cast)
+            settings::read(&scenario.settings, &scenario.membership)
                 .starters
                 .into()
         ];
-        json!({ "protocol": "raft", "nodes": scenario.cast.count(ACCEPTORS),
+        json!({ "protocol": "raft", "nodes": scenario.membership.count(ACCEPTORS),
             "workload": { "requests": 0 }, "script": requests })
     },
     &[("propose", "request")],

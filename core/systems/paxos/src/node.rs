@@ -59,7 +59,7 @@ impl Protocol for Node {
     }
 
     fn new(context: Context) -> Self {
-        let role = match context.cast.role_index(context.id()) {
+        let role = match context.membership.role_index(context.id()) {
             ACCEPTORS => Role::Acceptor(Acceptor::new()),
             PROPOSERS => Role::Proposer(Proposer::new(&context).into()),
             _ => Role::Learner(Box::default()),
@@ -119,14 +119,14 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let facts = match &self.role {
             Role::Acceptor(it) => vec![counted(text!("slots accepted"), it.slots() as u64)],
             Role::Proposer(it) => vec![counted(text!("undecided values"), it.pending.len() as u64)],
             Role::Learner(_) => Vec::new(),
         };
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts,
             ..NodeDetails::default()
         }

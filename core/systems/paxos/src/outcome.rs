@@ -44,13 +44,13 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new("retry_ms", 4)];
 
 fn quorums(world: &dyn World) -> Quorums {
-    Quorums::of(&world.scenario().settings, &world.scenario().cast)
+    Quorums::of(&world.scenario().settings, &world.scenario().membership)
 }
 
 /// The proposers with an undecided value. Without retries, one that has lost to another is done.
 fn waiting(world: &dyn World) -> Vec<NodeId> {
     let scenario = world.scenario();
-    let retries = settings::read(&scenario.settings, &scenario.cast)
+    let retries = settings::read(&scenario.settings, &scenario.membership)
         .retry
         .is_some();
     if !retries && world.checker::<Agreement>().is_some_and(|it| it.chosen > 0) {
@@ -64,22 +64,22 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
 }
 
 fn electorates(world: &dyn World) -> Vec<Electorate> {
-    let acceptors = world.scenario().cast.nodes_of(ACCEPTORS).map(NodeId);
+    let acceptors = world.scenario().membership.nodes_of(ACCEPTORS).map(NodeId);
     vec![(acceptors.collect(), quorums(world).larger() as usize)]
 }
 
 /// A ballot's proposer counts as its leader. Its retry is a needless timeout only if no other
 /// proposer has begun a ballot as high, and messages of its own ballot are still in flight.
 fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
-    match &event.what {
+    match &event.kind {
         EventKind::Claimed(claim) => {
             let (_, label) = claimed(claim).filter(|(stage, _)| *stage == PREPARING)?;
             Some(Leadership::Entered(label.view, event.node))
         }
-        EventKind::Because(rule, label) if rule.name == rules::RETRY.name => {
-            let mut proposers = past.scenario().cast.nodes_of(PROPOSERS).map(NodeId);
+        EventKind::RuleApplied(rule, label) if rule.name == rules::RETRY.name => {
+            let mut proposers = past.scenario().membership.nodes_of(PROPOSERS).map(NodeId);
             let is_preempted =
-                proposers.any(|it| it != event.node && past.sketch(it).round >= label.view);
+                proposers.any(|it| it != event.node && past.summary(it).round >= label.view);
             let mut is_under_way = false;
             past.in_flight(&mut |it| {
                 let is_own = [it.transit.from, it.transit.to].contains(&event.node);
@@ -94,7 +94,7 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
 /// A retry that never comes, or a duel of proposers.
 fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
-    if settings::read(&scenario.settings, &scenario.cast)
+    if settings::read(&scenario.settings, &scenario.membership)
         .retry
         .is_none()
     {
@@ -107,7 +107,7 @@ fn awaited(world: &dyn World) -> Option<String> {
     let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
     // If the timeout is shorter than a ballot, a single proposer fails too.
-    let is_delayed = (world.impairments().iter()).any(|it| it.ill == LinkFaultKind::Slow);
+    let is_delayed = (world.impairments().iter()).any(|it| it.kind == LinkFaultKind::Slow);
     let has_time = !is_delayed && headroom(scenario, TIMEOUTS).is_none_or(|it| it >= 1000);
     let is_duel = has_time && proposers.len() > 1 && ballots > proposers.len() as u64;
     is_duel.then(|| say(template, &fields(world).number("count", ballots)).text)
@@ -137,7 +137,7 @@ async fn held(world: &dyn World) -> Option<Reason> {
     let mut adopted = None;
     replay(world, &mut |_, events| {
         for event in events {
-            if let EventKind::Because(rule, label) = event.what
+            if let EventKind::RuleApplied(rule, label) = event.kind
                 && rule.name == rules::ADOPT.name
             {
                 adopted = Some((event.node, Proposal::of(label)));
@@ -165,7 +165,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     let mut chosen: Vec<(Proposal, Vec<NodeId>)> = Vec::new();
     replay(world, &mut |_, events| {
         for event in events {
-            let EventKind::Claimed(claim) = &event.what else {
+            let EventKind::Claimed(claim) = &event.kind else {
                 continue;
             };
             let accepted = claimed(claim)
@@ -181,9 +181,9 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
         until(chosen.len() > 1)
     })
     .await;
-    let cast = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let row = |(side, (proposal, voters)): (usize, &(Proposal, Vec<NodeId>))| {
-        let heading = t!("in ballot {some}", some = proposal.ballot.name(cast));
+        let heading = t!("in ballot {some}", some = proposal.ballot.name(membership));
         let (count, some) = (voters.len(), proposal.value.shown());
         let result = t!("{count:# vote|# votes}: {some} is chosen", count, some);
         VoteRow::unanimous(heading, voters, side, result)

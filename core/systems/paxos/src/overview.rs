@@ -48,14 +48,14 @@ pub(super) const OVERVIEW: Overview = Overview {
             text!("{Node} wants the value {value}."),
         ),
     ],
-    bound: |scenario| Some(Quorums::of(&scenario.settings, &scenario.cast).bound()),
+    bound: |scenario| Some(Quorums::of(&scenario.settings, &scenario.membership).bound()),
     violations: &[("learned-chosen", text!("Unchosen value learned"))],
     ..Overview::of(Topic::Consensus)
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Propose another value"), |scenario| {
-        let proposer = scenario.cast.nodes_of(PROPOSERS).next_back()?;
+        let proposer = scenario.membership.nodes_of(PROPOSERS).next_back()?;
         let mut action = json!({ "do": "propose", "node": proposer, "value": "Z" });
         // The proposer knows nothing of the script's ballots, and a lower one would be rejected.
         let ballots = scenario

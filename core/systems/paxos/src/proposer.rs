@@ -87,7 +87,7 @@ pub(super) struct Proposer {
 
 impl Proposer {
     pub(super) fn new(context: &Context) -> Self {
-        let place = context.id().0 - context.cast.nodes_of(PROPOSERS).start;
+        let place = context.id().0 - context.membership.nodes_of(PROPOSERS).start;
         Self {
             initial: (place < context.settings.starters).then_some(Value(u64::from(place) + 1)),
             ..Self::idle(Disk::new())
@@ -251,7 +251,7 @@ impl Proposer {
                 [
                     from = from.sender(),
                     value = report.value.name(),
-                    ballot = &*report.ballot.name(&context.cast)
+                    ballot = &*report.ballot.name(&context.membership)
                 ]
             ) {
                 continue;
@@ -377,7 +377,7 @@ impl Proposer {
             self.pending.remove(own);
         }
         out.claim(reached(DECIDED, proposal.label()));
-        if !context.settings.all_learn && context.cast.count(LEARNERS) > 0 {
+        if !context.settings.all_learn && context.membership.count(LEARNERS) > 0 {
             out.send_to(To::Role(LEARNERS as u8), Msg::Decided(proposal));
         }
         match self.is_busy() {
@@ -438,9 +438,9 @@ fn prefer(context: &Context, one: Proposal, other: Proposal) -> Proposal {
         flaw::LOWEST_BALLOT,
         [
             value = low.value.name(),
-            ballot = &*low.ballot.name(&context.cast),
+            ballot = &*low.ballot.name(&context.membership),
             other = high.value.name(),
-            higher = &*high.ballot.name(&context.cast)
+            higher = &*high.ballot.name(&context.membership)
         ]
     );
     if prefers_low { low } else { high }

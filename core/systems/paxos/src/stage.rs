@@ -38,7 +38,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("paxos-two-values"),
     speed: Some(12.0),
-    still_ms: 35,
+    thumbnail_ms: 35,
     panel: Panel::SpaceTime,
     settings: &[
         "acceptors",

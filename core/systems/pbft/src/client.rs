@@ -290,7 +290,9 @@ impl Identity for Client {
     }
 
     fn details(&self) -> NodeDetails {
-        let mut details = self.session.details(self.summary(), self.context.cast);
+        let mut details = self
+            .session
+            .details(self.summary(), self.context.membership);
         let primary = self.presumed_primary().to_string();
         details.facts.insert(0, ("assumed primary", primary));
         details

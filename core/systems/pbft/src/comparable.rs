@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
 
 pub(crate) const COMPARABLE: Comparable = Comparable {
-    lies: &[
+    behaviours: &[
         ClassifiedBehaviour::by_any("two-faced", Attack::Equivocation),
         ClassifiedBehaviour::by_leader("equivocate", Attack::Equivocation),
         ClassifiedBehaviour::by_any("double-vote", Attack::DoubleVoting),

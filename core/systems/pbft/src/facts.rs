@@ -44,7 +44,8 @@ fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
 }
 
 fn forced(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, Claim::GaveUp { round, .. } | Claim::Entered { round, .. }) = violation.cause()?
+    let (node, Claim::RoundChangeRequested { round, .. } | Claim::Entered { round, .. }) =
+        violation.cause()?
     else {
         return None;
     };

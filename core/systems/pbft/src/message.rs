@@ -196,7 +196,7 @@ impl Message for Msg {
         size::of(self, sizes)
     }
 
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         match self {
             Self::Request(op) | Self::Read(op) | Self::Relay(op) => Some(op.client),
             _ => None,

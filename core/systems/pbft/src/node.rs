@@ -37,8 +37,7 @@ pub enum Timer {
     /// The view-change timer: a backup waits for a request to execute, or for NEW-VIEW.
     View,
     /// Retransmits VIEW-CHANGE until the new view starts.
-    #[doc(alias = "Retransmit")]
-    Repeat,
+    Retransmit,
     /// A lagging replica requests a state transfer.
     CatchUp,
     /// A client waits for its reply.
@@ -74,7 +73,7 @@ impl Protocol for Pbft {
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
-    const ABSORB: Option<Absorb<Self>> = Some(absorb);
+    const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
 
     fn settings(args: &Args, _: &Membership) -> Settings {
         spec::settings(args)
@@ -117,7 +116,7 @@ impl Protocol for Pbft {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Replica(replica) => node_view::details(replica),
             Self::Client(client) => client.details(),
@@ -134,7 +133,7 @@ impl Protocol for Pbft {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::View => text!("view"),
-            Timer::Repeat => text!("repeat"),
+            Timer::Retransmit => text!("repeat"),
             Timer::CatchUp => text!("catch-up"),
             Timer::Retry => text!("retry"),
             Timer::Status => text!("status"),
@@ -143,13 +142,20 @@ impl Protocol for Pbft {
 
     fn adopt_strategy(&mut self, _: &str, args: &Args) {
         if let Self::Replica(replica) = self {
-            let has_several_clients = replica.context.cast.clients() > 1;
+            let has_several_clients = replica.context.membership.clients() > 1;
             make_mut(replica).splits_clients =
                 has_several_clients && args.flag(spec::SPLIT_CLIENTS);
         }
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, _to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+    fn false_messages(
+        &self,
+        lie: &str,
+        msg: &Msg,
+        _to: NodeId,
+        bits: u64,
+        _: &[&Self],
+    ) -> Vec<Msg> {
         match self {
             Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
             Self::Client(client) => replica::lies::client_lie(client.oldest(), lie, msg, bits),
@@ -170,7 +176,7 @@ impl Protocol for Pbft {
         self.step(input, moment, out);
     }
 
-    fn provocation() -> Option<Timer> {
+    fn disruptive_timer() -> Option<Timer> {
         Some(Timer::View)
     }
 }

@@ -76,7 +76,7 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
         .map(|change| {
             t!(
                 "{replica} → view {view}",
-                replica = replica.context.cast.bare_name(change.by()),
+                replica = replica.context.membership.bare_name(change.by()),
                 view = change.body().view
             )
         })
@@ -99,7 +99,7 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
         facts.push(("messages set aside", replica.buffered.len().to_string()));
     }
     NodeDetails {
-        sketch: summary(replica),
+        summary: summary(replica),
         log: replica
             .log
             .iter()

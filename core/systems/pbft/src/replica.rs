@@ -248,7 +248,7 @@ impl Replica {
     fn on_timer(&mut self, timer: Timer, out: &mut Out<Pbft>) {
         match timer {
             Timer::View => self.on_view_timeout(out),
-            Timer::Repeat => self.retransmit_view_change(out),
+            Timer::Retransmit => self.retransmit_view_change(out),
             Timer::CatchUp => self.on_catch_up_timeout(out),
             Timer::Status => self.send_status(out),
             // Only clients set it.

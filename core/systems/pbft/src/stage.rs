@@ -30,7 +30,7 @@ pub(super) const STAGING: Staging<Pbft> = Staging {
 };
 
 pub(crate) const OPENING: Opening = Opening {
-    still_ms: 100,
+    thumbnail_ms: 100,
     settings: &["replicas", "byzantine", "latency", "view_timeout_ms"],
     ..Opening::DEFAULT
 };

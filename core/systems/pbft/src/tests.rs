@@ -25,7 +25,7 @@ pub(super) fn replica_with(id: u16, settings: Settings) -> Replica {
 /// One of four replicas, with `clients` clients from node 4 on.
 pub(super) fn replica_serving(clients: u16, id: u16) -> Replica {
     let mut context = context(id, Settings::default());
-    context.cast = context.cast.with(1, clients);
+    context.membership = context.membership.with(1, clients);
     Replica::new(context)
 }
 
@@ -171,7 +171,7 @@ pub(super) fn image(sequence: u64) -> Rc<Snapshot> {
     let mut image = Snapshot::initial(1);
     image.sequence = sequence;
     image.state = 1000 + sequence;
-    image.records[0].number = sequence as u32;
+    image.last_replies[0].number = sequence as u32;
     Rc::new(image)
 }
 

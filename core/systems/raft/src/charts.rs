@@ -10,6 +10,6 @@ use quorumscope_engine::declarations::common_charts::{COST, LATENCIES};
 /// All charts, in the order of their tabs in the web UI.
 pub(super) const ALL: &[&Chart] = &[&logs::LOGS, &terms::TERMS, &votes::VOTES, &COST, &LATENCIES];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }

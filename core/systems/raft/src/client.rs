@@ -67,7 +67,7 @@ impl Client {
     fn on_redirect(&mut self, from: NodeId, leader: NodeId, out: &mut Out<Raft>) {
         let should_follow = from == self.leader.presumed()
             && leader != from
-            && self.redirects < self.context.cast.servers();
+            && self.redirects < self.context.membership.servers();
         if let Some(op) = self.current.filter(|_| should_follow) {
             self.leader.follow(leader);
             self.redirects += 1;
@@ -94,7 +94,7 @@ impl Sequential<Raft> for Client {
 
     fn answered_by(msg: &Msg) -> Option<Op> {
         match msg {
-            Msg::Reply(op, _) | Msg::Elsewhere(op, _) => Some(*op),
+            Msg::Reply(op, _) | Msg::Redirect(op, _) => Some(*op),
             _ => None,
         }
     }
@@ -112,7 +112,7 @@ impl Sequential<Raft> for Client {
                     self.leader.confirm(from.sender());
                     self.on_reply(op, result, out);
                 }
-                Msg::Elsewhere(op, Some(leader)) if self.current == Some(op) => {
+                Msg::Redirect(op, Some(leader)) if self.current == Some(op) => {
                     self.on_redirect(from.sender(), leader, out);
                 }
                 _ => {}
@@ -122,7 +122,7 @@ impl Sequential<Raft> for Client {
             // After a timeout or a restart, retry with the next server.
             Input::Start | Input::Timer(Timer::Retry) => {
                 if let Some(op) = self.current {
-                    self.leader.try_next(self.context.cast.servers());
+                    self.leader.try_next(self.context.membership.servers());
                     self.redirects = 0;
                     out.because(rules::RETRY_REQUEST, label(op));
                     self.send_request(op, out);
@@ -155,7 +155,7 @@ impl Identity for Client {
     fn details(&self) -> NodeDetails {
         let all = self.current.iter().chain(&self.queue);
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: all.map(ToString::to_string).collect(),
             facts: vec![
                 counted(text!("answered"), self.answered),

@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
 
 pub(crate) const COMPARABLE: Comparable = Comparable {
-    lies: &[
+    behaviours: &[
         ClassifiedBehaviour::by_leader("two-stories", Attack::Equivocation),
         ClassifiedBehaviour::by_any("votes-for-all", Attack::DoubleVoting),
         ClassifiedBehaviour::by_any("yes-to-all", Attack::DoubleVoting),

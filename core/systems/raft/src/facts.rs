@@ -35,9 +35,9 @@ fn committed(violation: &Violation<'_>) -> Option<Fact> {
 /// The term in which a server makes a claim, if the claim tells it.
 const fn term_of(claim: &Claim) -> Option<u32> {
     match claim {
-        Claim::Voted { round, .. } | Claim::Entered { round, .. } | Claim::GaveUp { round, .. } => {
-            Some(*round)
-        }
+        Claim::Voted { round, .. }
+        | Claim::Entered { round, .. }
+        | Claim::RoundChangeRequested { round, .. } => Some(*round),
         _ => None,
     }
 }

@@ -67,9 +67,9 @@ const VOTE: u8 = 2;
 
 impl ElectionEvent {
     pub(crate) fn encode(self) -> Annotation {
-        let task = |sort, job| Task {
+        let task = |kind, job| Task {
             job,
-            sort,
+            kind,
             number: 0,
             attempt: 1,
         };
@@ -101,7 +101,7 @@ impl ElectionEvent {
             _ => return None,
         };
         let term = task.job;
-        Some(match (task.sort, result) {
+        Some(match (task.kind, result) {
             (CANDIDACY, None) => Self::BecameCandidate { term },
             (CANDIDACY, Some(won)) => Self::CandidacyEnded { term, won },
             (LEADERSHIP, None) => Self::BecameLeader { term },

@@ -6,7 +6,7 @@
 //! Besides sending messages and setting timers, handlers make calls that are not part of Raft:
 //!
 //! - `out.claim` reports a state change to the property checkers, which call a term a round.
-//!   `Claim::GaveUp` reports a new candidacy.
+//!   `Claim::RoundChangeRequested` reports a new candidacy.
 //! - `out.because` names the rule behind a step, for the trace. `rules.rs` describes each rule.
 //! - `out.note` records an event for the charts.
 //! - `skips!` and `flawed` guard the deliberate bugs in `flaw.rs`. Both are false in correct Raft.

@@ -1,7 +1,4 @@
 //! Raft's messages: RequestVote, AppendEntries, InstallSnapshot, TimeoutNow and client traffic.
-//!
-//! Variants and fields are public API and keep their names; `#[doc(alias)]` gives the standard
-//! ones.
 
 use super::kinds;
 use super::server::Snapshot;
@@ -18,17 +15,13 @@ pub struct RequestVote {
     /// The term of the election.
     pub term: u32,
     /// `lastLogIndex`: the index of the candidate's last entry.
-    #[doc(alias = "last_log_index")]
-    pub last: u64,
+    pub last_log_index: u64,
     /// `lastLogTerm`: the term of the candidate's last entry.
-    #[doc(alias = "last_log_term")]
-    pub last_term: u32,
+    pub last_log_term: u32,
     /// Whether this is a PreVote.
-    #[doc(alias = "pre_vote")]
-    pub pre: bool,
+    pub pre_vote: bool,
     /// Whether TimeoutNow started the election [37].
-    #[doc(alias = "is_transfer")]
-    pub told: bool,
+    pub is_transfer: bool,
 }
 
 /// The reply to RequestVote or PreVote.
@@ -39,8 +32,7 @@ pub struct RequestVoteReply {
     /// Whether the vote is granted.
     pub granted: bool,
     /// Whether this replies to a PreVote.
-    #[doc(alias = "pre_vote")]
-    pub pre: bool,
+    pub pre_vote: bool,
 }
 
 /// The arguments of AppendEntries; without entries, a heartbeat [10].
@@ -49,16 +41,13 @@ pub struct AppendEntries {
     /// The leader's term.
     pub term: u32,
     /// `prevLogIndex`: the index of the entry before the new ones.
-    #[doc(alias = "prev_log_index")]
-    pub before: u64,
+    pub prev_log_index: u64,
     /// `prevLogTerm`: the term of the entry at `prevLogIndex`.
-    #[doc(alias = "prev_log_term")]
-    pub before_term: u32,
+    pub prev_log_term: u32,
     /// The leader's log up to the last entry sent. The new entries are those after `prevLogIndex`.
     pub log: SharedLog,
     /// The leader's commit index.
-    #[doc(alias = "leader_commit")]
-    pub commit: u64,
+    pub leader_commit: u64,
     /// The RPC's sequence number within the term.
     pub number: u32,
     /// Whether it follows entries that are still unacknowledged [16].
@@ -71,12 +60,10 @@ pub struct AppendEntriesReply {
     /// The follower's term.
     pub term: u32,
     /// On success, the index up to which the follower's log matches the leader's.
-    #[doc(alias = "match_index")]
-    pub upto: Option<u64>,
+    pub match_index: Option<u64>,
     /// On failure, the term of the conflicting entry (0 if it is missing) and the index to try
     /// next.
-    #[doc(alias = "conflict")]
-    pub instead: (u32, u64),
+    pub conflict: (u32, u64),
     /// The sequence number of the RPC.
     pub number: u32,
 }
@@ -85,7 +72,7 @@ impl AppendEntriesReply {
     /// Whether the sender of the request was not accepted as leader, usually for a stale term.
     /// A failed consistency check differs in that it names an index to try next.
     pub(super) const fn rejects_sender(&self) -> bool {
-        self.upto.is_none() && self.instead.1 == 0
+        self.match_index.is_none() && self.conflict.1 == 0
     }
 }
 
@@ -98,23 +85,17 @@ pub enum Msg {
     /// The result of a request.
     Reply(Op, u64),
     /// Redirects a client to the leader, if one is known [30].
-    #[doc(alias = "Redirect")]
-    Elsewhere(Op, Option<NodeId>),
+    Redirect(Op, Option<NodeId>),
     /// RequestVote or PreVote.
-    #[doc(alias = "RequestVote")]
-    Ask(RequestVote),
+    RequestVote(RequestVote),
     /// The reply to RequestVote or PreVote.
-    #[doc(alias = "RequestVoteReply")]
-    Vote(RequestVoteReply),
+    RequestVoteReply(RequestVoteReply),
     /// AppendEntries.
-    #[doc(alias = "AppendEntries")]
-    Append(AppendEntries),
+    AppendEntries(AppendEntries),
     /// The reply to AppendEntries or InstallSnapshot.
-    #[doc(alias = "AppendEntriesReply")]
-    Appended(AppendEntriesReply),
+    AppendEntriesReply(AppendEntriesReply),
     /// InstallSnapshot, for a follower that needs compacted entries [25].
-    #[doc(alias = "InstallSnapshot")]
-    Install {
+    InstallSnapshot {
         /// The leader's term.
         term: u32,
         /// The leader's latest snapshot.
@@ -123,8 +104,7 @@ pub enum Msg {
         number: u32,
     },
     /// TimeoutNow: the target of a leadership transfer must start an election at once [37].
-    #[doc(alias = "TimeoutNow")]
-    Stand {
+    TimeoutNow {
         /// The leader's term.
         term: u32,
     },
@@ -134,17 +114,23 @@ impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
             Self::Request(_) => kinds::REQUEST,
-            Self::Append(append) if append.log.last_index() > append.before => kinds::APPEND,
-            Self::Appended(_) => kinds::APPENDED,
+            Self::AppendEntries(append) if append.log.last_index() > append.prev_log_index => {
+                kinds::APPEND
+            }
+            Self::AppendEntriesReply(_) => kinds::APPENDED,
             Self::Reply(..) => kinds::REPLY,
-            Self::Append(_) => kinds::HEARTBEAT,
-            Self::Elsewhere(..) => kinds::ELSEWHERE,
-            Self::Ask(RequestVote { pre: false, .. }) => kinds::REQUEST_VOTE,
-            Self::Vote(RequestVoteReply { pre: false, .. }) => kinds::VOTE,
-            Self::Ask(_) => kinds::PRE_VOTE_REQUEST,
-            Self::Vote(_) => kinds::PRE_VOTE_REPLY,
-            Self::Install { .. } => kinds::INSTALL,
-            Self::Stand { .. } => kinds::TIMEOUT_NOW,
+            Self::AppendEntries(_) => kinds::HEARTBEAT,
+            Self::Redirect(..) => kinds::ELSEWHERE,
+            Self::RequestVote(RequestVote {
+                pre_vote: false, ..
+            }) => kinds::REQUEST_VOTE,
+            Self::RequestVoteReply(RequestVoteReply {
+                pre_vote: false, ..
+            }) => kinds::VOTE,
+            Self::RequestVote(_) => kinds::PRE_VOTE_REQUEST,
+            Self::RequestVoteReply(_) => kinds::PRE_VOTE_REPLY,
+            Self::InstallSnapshot { .. } => kinds::INSTALL,
+            Self::TimeoutNow { .. } => kinds::TIMEOUT_NOW,
         }
     }
 
@@ -155,19 +141,23 @@ impl Message for Msg {
             digest,
         };
         match self {
-            Self::Request(op) | Self::Reply(op, _) | Self::Elsewhere(op, _) => super::label(*op),
-            Self::Append(append) => match append.log.last_index() {
-                last if last > append.before => {
+            Self::Request(op) | Self::Reply(op, _) | Self::Redirect(op, _) => super::label(*op),
+            Self::AppendEntries(append) => match append.log.last_index() {
+                last if last > append.prev_log_index => {
                     let digest = append.log.get(last).map_or(0, |entry| entry.digest);
                     of(append.term, last, digest)
                 }
                 _ => of(append.term, 0, 0),
             },
-            Self::Appended(appended) => of(appended.term, appended.upto.unwrap_or(0), 0),
-            Self::Install { term, snapshot, .. } => of(*term, snapshot.last_index, snapshot.digest),
-            Self::Ask(RequestVote { term, .. })
-            | Self::Vote(RequestVoteReply { term, .. })
-            | Self::Stand { term } => of(*term, 0, 0),
+            Self::AppendEntriesReply(appended) => {
+                of(appended.term, appended.match_index.unwrap_or(0), 0)
+            }
+            Self::InstallSnapshot { term, snapshot, .. } => {
+                of(*term, snapshot.last_index, snapshot.digest)
+            }
+            Self::RequestVote(RequestVote { term, .. })
+            | Self::RequestVoteReply(RequestVoteReply { term, .. })
+            | Self::TimeoutNow { term } => of(*term, 0, 0),
         }
     }
 
@@ -177,39 +167,43 @@ impl Message for Msg {
             Self::Reply(op, result) => {
                 object!({ "operation": op.to_string(), "result": format!("{result:016x}") })
             }
-            Self::Elsewhere(op, leader) => {
+            Self::Redirect(op, leader) => {
                 object!({ "operation": op.to_string(), "leader": leader })
             }
-            Self::Ask(request) => object!({ "term": request.term, "last_index": request.last,
-                "last_term": request.last_term, "told": request.told }),
-            Self::Vote(vote) => object!({ "term": vote.term, "granted": vote.granted }),
-            Self::Append(append) => {
-                let mut contents = object!({ "term": append.term, "before_index": append.before,
-                    "before_term": append.before_term, "entries": entries(append),
-                    "commit_index": append.commit, "number": append.number });
+            Self::RequestVote(request) => {
+                object!({ "term": request.term, "last_index": request.last_log_index,
+                "last_term": request.last_log_term, "told": request.is_transfer })
+            }
+            Self::RequestVoteReply(vote) => object!({ "term": vote.term, "granted": vote.granted }),
+            Self::AppendEntries(append) => {
+                let mut contents = object!({ "term": append.term, "before_index": append.prev_log_index,
+                    "before_term": append.prev_log_term, "entries": entries(append),
+                    "commit_index": append.leader_commit, "number": append.number });
                 if append.pipelined {
                     contents["pipelined"] = true.into();
                 }
                 contents
             }
-            Self::Appended(appended) => {
-                object!({ "term": appended.term, "has_up_to": appended.upto,
-                "has_instead": appended.upto.is_none().then_some(appended.instead),
+            Self::AppendEntriesReply(appended) => {
+                object!({ "term": appended.term, "has_up_to": appended.match_index,
+                "has_instead": appended.match_index.is_none().then_some(appended.conflict),
                 "number": appended.number })
             }
-            Self::Install { term, snapshot, .. } => {
+            Self::InstallSnapshot { term, snapshot, .. } => {
                 object!({ "term": term, "last_index": snapshot.last_index, "last_term": snapshot.term })
             }
-            Self::Stand { term } => object!({ "term": term }),
+            Self::TimeoutNow { term } => object!({ "term": term }),
         }
     }
 
     fn value(&self) -> Option<&Rc<[Op]>> {
         match self {
-            Self::Append(append) if append.log.last_index() > append.before => append
-                .log
-                .get(append.log.last_index())
-                .map(|entry| &entry.ops),
+            Self::AppendEntries(append) if append.log.last_index() > append.prev_log_index => {
+                append
+                    .log
+                    .get(append.log.last_index())
+                    .map(|entry| &entry.ops)
+            }
             _ => None,
         }
     }
@@ -217,20 +211,20 @@ impl Message for Msg {
     fn size(&self, sizes: &Sizes) -> u64 {
         let payload = match self {
             Self::Request(_) => sizes.requests(1),
-            Self::Append(append) => {
-                let entries = (append.before + 1..=append.log.last_index())
+            Self::AppendEntries(append) => {
+                let entries = (append.prev_log_index + 1..=append.log.last_index())
                     .filter_map(|it| append.log.get(it));
                 entries
                     .map(|it| RECORD + sizes.requests(it.ops.len()))
                     .sum()
             }
-            Self::Install { snapshot, .. } => RECORD * snapshot.machine.records(),
+            Self::InstallSnapshot { snapshot, .. } => RECORD * snapshot.machine.records(),
             _ => 0,
         };
         HEADER + payload
     }
 
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         match self {
             Self::Request(op) => Some(op.client),
             _ => None,
@@ -242,11 +236,11 @@ const MAX_LISTED_ENTRIES: u64 = 20;
 
 /// The first entries of a message, as JSON.
 fn entries(append: &AppendEntries) -> Vec<Value> {
-    let first = append.before + 1;
+    let first = append.prev_log_index + 1;
     let last = append
         .log
         .last_index()
-        .min(append.before + MAX_LISTED_ENTRIES);
+        .min(append.prev_log_index + MAX_LISTED_ENTRIES);
     let entry = |index| {
         let entry = append.log.get(index)?;
         Some(object!({ "index": index, "term": entry.term, "value": value_name(&entry.ops) }))

@@ -39,8 +39,7 @@ pub enum Timer {
     /// The leader's next heartbeat or retransmission [10].
     Heartbeat,
     /// The leader's next CheckQuorum [36].
-    #[doc(alias = "CheckQuorum")]
-    Majority,
+    CheckQuorum,
     /// A client's request timeout [30].
     Retry,
 }
@@ -97,7 +96,7 @@ impl Protocol for Raft {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Server(server) => server.details(),
             Self::Client(client) => client.details(),
@@ -108,12 +107,12 @@ impl Protocol for Raft {
         match timer {
             Timer::Election => text!("election"),
             Timer::Heartbeat => text!("heartbeat"),
-            Timer::Majority => text!("majority"),
+            Timer::CheckQuorum => text!("majority"),
             Timer::Retry => text!("retry"),
         }
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+    fn false_messages(&self, lie: &str, msg: &Msg, to: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         vec![server::lies::lie(lie, msg, to, bits).unwrap_or_else(|| msg.clone())]
     }
 
@@ -121,7 +120,7 @@ impl Protocol for Raft {
         server::lies::lie(choice, msg, NodeId(1), 1)
     }
 
-    fn provocation() -> Option<Timer> {
+    fn disruptive_timer() -> Option<Timer> {
         Some(Timer::Election)
     }
 

@@ -65,17 +65,17 @@ impl Server {
         }
         if self.configurations.len() > 1 {
             let all = self.members().all();
-            let names = all.iter().map(|node| self.context.cast.short(*node));
+            let names = all.iter().map(|node| self.context.membership.short(*node));
             facts.push((text!("members"), names.collect::<Vec<_>>().join(" ")));
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log: (first..=last)
                 .filter_map(|index| self.cell(index))
                 .collect(),
             waiting: Vec::new(),
             facts,
-            knows: self.follower_progress(),
+            follower_progress: self.follower_progress(),
         }
     }
 
@@ -88,7 +88,7 @@ impl Server {
             let peer = &lead.peers[node.index()];
             Progress {
                 node: *node,
-                has: peer.match_index,
+                match_index: peer.match_index,
                 next: peer.next_index,
             }
         };
@@ -96,7 +96,10 @@ impl Server {
     }
 
     fn name_of(&self, node: Option<NodeId>) -> String {
-        node.map_or_else(|| t!("nobody").into(), |node| self.context.cast.short(node))
+        node.map_or_else(
+            || t!("nobody").into(),
+            |node| self.context.membership.short(node),
+        )
     }
 
     fn cell(&self, index: u64) -> Option<Cell> {

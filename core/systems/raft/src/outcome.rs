@@ -51,10 +51,13 @@ fn awaited(world: &dyn World) -> Option<String> {
     let scenario = world.scenario();
     let working = (0..scenario.servers()).map(NodeId);
     let working = working.filter(|node| Condition::of(world, *node).is_correct());
-    let term = working.clone().map(|node| world.sketch(node).round).max()?;
+    let term = working
+        .clone()
+        .map(|node| world.summary(node).round)
+        .max()?;
     let mut servers = (0..scenario.servers()).map(NodeId);
     let leader = servers.find(|node| {
-        let (status, sketch) = (world.node_status(*node), world.sketch(*node));
+        let (status, sketch) = (world.node_status(*node), world.summary(*node));
         // A traitor of an earlier term has prevented no election.
         status.up && sketch.leads && (status.honest || sketch.round >= term)
     });
@@ -110,13 +113,13 @@ async fn two_leaders(
     // Each vote is a term, a voter and a candidate.
     let (mut granted, mut counted) = (BTreeSet::new(), Vec::new());
     let (mut quorums, mut term) = ([None, None], 0);
-    read_until_violated(world, property, |event| match event.what {
+    read_until_violated(world, property, |event| match event.kind {
         EventKind::Claimed(Claim::Voted { round, candidate }) if leaders.contains(&candidate) => {
             granted.insert((round, event.node, candidate));
         }
         EventKind::Delivered(it) if usize::from(it.kind) == kinds::VOTE => {
             let vote = (it.label.view, it.from, it.to);
-            counted.extend((it.lie || granted.contains(&vote)).then_some(vote));
+            counted.extend((it.forged || granted.contains(&vote)).then_some(vote));
         }
         EventKind::Claimed(Claim::Entered { round, leader }) if leader == Some(event.node) => {
             if let Some(side) = leaders.iter().position(|it| *it == event.node) {
@@ -130,7 +133,7 @@ async fn two_leaders(
         _ => {}
     })
     .await;
-    let names = leaders.map(|node| world.scenario().cast.short(node));
+    let names = leaders.map(|node| world.scenario().membership.short(node));
     let row = |side: usize| {
         let voters: &Vec<NodeId> = quorums[side].as_ref()?;
         let heading = t!("counted by {node}", node = names[side]);
@@ -156,14 +159,14 @@ async fn two_entries(
 ) -> Option<VoteTable> {
     let mut stored: Vec<(u64, NodeId)> = Vec::new();
     let mut applied: Vec<(NodeId, Label, String, Vec<NodeId>)> = Vec::new();
-    read_until_violated(world, property, |event| match &event.what {
+    read_until_violated(world, property, |event| match &event.kind {
         EventKind::Claimed(Claim::Reached {
             stage: WRITTEN,
             label,
             ..
         }) if label.sequence == index => stored.push((label.digest, event.node)),
         // A Byzantine leader vouches for an entry that it has not stored.
-        EventKind::Delivered(it) if it.lie && it.label.sequence == index => {
+        EventKind::Delivered(it) if it.forged && it.label.sequence == index => {
             stored.push((it.label.digest, it.from));
         }
         // An acknowledgement counts for the entry that the leader has, whatever its sender stores.
@@ -193,7 +196,7 @@ async fn two_entries(
     let both = [first, second];
     let row = |side: usize| {
         let (applier, label, _, holders) = &both[side];
-        let node = world.scenario().cast.short(*applier);
+        let node = world.scenario().membership.short(*applier);
         let heading = t!("entry of term {term}", term = label.view);
         let count = holders.len();
         let result = t!("{count:# vote|# votes}: {node} applies it", count, node);

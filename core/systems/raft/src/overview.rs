@@ -91,6 +91,6 @@ fn has_unharmed_leader(world: &dyn World) -> bool {
         let status = world.node_status(node);
         let reached = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));
         let is_cut_off = 2 * reached.count() <= scenario.servers().into();
-        status.up && world.sketch(node).leads && !is_doomed && !is_cut_off
+        status.up && world.summary(node).leads && !is_doomed && !is_cut_off
     })
 }

@@ -135,14 +135,18 @@ impl Server {
         );
         match input {
             Input::Message { from, msg } => match msg {
-                Msg::Append(append) => self.on_append_entries(from.sender(), append, moment, out),
-                Msg::Appended(appended) => {
+                Msg::AppendEntries(append) => {
+                    self.on_append_entries(from.sender(), append, moment, out)
+                }
+                Msg::AppendEntriesReply(appended) => {
                     self.on_append_reply(from.sender(), appended, moment, out);
                 }
                 Msg::Request(op) => self.on_client_request(from.sender(), *op, moment, out),
-                Msg::Ask(request) => self.on_request_vote(from.sender(), request, moment, out),
-                Msg::Vote(vote) => self.on_vote_reply(from, vote, moment, out),
-                Msg::Install {
+                Msg::RequestVote(request) => {
+                    self.on_request_vote(from.sender(), request, moment, out)
+                }
+                Msg::RequestVoteReply(vote) => self.on_vote_reply(from, vote, moment, out),
+                Msg::InstallSnapshot {
                     term,
                     snapshot,
                     number,
@@ -155,12 +159,14 @@ impl Server {
                         out,
                     );
                 }
-                Msg::Stand { term } if *term == self.term => self.start_election(true, moment, out),
+                Msg::TimeoutNow { term } if *term == self.term => {
+                    self.start_election(true, moment, out)
+                }
                 _ => {}
             },
             Input::Timer(Timer::Election) => self.on_election_timeout(moment, out),
             Input::Timer(Timer::Heartbeat) => self.on_heartbeat_timer(moment, out),
-            Input::Timer(Timer::Majority) => self.check_quorum(moment, out),
+            Input::Timer(Timer::CheckQuorum) => self.check_quorum(moment, out),
             Input::Start => self.start(moment, out),
             Input::Command(command) => self.on_command(command, moment, out),
             _ => {}
@@ -175,7 +181,7 @@ impl Server {
             });
         }
         if let Some(label) = startup.first_lost {
-            out.claim(Claim::Erased { label });
+            out.claim(Claim::Truncated { label });
         }
         if startup.initial_log {
             (1..=self.log.last_index()).for_each(|index| self.claim_appended(index, out));
@@ -268,7 +274,7 @@ impl Server {
                     .encode(),
                 );
                 out.cancel_timer(Timer::Heartbeat);
-                out.cancel_timer(Timer::Majority);
+                out.cancel_timer(Timer::CheckQuorum);
                 // A leader has no election timer running.
                 self.reset_election_timer(moment, out);
             }

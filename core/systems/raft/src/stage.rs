@@ -43,7 +43,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("raft-failover"),
     speed: Some(70.0),
-    still_ms: 1160,
+    thumbnail_ms: 1160,
     panel: Panel::Chart(0),
     settings: &[
         "servers",

@@ -85,7 +85,7 @@ pub(super) struct Stats {
 
 impl Balancer {
     pub(super) fn new(context: NodeContext) -> Self {
-        let servers = context.cast.count(SERVERS);
+        let servers = context.membership.count(SERVERS);
         let autoscaler = Autoscaler::new(&context.settings, servers);
         let mut balancer = Self {
             requests: Table::new(),
@@ -161,13 +161,17 @@ impl Balancer {
 
     fn on_message(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Service>) {
         match *msg {
-            Msg::Request { op, attempt, line } if self.dedup.receive(from, line) => {
+            Msg::Request {
+                op,
+                attempt,
+                sequence,
+            } if self.dedup.receive(from, sequence) => {
                 self.autoscaler.record_arrival();
                 self.on_request(from, (op, attempt), now, out);
             }
             Msg::Result { job, op, degraded } => self.on_result(job, op, degraded, out),
-            Msg::Busy { name, .. } => self.on_rejection(name, out),
-            Msg::Alive { beat } => self.on_health_reply(self.server_index(from), beat, out),
+            Msg::Rejection { name, .. } => self.on_rejection(name, out),
+            Msg::Alive { round } => self.on_health_reply(self.server_index(from), round, out),
             Msg::Ready => self.on_server_ready(self.server_index(from)),
             _ => {}
         }
@@ -176,7 +180,7 @@ impl Balancer {
     fn server_index(&self, server: NodeId) -> u16 {
         server
             .0
-            .saturating_sub(self.context.cast.nodes_of(SERVERS).start)
+            .saturating_sub(self.context.membership.nodes_of(SERVERS).start)
     }
 
     /// Handles one attempt of a client's request according to the load-balancing policy [11].
@@ -274,15 +278,15 @@ impl Balancer {
         let work = match settings.policy {
             Policy::FanOut => self
                 .context
-                .effort
+                .service_time
                 .sample(random_bits(op, (0, part), server)),
             _ if first => op.work,
             _ => self
                 .context
-                .effort
+                .service_time
                 .sample(random_bits(op, (request.attempt, part), server)),
         };
-        let to = NodeId(self.context.cast.nodes_of(SERVERS).start + server);
+        let to = NodeId(self.context.membership.nodes_of(SERVERS).start + server);
         let line = self.dedup.next(to);
         out.send(
             to,
@@ -290,7 +294,7 @@ impl Balancer {
                 job,
                 op,
                 work,
-                line,
+                sequence: line,
             },
         );
         let hedge = settings.hedge.filter(|_| first);
@@ -367,7 +371,7 @@ impl Balancer {
         self.requests.remove(job.request);
         self.stats.answered += 1;
         out.because(rules::PASS_ON, label(op));
-        out.send(client, Msg::Answer { op, degraded });
+        out.send(client, Msg::Response { op, degraded });
     }
 
     /// Handles a server's rejection of a job.
@@ -394,7 +398,7 @@ impl Balancer {
         out.because(rule, label(request.op));
         out.send(
             request.client,
-            Msg::Busy {
+            Msg::Rejection {
                 op: request.op,
                 name: request.attempt,
             },
@@ -403,7 +407,7 @@ impl Balancer {
 
     /// Recomputes the servers in rotation.
     fn update_rotation(&mut self) {
-        let indices = 0..self.context.cast.count(SERVERS);
+        let indices = 0..self.context.membership.count(SERVERS);
         let usable =
             |index: &u16| self.autoscaler.is_running(*index) && !self.probes.is_unhealthy(*index);
         self.pool.ready = indices.filter(usable).collect();
@@ -414,8 +418,8 @@ impl Balancer {
             .queue
             .iter()
             .filter_map(|(request, _)| self.requests.get(*request));
-        let first_out =
-            (0..self.context.cast.count(SERVERS)).find(|index| self.probes.is_unhealthy(*index));
+        let first_out = (0..self.context.membership.count(SERVERS))
+            .find(|index| self.probes.is_unhealthy(*index));
         NodeSummary {
             phase: match self.queue.is_empty() && self.pool.outstanding.iter().all(|n| *n == 0) {
                 true => text!("idle"),
@@ -423,7 +427,7 @@ impl Balancer {
             },
             done: self.stats.answered,
             suspects: first_out
-                .map(|index| NodeId(self.context.cast.nodes_of(SERVERS).start + index)),
+                .map(|index| NodeId(self.context.membership.nodes_of(SERVERS).start + index)),
             waiting: self.queue.len() as u32,
             work: Span(queued.map(|request| request.op.work.0).sum()),
             ..NodeSummary::default()
@@ -447,7 +451,7 @@ impl Balancer {
         ];
         facts.extend(self.autoscaler.facts());
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: op_names(&mut self.requests.values().map(|request| request.op)),
             facts,
             ..NodeDetails::default()

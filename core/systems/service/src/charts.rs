@@ -45,7 +45,7 @@ const RATES: Chart = AVERAGED_RATES.plot(Source::Run(|world| {
     };
     let plot = plot(world);
     Plot {
-        says: recent_rates(world).unwrap_or(plot.says),
+        caption: recent_rates(world).unwrap_or(plot.caption),
         ..plot
     }
 }));
@@ -57,18 +57,18 @@ const QUEUES: Chart = Chart::new("queues", Source::Run(queues))
 const KEYS: [Key; 2] = [
     Key {
         name: "in service",
-        look: Look::Main,
+        style: Look::Main,
     },
     Key {
         name: text!("waiting"),
-        look: Look::Warn,
+        style: Look::Warn,
     },
 ];
 
 fn queues(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let row = |node: NodeId| {
-        let (status, summary) = (world.node_status(node), world.sketch(node));
+        let (status, summary) = (world.node_status(node), world.summary(node));
         let head = Head {
             name: membership.short(node),
             node: Some(node),
@@ -84,7 +84,7 @@ fn queues(world: &dyn World) -> Plot {
     };
     let rows: Vec<_> = (0..membership.servers()).map(NodeId).map(row).collect();
     Plot {
-        says: describe(&rows),
+        caption: describe(&rows),
         shape: Shape::Bars(Bars {
             axis: Axis {
                 title: text!("requests"),
@@ -154,11 +154,14 @@ struct QueueModel {
 impl QueueModel {
     /// The scenario's M/M/c model, if one applies.
     fn of(scenario: &Scenario) -> Option<Self> {
-        let (membership, settings) = (&scenario.cast, settings(&scenario.settings, &scenario.cast));
+        let (membership, settings) = (
+            &scenario.membership,
+            settings(&scenario.settings, &scenario.membership),
+        );
         let Latency::Constant(hop) = scenario.latency else {
             return None;
         };
-        let clients = membership.matching(NodeFilter::Asking).count() as u32;
+        let clients = membership.matching(NodeFilter::Requesting).count() as u32;
         let Arrivals::Poisson(rate) = Workload::new(&scenario.workload, &[], clients, 0).arrivals
         else {
             return None;
@@ -171,7 +174,7 @@ impl QueueModel {
             && settings.queue.is_none()
             && settings.drop_after.is_none()
             && settings.scale_every.is_none()
-            && !settings.tells;
+            && !settings.shares_updates;
         let servers = usize::from(membership.count(SERVERS));
         let speed = settings.speed(0);
         let homogeneous = (1..servers).all(|index| settings.speed(index) == speed);

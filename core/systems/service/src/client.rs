@@ -57,13 +57,13 @@ struct Outstanding {
 
 impl Client {
     pub(super) fn new(context: NodeContext) -> Self {
-        let index = context.id().0 - context.cast.servers();
+        let index = context.id().0 - context.membership.servers();
         let role = match context.settings.by_name {
             true => SERVERS,
             false => BALANCERS,
         };
         // Client i sends to target i mod n [10].
-        let targets = context.cast.nodes_of(role);
+        let targets = context.membership.nodes_of(role);
         let target = NodeId(targets.start + index % targets.len().max(1) as u16);
         Self {
             context,
@@ -125,8 +125,8 @@ impl Client {
                 }
             }
             Input::Message { msg, .. } => match *msg {
-                Msg::Answer { op, degraded } => self.on_response(op, degraded, now, out),
-                Msg::Busy { op, name } => self.on_rejection(op, name, now, out),
+                Msg::Response { op, degraded } => self.on_response(op, degraded, now, out),
+                Msg::Rejection { op, name } => self.on_rejection(op, name, now, out),
                 _ => {}
             },
             _ => return,
@@ -136,7 +136,14 @@ impl Client {
 
     fn send_attempt(&mut self, op: Op, attempt: u32, now: i64, out: &mut Out<Service>) {
         let line = self.dedup.next(self.target);
-        out.send(self.target, Msg::Request { op, attempt, line });
+        out.send(
+            self.target,
+            Msg::Request {
+                op,
+                attempt,
+                sequence: line,
+            },
+        );
         let due = self
             .deadlines
             .set(now, self.context.settings.timeout, op.number);
@@ -175,7 +182,7 @@ impl Client {
 
     /// Switches to the other load balancer, if there are two.
     fn fail_over(&mut self, op: Op, out: &mut Out<Service>) {
-        let balancers = self.context.cast.nodes_of(BALANCERS);
+        let balancers = self.context.membership.nodes_of(BALANCERS);
         if !self.context.settings.by_name && balancers.len() > 1 {
             out.because(rules::OTHER_DOOR, label(op));
             self.target = NodeId(
@@ -291,10 +298,10 @@ impl Client {
             retries,
         } = self.stats;
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: op_names(&mut self.pending.values().map(|pending| pending.op)),
             facts: vec![
-                (text!("asks"), self.context.cast.name(self.target)),
+                (text!("asks"), self.context.membership.name(self.target)),
                 counted(text!("answered"), answered),
                 counted(text!("degraded"), degraded),
                 counted(text!("failed"), failed),

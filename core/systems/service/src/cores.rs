@@ -39,13 +39,13 @@ impl<T: Copy> Cores<T> {
         if let Some(core) = core {
             self.running[core] = Some(task);
             self.busy += 1;
-            out.work(Timer::Piece(core as u16), span, Resource::Core);
+            out.work(Timer::Work(core as u16), span, Resource::Core);
         }
     }
 
     /// Frees a core, and returns its finished task.
     pub(super) fn finish(&mut self, timer: Timer) -> Option<T> {
-        let Timer::Piece(core) = timer else {
+        let Timer::Work(core) = timer else {
             return None;
         };
         let task = self.running.get_mut(usize::from(core))?.take();

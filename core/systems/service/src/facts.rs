@@ -23,7 +23,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             Some(crashed.or(t!("single point")).alone())
         }
         _ => {
-            let client = NodeId(violation.world.scenario().cast.servers());
+            let client = NodeId(violation.world.scenario().membership.servers());
             Some(fact(client, t!("the requests do not add up")).alone())
         }
     }

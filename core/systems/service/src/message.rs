@@ -17,8 +17,7 @@ pub enum Msg {
         /// The attempt number, from 1 [13].
         attempt: u32,
         /// A sequence number, for deduplication.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// A load balancer forwards a request, or one part of a fan-out, to a server.
     Dispatch {
@@ -29,8 +28,7 @@ pub enum Msg {
         /// The service time on a server of normal speed.
         work: Span,
         /// A sequence number, for deduplication.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// A server's result for a dispatched job.
     Result {
@@ -42,16 +40,14 @@ pub enum Msg {
         degraded: bool,
     },
     /// The response to a client.
-    #[doc(alias = "Response")]
-    Answer {
+    Response {
         /// The requested operation.
         op: Op,
         /// Whether it is a fallback response [19].
         degraded: bool,
     },
     /// A request is rejected [14] or could not be served.
-    #[doc(alias = "Rejection")]
-    Busy {
+    Rejection {
         /// The request.
         op: Op,
         /// Identifies what was rejected: the job number for a load balancer, or the attempt number
@@ -61,14 +57,12 @@ pub enum Msg {
     /// A load balancer's health check of a server [15].
     Probe {
         /// The round of health checks.
-        #[doc(alias = "round")]
-        beat: u32,
+        round: u32,
     },
     /// A server's reply to a health check.
     Alive {
         /// The round of health checks.
-        #[doc(alias = "round")]
-        beat: u32,
+        round: u32,
     },
     /// A server's call to an external provider [19].
     Call {
@@ -77,25 +71,21 @@ pub enum Msg {
         /// The request.
         op: Op,
         /// A sequence number, for deduplication.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// A provider's reply to a call.
-    #[doc(alias = "CallReply")]
-    Returned {
+    CallReply {
         /// The server's call number.
         call: u32,
         /// The request.
         op: Op,
     },
     /// A state update for another server [17].
-    #[doc(alias = "StateUpdate")]
-    Share {
+    StateUpdate {
         /// The request.
         op: Op,
         /// True if the sender processed the request, false if it relays the update.
-        #[doc(alias = "direct")]
-        own: bool,
+        direct: bool,
     },
     /// A load balancer scales out: the recipient is to boot [18].
     Start,
@@ -109,13 +99,13 @@ impl Message for Msg {
             Self::Request { .. } => 0,
             Self::Dispatch { .. } => 1,
             Self::Result { .. } => 2,
-            Self::Answer { .. } => 3,
-            Self::Busy { .. } => 4,
+            Self::Response { .. } => 3,
+            Self::Rejection { .. } => 4,
             Self::Probe { .. } => 5,
             Self::Alive { .. } => 6,
             Self::Call { .. } => 7,
-            Self::Returned { .. } => 8,
-            Self::Share { .. } => 9,
+            Self::CallReply { .. } => 8,
+            Self::StateUpdate { .. } => 9,
             Self::Start => 10,
             Self::Ready => 11,
         }
@@ -126,12 +116,12 @@ impl Message for Msg {
             Self::Request { op, attempt, .. } => attempt_label(op, attempt),
             Self::Dispatch { op, .. }
             | Self::Result { op, .. }
-            | Self::Answer { op, .. }
-            | Self::Busy { op, .. }
+            | Self::Response { op, .. }
+            | Self::Rejection { op, .. }
             | Self::Call { op, .. }
-            | Self::Returned { op, .. }
-            | Self::Share { op, .. } => label(op),
-            Self::Probe { beat } | Self::Alive { beat } => probe_label(beat),
+            | Self::CallReply { op, .. }
+            | Self::StateUpdate { op, .. } => label(op),
+            Self::Probe { round } | Self::Alive { round } => probe_label(round),
             Self::Start | Self::Ready => NO_LABEL,
         }
     }
@@ -141,14 +131,14 @@ impl Message for Msg {
         match self {
             Self::Request { op, attempt, .. } => object!({ "op": named(op), "attempt": attempt }),
             Self::Dispatch { op, work, .. } => object!({ "op": named(op), "work_ms": work.ms() }),
-            Self::Result { op, degraded, .. } | Self::Answer { op, degraded } => {
+            Self::Result { op, degraded, .. } | Self::Response { op, degraded } => {
                 object!({ "op": named(op), "default": degraded })
             }
-            Self::Busy { op, .. } | Self::Call { op, .. } | Self::Returned { op, .. } => {
+            Self::Rejection { op, .. } | Self::Call { op, .. } | Self::CallReply { op, .. } => {
                 object!({ "op": named(op) })
             }
-            Self::Share { op, own } => object!({ "op": named(op), "first_hand": own }),
-            Self::Probe { beat } | Self::Alive { beat } => object!({ "number": beat }),
+            Self::StateUpdate { op, direct } => object!({ "op": named(op), "first_hand": direct }),
+            Self::Probe { round } | Self::Alive { round } => object!({ "number": round }),
             Self::Start | Self::Ready => object!({}),
         }
     }

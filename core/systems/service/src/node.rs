@@ -50,8 +50,7 @@ pub enum Timer {
     /// The next autoscaling check.
     Scale,
     /// The task that runs on the core with this index.
-    #[doc(alias = "Work")]
-    Piece(u16),
+    Work(u16),
 }
 
 impl Protocol for Service {
@@ -79,7 +78,7 @@ impl Protocol for Service {
     }
 
     fn new(context: NodeContext) -> Self {
-        match context.cast.role_index(context.id()) {
+        match context.membership.role_index(context.id()) {
             BALANCERS => Self::Balancer(Rc::new(Balancer::new(context))),
             SERVERS => Self::Server(Rc::new(Server::new(context))),
             PROVIDERS => Self::Provider(Rc::new(Provider::new(context))),
@@ -116,7 +115,7 @@ impl Protocol for Service {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Balancer(balancer) => balancer.details(),
             Self::Server(server) => server.details(),
@@ -141,7 +140,7 @@ impl Protocol for Service {
             Timer::Deadline => text!("deadline"),
             Timer::Probe => text!("probe"),
             Timer::Scale => text!("scale"),
-            Timer::Piece(_) => text!("work"),
+            Timer::Work(_) => text!("work"),
         }
     }
 }
@@ -155,5 +154,5 @@ pub(crate) fn result_of(op: Op) -> u64 {
 /// (`op.ticket`) [2].
 pub(crate) const fn random_bits(op: Op, (attempt, part): (u32, u16), stream: u16) -> u64 {
     let salt = (attempt as u64) << 32 | (part as u64) << 16 | stream as u64;
-    mix(op.ticket ^ mix(salt.wrapping_add(1)))
+    mix(op.random_bits ^ mix(salt.wrapping_add(1)))
 }

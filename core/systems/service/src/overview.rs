@@ -71,7 +71,7 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
             ..Opening::DEFAULT
         });
     }
-    (scenario.cast.count(BALANCERS) == 0).then_some(Opening {
+    (scenario.membership.count(BALANCERS) == 0).then_some(Opening {
         settings: &["servers", "rate_per_s", "latency"],
         ..crate::stage::OPENING
     })

@@ -42,8 +42,8 @@ impl Provider {
     pub(super) fn step(&mut self, input: Input<'_, Service>, out: &mut Out<Service>) {
         match input {
             Input::Message { from, msg } => {
-                if let Msg::Call { call, op, line } = *msg
-                    && self.dedup.receive(from.sender(), line)
+                if let Msg::Call { call, op, sequence } = *msg
+                    && self.dedup.receive(from.sender(), sequence)
                 {
                     self.cores.waiting.push_back((from.sender(), call, op));
                     self.start_waiting(out);
@@ -53,7 +53,7 @@ impl Provider {
                 if let Some((server, call, op)) = self.cores.finish(timer) {
                     self.processed += 1;
                     out.because(rules::RETURN, label(op));
-                    out.send(server, Msg::Returned { call, op });
+                    out.send(server, Msg::CallReply { call, op });
                 }
                 self.start_waiting(out);
             }
@@ -88,7 +88,7 @@ impl Provider {
     pub(super) fn details(&self) -> NodeDetails {
         let waiting = self.cores.tasks().map(|(_, _, op)| op.to_string());
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: waiting.collect(),
             facts: vec![counted("calls answered", self.processed)],
             ..NodeDetails::default()

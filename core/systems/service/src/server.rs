@@ -72,7 +72,7 @@ impl Server {
     pub(super) fn new(context: NodeContext) -> Self {
         Self {
             cores: Cores::new(context.settings.cores),
-            calls: Calls::new(context.cast.count(super::PROVIDERS)),
+            calls: Calls::new(context.membership.count(super::PROVIDERS)),
             context,
             deadlines: Deadlines::new(),
             dedup: Deduplicator::default(),
@@ -138,19 +138,23 @@ impl Server {
             arrived_at: now,
         };
         match *msg {
-            Msg::Request { op, attempt, line } if self.is_first_copy(from, op, line) => {
+            Msg::Request {
+                op,
+                attempt,
+                sequence,
+            } if self.is_first_copy(from, op, sequence) => {
                 self.admit(job(attempt, op, op.work), now, out);
             }
             Msg::Dispatch {
                 job: id,
                 op,
                 work,
-                line,
-            } if self.is_first_copy(from, op, line) => self.admit(job(id, op, work), now, out),
+                sequence,
+            } if self.is_first_copy(from, op, sequence) => self.admit(job(id, op, work), now, out),
             // A running server answers a health check, whatever its load [15].
-            Msg::Probe { beat } => out.send(from, Msg::Alive { beat }),
-            Msg::Returned { call, .. } => self.on_call_reply(call, out),
-            Msg::Share { op, own: direct } => {
+            Msg::Probe { round: beat } => out.send(from, Msg::Alive { round: beat }),
+            Msg::CallReply { call, .. } => self.on_call_reply(call, out),
+            Msg::StateUpdate { op, direct } => {
                 self.enqueue(Task::ApplyUpdate { op, direct }, now, out);
             }
             Msg::Start if !self.is_booting() => self.enqueue(Task::Boot(from), now, out),
@@ -257,7 +261,7 @@ impl Server {
                 self.counters.processed += 1;
                 out.because(rules::WORKED, label(job.op));
                 out.claim(Claim::Worked { op: job.op });
-                if self.context.settings.tells {
+                if self.context.settings.shares_updates {
                     self.share_update(job.op, true, out);
                 }
                 self.call_provider_or_reply(job, now, out);
@@ -267,7 +271,7 @@ impl Server {
                 }
             }
             Task::ApplyUpdate { op, direct } => {
-                if direct && self.context.settings.tells_all {
+                if direct && self.context.settings.relays_updates {
                     out.because(rules::TELL_ON, label(op));
                     self.share_update(op, false, out);
                 }
@@ -283,7 +287,7 @@ impl Server {
     fn execute(&mut self, op: Op) {
         let settings = &self.context.settings;
         let table = settings.duplicate_table;
-        let argument = || Procedure::argument(op, &self.context.cast);
+        let argument = || Procedure::argument(op, &self.context.membership);
         let balance = match settings.procedure.filter(|_| !op.read) {
             None if table.is_none() => return,
             None => self.account.current.balance,
@@ -302,9 +306,9 @@ impl Server {
 
     /// Sends a state update to each other server [17].
     fn share_update(&self, op: Op, direct: bool, out: &mut Out<Service>) {
-        let others = self.context.cast.nodes_of(SERVERS).map(NodeId);
+        let others = self.context.membership.nodes_of(SERVERS).map(NodeId);
         for other in others.filter(|other| *other != self.context.id()) {
-            out.send(other, Msg::Share { op, own: direct });
+            out.send(other, Msg::StateUpdate { op, direct });
         }
     }
 
@@ -313,8 +317,8 @@ impl Server {
         let Job {
             requester, id, op, ..
         } = *job;
-        let msg = match self.context.cast.is_client(requester) {
-            true => Msg::Answer { op, degraded },
+        let msg = match self.context.membership.is_client(requester) {
+            true => Msg::Response { op, degraded },
             false => Msg::Result {
                 job: id,
                 op,
@@ -361,7 +365,7 @@ impl Server {
         }
         facts.extend(self.calls.facts());
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: waiting.collect(),
             facts,
             ..NodeDetails::default()
@@ -374,5 +378,5 @@ fn reject(job: Job, out: &mut Out<Service>) {
     let Job {
         requester, id, op, ..
     } = job;
-    out.send(requester, Msg::Busy { op, name: id });
+    out.send(requester, Msg::Rejection { op, name: id });
 }

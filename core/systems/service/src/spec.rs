@@ -101,8 +101,8 @@ const SENTENCES: Sentences = Sentences {
 
 /// A node's hardware. All nodes have the same number of cores; only servers vary in speed [1].
 fn machine(scenario: &Scenario, node: NodeId) -> Machine {
-    let settings = settings::read(&scenario.settings, &scenario.cast);
-    let servers = scenario.cast.nodes_of(SERVERS);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
+    let servers = scenario.membership.nodes_of(SERVERS);
     let index = node.0.wrapping_sub(servers.start);
     Machine {
         cores: settings.cores,

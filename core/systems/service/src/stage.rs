@@ -83,7 +83,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("scaling"),
     speed: Some(100.0),
-    still_ms: 1290,
+    thumbnail_ms: 1290,
     panel: Panel::Chart(1),
     settings: &[
         "servers",
@@ -273,7 +273,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             (..2, false) => MessageLabel::new(t!("dispatch")),
             (attempt, false) => request(attempt),
         },
-        Msg::Result { degraded, .. } | Msg::Answer { degraded, .. } => match degraded {
+        Msg::Result { degraded, .. } | Msg::Response { degraded, .. } => match degraded {
             true => coloured(t(text!("card" | "fallback")), Hue::YELLOW),
             false if matches!(msg, Msg::Result { .. }) => MessageLabel::new(t!("result")),
             false => MessageLabel::new(t!("response")),
@@ -281,8 +281,10 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         Msg::Probe { .. } => MessageLabel::faint(default_label().text),
         Msg::Alive { .. } => MessageLabel::faint(t(text!("card" | "healthy"))),
         Msg::Call { .. } => MessageLabel::new(default_label().text.or(t(text!("card" | "call")))),
-        Msg::Returned { .. } => MessageLabel::new(default_label().text.or(t!("reply"))),
-        Msg::Busy { .. } | Msg::Share { .. } | Msg::Start | Msg::Ready => default_label(),
+        Msg::CallReply { .. } => MessageLabel::new(default_label().text.or(t!("reply"))),
+        Msg::Rejection { .. } | Msg::StateUpdate { .. } | Msg::Start | Msg::Ready => {
+            default_label()
+        }
     }
 }
 

@@ -58,7 +58,7 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
     let (mut transfers, mut received) = (LiteMap::<(NodeId, u64), Transfer>::new(), None);
     for event in violation.events() {
         let has_recorded = &mut has_recorded[event.node.index()];
-        let claim = match &event.what {
+        let claim = match &event.kind {
             &EventKind::Sent {
                 label,
                 to: Recipients::One(to),

@@ -153,9 +153,9 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             facts: vec![
                 counted(text!("balance"), self.balance()),
                 counted(text!("transfers sent"), self.sent),
@@ -181,7 +181,7 @@ impl Node {
 
     /// The senders of its incoming channels.
     pub(super) fn senders(&self) -> impl Iterator<Item = NodeId> {
-        let nodes = (0..self.context.cast.total()).map(NodeId);
+        let nodes = (0..self.context.membership.total()).map(NodeId);
         let topology = &self.context.settings.topology;
         nodes.filter(|from| topology.has_channel(*from, self.context.id()))
     }
@@ -268,7 +268,7 @@ impl Node {
         let senders = self.senders().filter(|_| !is_naive);
         let recording = Recording {
             balance: self.balance(),
-            channels: vec![Vec::new(); self.context.cast.total().into()],
+            channels: vec![Vec::new(); self.context.membership.total().into()],
             open: senders.fold(0, |open, from| open | 1 << from.0),
         };
         out.claim(reached(RECORDED, label(id, recording.balance, self.sent)));
@@ -300,7 +300,7 @@ impl Node {
         let (recipients, marker) = (self.recipients(), Msg::Marker(id));
         if self.context.settings.is_ring {
             recipients.iter().for_each(|to| out.send(*to, marker));
-        } else if recipients.len() + 1 == usize::from(self.context.cast.total()) {
+        } else if recipients.len() + 1 == usize::from(self.context.membership.total()) {
             out.multicast(marker);
         } else {
             out.send_to(To::These(recipients.into()), marker);

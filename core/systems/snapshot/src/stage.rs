@@ -34,7 +34,7 @@ pub(super) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("snapshot-in-flight"),
     speed: Some(4.0),
-    still_ms: 19,
+    thumbnail_ms: 19,
     panel: Panel::SpaceTime,
     settings: &["nodes", "algorithm", "transfers", "topology"],
 };

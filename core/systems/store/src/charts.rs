@@ -21,11 +21,11 @@ const CONSISTENCY: Chart = HISTORY.plot(Source::Run(consistency));
 fn consistency(world: &dyn World) -> Plot {
     let mut plot =
         quorumscope_engine::declarations::common_charts::history::plot(world, converged(world));
-    let responses = issued_requests(world).filter_map(|request| request.answered);
+    let responses = issued_requests(world).filter_map(|request| request.response);
     let sibling_reads =
         responses.filter(|(at, result)| *at <= world.now() && has_siblings(*result));
     if let count @ 1.. = sibling_reads.count() {
-        plot.says = t!(
+        plot.caption = t!(
             "Not linearizable: {count:# read|# reads} returned siblings. Such reads are not shown, because \
                 these models describe a register with one value.",
             count
@@ -37,11 +37,11 @@ fn consistency(world: &dyn World) -> Plot {
 /// Whether all live replicas, fallbacks excepted, store the same versions.
 fn converged(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let replicas = settings(&scenario.settings, &scenario.cast).homes;
+    let replicas = settings(&scenario.settings, &scenario.membership).replicas;
     let up = (0..replicas)
         .map(NodeId)
         .filter(|node| world.node_status(*node).up);
-    let mut states = up.map(|node| world.sketch(node).state);
+    let mut states = up.map(|node| world.summary(node).state);
     let first = states.next();
     states.all(|state| Some(state) == first)
 }
@@ -50,8 +50,8 @@ const COPIES: Chart = Chart::new("copies", Source::Run(replica_contents))
     .title("Replica contents")
     .question("Which replica stores which version?");
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const NEWEST: u8 = 0;
@@ -65,7 +65,7 @@ const AGES: &[Key] = &[
 
 /// The versions that a replica stores, by key.
 fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
-    let log = world.portrait(node).log;
+    let log = world.details(node).log;
     let version = |cell: &quorumscope_engine::model::node_view::Cell| {
         Some((cell.slot, (cell.digest? as u32).cast_signed()))
     };
@@ -73,7 +73,7 @@ fn versions(world: &dyn World, node: NodeId) -> Vec<(u64, i32)> {
 }
 
 fn replica_contents(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let replicas = (0..membership.servers()).map(NodeId);
     let stored: Vec<_> = replicas.map(|node| (node, versions(world, node))).collect();
     // All stored versions, by key, newest first.
@@ -110,14 +110,14 @@ fn replica_contents(world: &dyn World) -> Plot {
         };
         rows.push((head, states));
     }
-    let state = |node| world.sketch(NodeId(node)).state;
+    let state = |node| world.summary(NodeId(node)).state;
     let differ = (1..membership.servers()).any(|node| state(node) != state(0));
     let column = |key: &u64| Head {
         name: (key - 1).to_string(),
         ..Head::default()
     };
     Plot {
-        says: match (keys.len(), behind) {
+        caption: match (keys.len(), behind) {
             (0, _) => t!("Nothing has been written yet.").into(),
             (_, 0) if differ => {
                 t!("Replicas store different versions that have the same number.").into()
@@ -147,7 +147,7 @@ const OUTCOMES: [Key; 3] = [
 
 /// The outcomes of each client's operations.
 fn responses(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let history = of_run(world);
     let stale_readers: Vec<NodeId> = stale(&history)
         .iter()
@@ -160,7 +160,7 @@ fn responses(world: &dyn World) -> Plot {
         .map(|client| {
             let own = || issued_requests(world).filter(|request| request.op.client == client);
             let answered =
-                own().filter(|request| request.answered.is_some_and(|(at, _)| at <= now));
+                own().filter(|request| request.response.is_some_and(|(at, _)| at <= now));
             let failed = own().filter(|request| request.failed.is_some_and(|(at, _)| at <= now));
             let stale = stale_readers
                 .iter()
@@ -181,7 +181,7 @@ fn responses(world: &dyn World) -> Plot {
         .collect();
     let [fresh, stale, timed_out] = sums;
     Plot {
-        says: match fresh + stale + timed_out {
+        caption: match fresh + stale + timed_out {
             0.0 => t!("No response yet.").into(),
             _ => t!(
                 "Up to date: {fresh}. Stale reads: {stale}. Timed out: {refused}.",

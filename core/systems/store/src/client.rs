@@ -92,10 +92,10 @@ pub(super) struct Pending {
 
 /// The value that `op` writes, with the given version counter.
 const fn versioned(op: Op, counter: u32) -> Stored {
-    let by = op.client;
+    let writer = op.client;
     Stored {
-        version: Version { counter, by },
-        write: (by, op.number),
+        version: Version { counter, writer },
+        write: (writer, op.number),
     }
 }
 
@@ -173,7 +173,7 @@ impl Client {
                     self.on_read_reply(from.sender(), op, stored, now, out);
                 }
                 Msg::Ack { op, home } => self.on_ack(home, op, out),
-                Msg::Elsewhere { op, primary } => self.on_redirect(primary, op, out),
+                Msg::Redirect { op, primary } => self.on_redirect(primary, op, out),
                 _ => {}
             },
             _ => return,
@@ -228,10 +228,13 @@ impl Client {
 
     /// The replicas to contact: all, or exactly a quorum [20].
     fn choose_targets(&self, op: Op, count: u16, phase: u64) -> Rc<[NodeId]> {
-        let mut all: Vec<usize> = (0..self.context.settings.homes.into()).collect();
+        let mut all: Vec<usize> = (0..self.context.settings.replicas.into()).collect();
         if self.context.settings.exact {
             all = by(all, &|node| {
-                [mix(op.ticket ^ mix((phase << 16) | (node as u64 + 1))), 0]
+                [
+                    mix(op.random_bits ^ mix((phase << 16) | (node as u64 + 1))),
+                    0,
+                ]
             });
             all.truncate(count.into());
             all = by(all, &|node| [node as u64, 0]);
@@ -263,7 +266,7 @@ impl Client {
             let msg = Msg::Write {
                 op,
                 stored,
-                line: sequence,
+                sequence,
             };
             out.send(
                 *replica,
@@ -311,11 +314,11 @@ impl Client {
         let waits_for_all = skips!(
             self.context,
             flaw::ALL_OR_NOTHING,
-            (settings.r..settings.homes).contains(&(count as u16)),
-            [op = &op, count, all = settings.homes]
+            (settings.r..settings.replicas).contains(&(count as u16)),
+            [op = &op, count, all = settings.replicas]
         );
         let quorum = match waits_for_all {
-            true => settings.homes,
+            true => settings.replicas,
             false => settings.r,
         };
         if pending.responses.len() < usize::from(quorum) {
@@ -399,7 +402,7 @@ impl Client {
         self.counters.repairs += stale.len() as u64;
         for node in stale {
             let updates = Rc::new([(op.key, newest)]);
-            out.send(node, Msg::Repair { news: updates }.into());
+            out.send(node, Msg::Repair { updates }.into());
         }
     }
 
@@ -420,7 +423,7 @@ impl Client {
         if !pending.responses.iter().any(|(node, _)| *node == home) {
             pending.responses.push((home, None));
         }
-        let (count, all) = (pending.responses.len(), usize::from(settings.homes));
+        let (count, all) = (pending.responses.len(), usize::from(settings.replicas));
         let skips = |rule, matters: bool| {
             skips!(
                 self.context,
@@ -465,7 +468,7 @@ impl Client {
         }
         out.because(rules::STAND_IN, label(op));
         for (index, home) in (0..).zip(unacked) {
-            let fallback = NodeId(settings.homes + index % settings.stand_ins.max(1));
+            let fallback = NodeId(settings.replicas + index % settings.fallbacks.max(1));
             let msg = Msg::Hint { op, stored, home };
             out.send(
                 fallback,
@@ -484,7 +487,7 @@ impl Client {
         }
         if self.context.settings.primary {
             // The primary may have failed, so try another replica next [24].
-            self.primary.try_next(self.context.settings.homes);
+            self.primary.try_next(self.context.settings.replicas);
         }
         self.counters.failed += 1;
         out.because(rules::GIVE_UP, label(pending.op));
@@ -582,11 +585,11 @@ impl Client {
         if settings.primary {
             facts.push((
                 text!("asks"),
-                self.context.cast.name(self.primary.presumed()),
+                self.context.membership.name(self.primary.presumed()),
             ));
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             waiting: op_names(&mut self.pending.values().map(|pending| pending.op)),
             facts,
             ..NodeDetails::default()

@@ -32,7 +32,7 @@ impl Packet {
     pub(super) fn repair(versions: Vec<(u32, Sibling)>) -> Self {
         let updates = versions.iter().map(|(key, sibling)| (*key, sibling.stored));
         let updates = updates.collect();
-        Self::with_versions(Msg::Repair { news: updates }, versions.into_iter())
+        Self::with_versions(Msg::Repair { updates }, versions.into_iter())
     }
 
     pub(super) fn versions(&self) -> &[(u32, Sibling)] {
@@ -88,8 +88,7 @@ pub enum Msg {
         /// The version.
         stored: Stored,
         /// Its sequence number, by which a primary detects duplicates.
-        #[doc(alias = "sequence")]
-        line: u32,
+        sequence: u32,
     },
     /// The replica stores this version or a newer one.
     Ack {
@@ -111,18 +110,15 @@ pub enum Msg {
     /// The entries that the recipient lacks [22].
     Repair {
         /// The entries, by key.
-        #[doc(alias = "updates")]
-        news: Updates,
+        updates: Updates,
     },
     /// Anti-entropy: the sender's whole table [22].
-    #[doc(alias = "AntiEntropy")]
-    Compare {
+    AntiEntropy {
         /// The sender's data, by key.
         table: Table,
     },
     /// A redirect: the sender is not the primary [24].
-    #[doc(alias = "Redirect")]
-    Elsewhere {
+    Redirect {
         /// The operation.
         op: Op,
         /// The presumed primary.
@@ -137,8 +133,7 @@ pub enum Msg {
         /// The last sequence number included.
         upto: u32,
         /// The replicated entries, by key.
-        #[doc(alias = "updates")]
-        news: Updates,
+        updates: Updates,
     },
     /// Acknowledges replication.
     Appended {
@@ -148,8 +143,7 @@ pub enum Msg {
         upto: Option<u32>,
     },
     /// The primary's heartbeat [24].
-    #[doc(alias = "Heartbeat")]
-    Beat {
+    Heartbeat {
         /// Its epoch.
         epoch: u32,
     },
@@ -163,8 +157,7 @@ pub enum Msg {
         /// The new epoch.
         epoch: u32,
         /// The epoch and last sequence number of the sender's data.
-        #[doc(alias = "position")]
-        has: (u32, u32),
+        position: (u32, u32),
         /// The sender's data, by key.
         table: Table,
     },
@@ -179,11 +172,11 @@ impl Message for Msg {
             Self::Ack { .. } => 3,
             Self::Hint { .. } => 4,
             Self::Repair { .. } => 5,
-            Self::Compare { .. } => 6,
-            Self::Elsewhere { .. } => 7,
+            Self::AntiEntropy { .. } => 6,
+            Self::Redirect { .. } => 7,
             Self::Append { .. } => 8,
             Self::Appended { .. } => 9,
-            Self::Beat { .. } => 10,
+            Self::Heartbeat { .. } => 10,
             Self::TakeOver { .. } => 11,
             Self::State { .. } => 12,
         }
@@ -196,11 +189,11 @@ impl Message for Msg {
             | Self::Write { op, .. }
             | Self::Ack { op, .. }
             | Self::Hint { op, .. }
-            | Self::Elsewhere { op, .. } => label(op),
-            Self::Repair { .. } | Self::Compare { .. } => epoch_label(0),
+            | Self::Redirect { op, .. } => label(op),
+            Self::Repair { .. } | Self::AntiEntropy { .. } => epoch_label(0),
             Self::Append { epoch, .. }
             | Self::Appended { epoch, .. }
-            | Self::Beat { epoch }
+            | Self::Heartbeat { epoch }
             | Self::TakeOver { epoch }
             | Self::State { epoch, .. } => epoch_label(epoch),
         }
@@ -220,25 +213,23 @@ impl Message for Msg {
             Self::Hint { op, stored, home } => {
                 object!({ "op": op.to_string(), "key": op.key, "value": version_json(stored), "keep_for": home })
             }
-            Self::Repair { news: updates } => object!({ "keys": updates_json(updates) }),
-            Self::Compare { table } => object!({ "keys": table.len() }),
-            Self::Elsewhere { op, primary } => {
+            Self::Repair { updates } => object!({ "keys": updates_json(updates) }),
+            Self::AntiEntropy { table } => object!({ "keys": table.len() }),
+            Self::Redirect { op, primary } => {
                 object!({ "op": op.to_string(), "primary": primary })
             }
             Self::Append {
                 epoch,
                 from,
                 upto,
-                news: updates,
+                updates,
             } => {
                 object!({ "epoch": epoch, "from": from, "upto": upto, "keys": updates_json(updates) })
             }
             Self::Appended { epoch, upto } => object!({ "epoch": epoch, "upto": upto }),
-            Self::Beat { epoch } | Self::TakeOver { epoch } => object!({ "epoch": epoch }),
+            Self::Heartbeat { epoch } | Self::TakeOver { epoch } => object!({ "epoch": epoch }),
             Self::State {
-                epoch,
-                has: position,
-                ..
+                epoch, position, ..
             } => object!({ "epoch": epoch, "upto": position.1 }),
         }
     }

@@ -34,20 +34,15 @@ pub enum Timer {
     /// A client's earliest deadline; one timer serves all its pending operations.
     Deadline,
     /// Anti-entropy with the next replica [22].
-    #[doc(alias = "AntiEntropy")]
-    Compare,
+    AntiEntropy,
     /// A fallback replica retries its hinted handoff [23].
-    #[doc(alias = "HintedHandoff")]
-    HandOver,
+    HintedHandoff,
     /// The primary's heartbeat [24].
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
     /// The primary replicates new writes [24].
-    #[doc(alias = "Replicate")]
-    Ship,
+    Replicate,
     /// The failover timeout: no message has come from the primary [24].
-    #[doc(alias = "Failover")]
-    Silence,
+    Failover,
 }
 
 impl Protocol for Store {
@@ -98,7 +93,7 @@ impl Protocol for Store {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Replica(replica) => replica.details(),
             Self::Client(client) => client.details(),
@@ -107,7 +102,7 @@ impl Protocol for Store {
 
     fn is_deadline(&self, timer: Timer) -> bool {
         match self {
-            Self::Replica(_) => timer == Timer::Silence,
+            Self::Replica(_) => timer == Timer::Failover,
             Self::Client(client) => client.awaits_message(),
         }
     }
@@ -115,11 +110,11 @@ impl Protocol for Store {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::Deadline => text!("deadline"),
-            Timer::Compare => text!("compare"),
-            Timer::HandOver => text!("hand-over"),
-            Timer::Beat => text!("beat"),
-            Timer::Ship => text!("ship"),
-            Timer::Silence => text!("silence"),
+            Timer::AntiEntropy => text!("compare"),
+            Timer::HintedHandoff => text!("hand-over"),
+            Timer::Heartbeat => text!("beat"),
+            Timer::Replicate => text!("ship"),
+            Timer::Failover => text!("silence"),
         }
     }
 }

@@ -74,12 +74,12 @@ fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
             label,
             to: Recipients::One(client),
             ..
-        } = reply.what
+        } = reply.kind
         else {
             return None;
         };
         let index = (label.sequence as usize).checked_sub(1)?;
-        log.asked.get(client.index())?.get(index)
+        log.requests.get(client.index())?.get(index)
     };
     let is_write = |reply: &&Event| request(reply).is_some_and(|request| !request.op.read);
     replies.iter().all(is_write)
@@ -103,7 +103,7 @@ fn bound(scenario: &Scenario) -> Option<Bound> {
     if settings.name("mode") != Some("quorum") {
         return None;
     }
-    let size = |name| match (scenario.spec.meant)(name, settings, &scenario.cast)? {
+    let size = |name| match (scenario.spec.derived_default)(name, settings, &scenario.membership)? {
         Value::Number(size) => Some(size as u32),
         _ => None,
     };

@@ -62,7 +62,7 @@ impl Replication {
             epoch: 0,
             primary: NodeId(0),
             position: (0, 0),
-            backups: vec![BackupProgress::default(); context.settings.homes.into()],
+            backups: vec![BackupProgress::default(); context.settings.replicas.into()],
             pending: VecDeque::new(),
             transfers: None,
         }
@@ -128,7 +128,7 @@ impl Replica {
         let primary = self.replication.primary;
         // While this replica is itself taking over, there is no primary to redirect to.
         if primary != self.context.id() {
-            out.send(client, Msg::Elsewhere { op, primary }.into());
+            out.send(client, Msg::Redirect { op, primary }.into());
         }
         false
     }
@@ -146,37 +146,37 @@ impl Replica {
 
     fn start_heartbeats(&self, out: &mut Out<Store>) {
         let settings = &self.context.settings;
-        out.cancel_timer(Timer::Silence);
-        out.set_timer(Timer::Beat, settings.beat);
-        if settings.ship.0 > 0 {
-            out.set_timer(Timer::Ship, settings.ship);
+        out.cancel_timer(Timer::Failover);
+        out.set_timer(Timer::Heartbeat, settings.heartbeat_interval);
+        if settings.replication_interval.0 > 0 {
+            out.set_timer(Timer::Replicate, settings.replication_interval);
         }
     }
 
     /// The timeout is shortest for the primary's successor, so that it fails over first [24].
     fn reset_failover_timer(&self, out: &mut Out<Store>) {
-        let replicas = self.context.settings.homes;
+        let replicas = self.context.settings.replicas;
         let distance = (self.context.id().0 + replicas - self.replication.primary.0) % replicas;
         if let Some(timeout) = self.context.settings.failover {
-            out.set_timer(Timer::Silence, timeout.times(distance.max(1).into()));
+            out.set_timer(Timer::Failover, timeout.times(distance.max(1).into()));
         }
     }
 
     pub(super) fn on_replication_timer(&mut self, timer: Timer, out: &mut Out<Store>) {
         match timer {
-            Timer::Beat if self.is_primary() => self.send_heartbeats(out),
-            Timer::Ship if self.is_primary() => {
+            Timer::Heartbeat if self.is_primary() => self.send_heartbeats(out),
+            Timer::Replicate if self.is_primary() => {
                 self.replicate(out);
-                out.set_timer(Timer::Ship, self.context.settings.ship);
+                out.set_timer(Timer::Replicate, self.context.settings.replication_interval);
             }
-            Timer::Silence if !self.is_primary() => self.start_failover(out),
+            Timer::Failover if !self.is_primary() => self.start_failover(out),
             _ => {}
         }
     }
 
     fn peers(&self) -> impl Iterator<Item = NodeId> + use<> {
         let own = self.context.id();
-        let replicas = (0..self.context.settings.homes).map(NodeId);
+        let replicas = (0..self.context.settings.replicas).map(NodeId);
         replicas.filter(move |node| *node != own)
     }
 
@@ -193,12 +193,12 @@ impl Replica {
                 backup.sent = backup.acked;
                 backup.unacked_heartbeats = 0;
             }
-            out.send(node, Msg::Beat { epoch }.into());
+            out.send(node, Msg::Heartbeat { epoch }.into());
         }
-        if self.context.settings.ship.0 == 0 {
+        if self.context.settings.replication_interval.0 == 0 {
             self.replicate(out);
         }
-        out.set_timer(Timer::Beat, self.context.settings.beat);
+        out.set_timer(Timer::Heartbeat, self.context.settings.heartbeat_interval);
     }
 
     /// Gives a write its sequence number; it is acknowledged once enough replicas store it.
@@ -215,7 +215,7 @@ impl Replica {
         out.because(rules::ORDER, label(op));
         let version = Version {
             counter: sequence,
-            by: self.context.id(),
+            writer: self.context.id(),
         };
         self.store(op.key, Stored { version, ..stored }, out);
         self.replication.pending.push_back(PendingWrite {
@@ -224,7 +224,7 @@ impl Replica {
             op,
         });
         self.acknowledge(out);
-        if self.context.settings.ship.0 == 0 {
+        if self.context.settings.replication_interval.0 == 0 {
             self.replicate(out);
         }
     }
@@ -250,7 +250,7 @@ impl Replica {
                         epoch,
                         from,
                         upto,
-                        news: updates,
+                        updates,
                     }
                     .into(),
                 );
@@ -293,11 +293,11 @@ impl Replica {
                 epoch,
                 from: sequence,
                 upto,
-                news: updates,
+                updates,
             } if self.accept_primary(from, *epoch, out) => {
                 self.append((*sequence, *upto), updates, out);
             }
-            Msg::Beat { epoch }
+            Msg::Heartbeat { epoch }
                 if self.accept_primary(from, *epoch, out) && !self.has_data_of(*epoch) =>
             {
                 self.send_ack(None, out);
@@ -311,7 +311,7 @@ impl Replica {
                     from,
                     Msg::State {
                         epoch,
-                        has: position,
+                        position,
                         table,
                     }
                     .into(),
@@ -319,7 +319,7 @@ impl Replica {
             }
             Msg::State {
                 epoch,
-                has: position,
+                position,
                 table,
             } if *epoch == self.replication.epoch => {
                 if let Some(transfers) = &mut self.replication.transfers
@@ -359,8 +359,8 @@ impl Replica {
         (state.epoch, state.primary) = (epoch, primary);
         state.pending.clear();
         state.transfers = None;
-        out.cancel_timer(Timer::Beat);
-        out.cancel_timer(Timer::Ship);
+        out.cancel_timer(Timer::Heartbeat);
+        out.cancel_timer(Timer::Replicate);
         self.reset_failover_timer(out);
     }
 
@@ -468,7 +468,7 @@ impl Replica {
                 epoch,
                 from,
                 upto,
-                news: updates,
+                updates,
             }
             .into(),
         );
@@ -476,7 +476,7 @@ impl Replica {
 
     /// The replica that an epoch belongs to.
     fn primary_of(&self, epoch: u32) -> NodeId {
-        NodeId((epoch % u32::from(self.context.settings.homes)) as u16)
+        NodeId((epoch % u32::from(self.context.settings.replicas)) as u16)
     }
 
     /// Takes over from a silent primary. With `Acks::Majority` it first collects the state of a
@@ -506,7 +506,7 @@ impl Replica {
     fn maybe_become_primary(&mut self, out: &mut Out<Store>) {
         let settings = &self.context.settings;
         let needed = match settings.acks {
-            Acks::Majority => usize::from(settings.homes / 2 + 1),
+            Acks::Majority => usize::from(settings.replicas / 2 + 1),
             Acks::One | Acks::All => 1,
         };
         let enough = |transfers: &mut Vec<_>| transfers.len() >= needed;

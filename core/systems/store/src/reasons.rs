@@ -7,7 +7,7 @@ use quorumscope_engine::t;
 /// The explanations, in the order of an operation's messages.
 pub(super) const REASONS: &[Reason] = &[
     Reason::new("value", |scenario| {
-        let settings = spec::settings(&scenario.settings, &scenario.cast);
+        let settings = spec::settings(&scenario.settings, &scenario.membership);
         match settings.primary {
             true => t!("The primary orders all writes, so it also serves the reads.").into(),
             false if settings.vectors() => t!(
@@ -23,7 +23,7 @@ pub(super) const REASONS: &[Reason] = &[
         }
     }),
     Reason::new("ack", |scenario| {
-        let settings = spec::settings(&scenario.settings, &scenario.cast);
+        let settings = spec::settings(&scenario.settings, &scenario.membership);
         match settings.primary {
             true => {
                 t!("The primary has ordered the write, and replicates it to the backups.").into()
@@ -32,7 +32,7 @@ pub(super) const REASONS: &[Reason] = &[
                 "A write succeeds once a write quorum stores it: {w} of {all} replicas. If R + W \
                  > N, every read quorum includes one of them.",
                 w = settings.w,
-                all = settings.homes
+                all = settings.replicas
             ),
         }
     }),

@@ -87,8 +87,8 @@ impl Replica {
     pub(super) fn step(&mut self, input: Input<'_, Store>, out: &mut Out<Store>) {
         match input {
             Input::Start => self.start(out),
-            Input::Timer(Timer::Compare) => self.start_anti_entropy(out),
-            Input::Timer(Timer::HandOver) => self.hand_off_hints(out),
+            Input::Timer(Timer::AntiEntropy) => self.start_anti_entropy(out),
+            Input::Timer(Timer::HintedHandoff) => self.hand_off_hints(out),
             Input::Timer(timer) => self.on_replication_timer(timer, out),
             Input::Message { from, msg } => self.receive(from.sender(), msg, out),
             _ => {}
@@ -108,11 +108,14 @@ impl Replica {
             }
         }
         let settings = &self.context.settings;
-        if let Some(interval) = settings.compare.filter(|_| self.is_home()) {
-            out.set_timer(Timer::Compare, interval);
+        if let Some(interval) = settings.anti_entropy_interval.filter(|_| self.is_home()) {
+            out.set_timer(Timer::AntiEntropy, interval);
         }
         if !self.hints.is_empty() {
-            out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
+            out.set_timer(
+                Timer::HintedHandoff,
+                settings.hint.unwrap_or(settings.timeout),
+            );
         }
         if settings.primary {
             let restarted = std::mem::take(&mut self.restarted);
@@ -122,7 +125,7 @@ impl Replica {
 
     /// Whether it is a regular replica, and not a fallback.
     pub(super) fn is_home(&self) -> bool {
-        self.context.id().0 < self.context.settings.homes
+        self.context.id().0 < self.context.settings.replicas
     }
 
     fn receive(&mut self, from: NodeId, packet: &Packet, out: &mut Out<Store>) {
@@ -138,7 +141,7 @@ impl Replica {
             Msg::Write {
                 op,
                 stored,
-                line: sequence,
+                sequence,
             } if self.context.settings.primary => {
                 if self.dedup.receive(from, *sequence) && self.serve_or_redirect(from, *op, out) {
                     self.sequence_write(from, *op, *stored, out);
@@ -170,8 +173,8 @@ impl Replica {
             Msg::Ack { op, home } => self
                 .hints
                 .retain(|hint| (hint.op, hint.home) != (*op, *home)),
-            Msg::Repair { news: updates } => self.apply_updates(updates, out),
-            Msg::Compare { table } => self.on_anti_entropy(from, table, out),
+            Msg::Repair { updates } => self.apply_updates(updates, out),
+            Msg::AntiEntropy { table } => self.on_anti_entropy(from, table, out),
             _ => self.on_replication_message(from, msg, out),
         }
     }
@@ -236,11 +239,11 @@ impl Replica {
 
     /// Starts anti-entropy with the next replica in turn [22].
     fn start_anti_entropy(&mut self, out: &mut Out<Store>) {
-        let Some(interval) = self.context.settings.compare else {
+        let Some(interval) = self.context.settings.anti_entropy_interval else {
             return;
         };
-        out.set_timer(Timer::Compare, interval);
-        let replicas = self.context.settings.homes;
+        out.set_timer(Timer::AntiEntropy, interval);
+        let replicas = self.context.settings.replicas;
         if replicas < 2 {
             return;
         }
@@ -253,7 +256,7 @@ impl Replica {
         let versions = all.flat_map(|(key, siblings)| siblings.keyed(*key));
         out.send(
             other,
-            Packet::with_versions(Msg::Compare { table }, versions),
+            Packet::with_versions(Msg::AntiEntropy { table }, versions),
         );
     }
 
@@ -269,7 +272,7 @@ impl Replica {
         };
         let updates = newer(&self.disk.table, table);
         if !updates.is_empty() {
-            out.send(other, Msg::Repair { news: updates }.into());
+            out.send(other, Msg::Repair { updates }.into());
         }
         let updates = newer(table, &self.disk.table);
         self.apply_updates(&updates, out);
@@ -282,7 +285,10 @@ impl Replica {
         // [31].
         if self.hints.is_empty() {
             let settings = &self.context.settings;
-            out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
+            out.set_timer(
+                Timer::HintedHandoff,
+                settings.hint.unwrap_or(settings.timeout),
+            );
         }
         if !self.hints.contains(&hint) {
             self.hints.push(hint);
@@ -304,7 +310,7 @@ impl Replica {
             let msg = Msg::Write {
                 op,
                 stored,
-                line: sequence,
+                sequence,
             };
             out.send(
                 home,
@@ -312,7 +318,10 @@ impl Replica {
             );
         }
         let settings = &self.context.settings;
-        out.set_timer(Timer::HandOver, settings.hint.unwrap_or(settings.timeout));
+        out.set_timer(
+            Timer::HintedHandoff,
+            settings.hint.unwrap_or(settings.timeout),
+        );
     }
 
     pub(super) fn summary(&self) -> NodeSummary {
@@ -364,7 +373,7 @@ impl Replica {
             facts.push(counted(text!("epoch"), self.replication.epoch.into()));
         }
         NodeDetails {
-            sketch: self.summary(),
+            summary: self.summary(),
             log: self.disk.table.iter().map(cell).collect(),
             waiting: op_names(&mut self.hints.iter().map(|hint| hint.op)),
             facts,

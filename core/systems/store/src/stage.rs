@@ -68,7 +68,7 @@ fn focus(world: &dyn World) -> Focus {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("write-then-read"),
     speed: Some(35.0),
-    still_ms: 260,
+    thumbnail_ms: 260,
     panel: Panel::Chart(1),
     settings: &["replicas", "r", "w", "mode", "ack"],
 };
@@ -105,8 +105,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         _ if membership.servers() > 4 => 112,
         _ => 140,
     };
-    let homes = Group::each(0..settings.homes, width);
-    let fallbacks = Group::each(settings.homes..membership.servers(), width);
+    let homes = Group::each(0..settings.replicas, width);
+    let fallbacks = Group::each(settings.replicas..membership.servers(), width);
     let replicas = vec![homes, fallbacks.framed(t!("Fallback replicas").into())];
     Arrangement::new(Flow::Across, vec![vec![clients], replicas])
 }
@@ -163,7 +163,7 @@ fn title(settings: &Setup) -> Text {
         };
         return Text::from(full).or(t!("Primary-backup"));
     }
-    let (full, short) = match settings.stand_ins {
+    let (full, short) = match settings.fallbacks {
         0 => (t!("Quorum replication"), t!("Quorum")),
         _ => (t!("Sloppy quorum"), t!("Sloppy quorum")),
     };
@@ -171,7 +171,7 @@ fn title(settings: &Setup) -> Text {
     for (on, variant) in [
         (settings.write_back, "ABD"),
         (settings.repair, t!("read repair")),
-        (settings.compare.is_some(), t!("anti-entropy")),
+        (settings.anti_entropy_interval.is_some(), t!("anti-entropy")),
         (settings.vectors(), t!("vector clocks")),
         (
             settings.versioning == Versioning::Timestamp,

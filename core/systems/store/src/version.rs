@@ -11,8 +11,7 @@ pub struct Version {
     /// vector clocks, the sum of the entries.
     pub counter: u32,
     /// The writer, which breaks ties between equal counters.
-    #[doc(alias = "writer")]
-    pub by: NodeId,
+    pub writer: NodeId,
 }
 
 /// A key's stored value.

@@ -162,7 +162,7 @@ fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     };
     t!(
         "{Who} sent two different {kind}s at height {slot} in round {round}: one for {first}, and one for {second}.",
-        who = audit.scenario().cast.name(first.signer),
+        who = audit.scenario().membership.name(first.signer),
         kind = audit.kind(first).title,
         slot = first.sequence,
         round = first.view,
@@ -177,7 +177,7 @@ fn amnesia(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     };
     t!(
         "{Who} locked {first} at height {slot} in round {round}, and prevoted for {second} in round {next}. It could not show a polka for {second} that would allow this.",
-        who = audit.scenario().cast.name(prevote.signer),
+        who = audit.scenario().membership.name(prevote.signer),
         first = name_of(audit, precommit),
         slot = precommit.sequence,
         round = precommit.view,

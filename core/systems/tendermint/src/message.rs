@@ -215,7 +215,7 @@ impl Message for Msg {
         }
     }
 
-    fn asker(&self) -> Option<NodeId> {
+    fn client(&self) -> Option<NodeId> {
         match self {
             Self::Request(op) => Some(op.client),
             _ => None,

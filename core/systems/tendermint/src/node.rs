@@ -95,7 +95,7 @@ impl Protocol for Node {
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
-    const ABSORB: Option<Absorb<Self>> = Some(absorb);
+    const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
 
     fn settings(args: &Args, _: &Membership) -> Settings {
         settings::read(args)
@@ -133,7 +133,7 @@ impl Protocol for Node {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         match self {
             Self::Validator(validator) => node_view::details(validator),
             Self::Client(client) => client.details(),
@@ -167,7 +167,7 @@ impl Protocol for Node {
         self.validator().is_some_and(|it| it.strategy.has_deviated)
     }
 
-    fn lie(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
+    fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         self.validator()
             .map_or_else(|| vec![msg.clone()], |it| it.lie(lie, msg, bits))
     }

@@ -62,7 +62,7 @@ pub(crate) fn details(validator: &Validator) -> NodeDetails {
         .decisions
         .since(validator.decisions.len().saturating_sub(MAX_DECISIONS));
     NodeDetails {
-        sketch: summary(validator),
+        summary: summary(validator),
         log: decided
             .map(decided_cell)
             .chain(open_cell(validator))

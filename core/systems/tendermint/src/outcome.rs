@@ -20,8 +20,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
     first_round: Some(0),
     slots: Some(Slots {
-        of: |event| match event.what {
-            EventKind::Because(_, label) => label.sequence,
+        of: |event| match event.kind {
+            EventKind::RuleApplied(_, label) => label.sequence,
             _ => 0,
         },
         highest_round,
@@ -62,7 +62,7 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
         rules::PREVOTE_TIMEOUT.name,
         rules::PRECOMMIT_TIMEOUT.name,
     ];
-    let EventKind::Because(rule, label) = event.what else {
+    let EventKind::RuleApplied(rule, label) = event.kind else {
         return None;
     };
     if rule.name == rules::START_ROUND.name {

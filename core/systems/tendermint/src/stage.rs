@@ -40,7 +40,7 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("tendermint-takeover"),
-    still_ms: 1890,
+    thumbnail_ms: 1890,
     settings: &["validators", "byzantine", "latency", "propose_timeout_ms"],
     ..Opening::DEFAULT
 };
@@ -69,7 +69,7 @@ pub(crate) fn why_nil(world: &dyn World, why: &WhyNil) -> Text {
 
 fn state(run: &Run<'_>, node: NodeId) -> Json {
     let Some(validator) = run.node(node).validator() else {
-        return object!({ "answered": run.world.sketch(node).done });
+        return object!({ "answered": run.world.summary(node).done });
     };
     let round = |polka: &Option<Polka>| reported(polka.as_ref().map(|it| it.round));
     let value = |polka: &Option<Polka>| polka.as_ref().map(|it| it.value.name());

@@ -14,8 +14,8 @@ const ROUNDS: Chart = Chart::new("rounds", Source::Run(plot))
     .title("Bivalence")
     .question("Bivalence: which values can still be decided?");
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const STATES: &[Key] = &[
@@ -30,11 +30,11 @@ pub(super) const BOTH: u8 = 2;
 const MAX_ROUNDS: usize = 40;
 
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let nodes = (0..membership.total()).map(NodeId);
     let votes: Vec<_> = nodes
         .map(|node| {
-            let log = world.portrait(node).log;
+            let log = world.details(node).log;
             (node, log.iter().map(|cell| cell.stage).collect::<Vec<_>>())
         })
         .collect();
@@ -48,7 +48,7 @@ fn plot(world: &dyn World) -> Plot {
     let mut rows: Vec<(Head, Vec<Option<u8>>)> = votes
         .iter()
         .map(|(node, estimates)| {
-            let summary = world.sketch(*node);
+            let summary = world.summary(*node);
             let decision = if summary.done > 0 {
                 t(summary.phase)
             } else {
@@ -75,7 +75,7 @@ fn plot(world: &dyn World) -> Plot {
     let now = possible.iter().rev().flatten().next().copied();
     let decided = votes
         .iter()
-        .filter(|(node, _)| world.sketch(*node).done > 0);
+        .filter(|(node, _)| world.summary(*node).done > 0);
     let decided = decided.count();
     rows.push((
         Head {
@@ -90,7 +90,7 @@ fn plot(world: &dyn World) -> Plot {
         ..Head::default()
     };
     Plot {
-        says: caption(decided, votes.len(), now, last),
+        caption: caption(decided, votes.len(), now, last),
         shape: Shape::Matrix(Matrix {
             of: (text!("process"), text!("round")),
             states: STATES,

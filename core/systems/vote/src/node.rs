@@ -140,7 +140,7 @@ impl Protocol for Voter {
         }
     }
 
-    fn portrait(&self) -> NodeDetails {
+    fn details(&self) -> NodeDetails {
         let cell = |(round, estimate): (u64, &bool)| Cell {
             slot: round,
             name: Some(t!("round {round}", round)),
@@ -149,7 +149,7 @@ impl Protocol for Voter {
             ..Cell::default()
         };
         NodeDetails {
-            sketch: self.sketch(),
+            summary: self.sketch(),
             log: (1..).zip(&self.estimates).map(cell).collect(),
             waiting: Vec::new(),
             facts: vec![counted(text!("rounds"), self.estimates.len() as u64)],
@@ -189,7 +189,10 @@ impl Voter {
             false => (msg.round, msg.proposes),
         };
         let value = msg.value.map_or(2, usize::from);
-        let (own, n) = (self.context.id(), u32::from(self.context.cast.total()));
+        let (own, n) = (
+            self.context.id(),
+            u32::from(self.context.membership.total()),
+        );
         let waits_for = n - self.context.settings.f - 1;
         let tally = self.tally_mut(phase_key);
         let has_own = tally.senders.iter().any(|voters| voters.contains(own));
@@ -251,7 +254,7 @@ impl Voter {
     fn advance(&mut self, moment: &Moment, out: &mut Out<Self>) {
         loop {
             let phase_key = (self.round, self.proposed);
-            let n = u32::from(self.context.cast.total());
+            let n = u32::from(self.context.membership.total());
             let enough = n - self.context.settings.f;
             let tally = self.tally_mut(phase_key);
             if tally.total() < enough {

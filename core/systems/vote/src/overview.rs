@@ -31,7 +31,7 @@ pub(super) const OVERVIEW: Overview = Overview {
         ),
     ],
     bound: |scenario| {
-        let n = u32::from(scenario.cast.count(0));
+        let n = u32::from(scenario.membership.count(0));
         Some(Bound::quorum("voters", n / 2 + 1, n))
     },
     ..Overview::of(Topic::Consensus)

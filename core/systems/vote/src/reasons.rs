@@ -6,8 +6,8 @@ use quorumscope_engine::t;
 
 /// The explanations, in the order in which the protocol sends the messages.
 pub(super) const REASONS: &[Reason] = &[Reason::new("propose-1", |scenario| {
-    let settings = spec::settings(&scenario.settings, &scenario.cast);
-    let n = u32::from(scenario.cast.total());
+    let settings = spec::settings(&scenario.settings, &scenario.membership);
+    let n = u32::from(scenario.membership.total());
     t!(
         "Each process waits for only {some} of {all} reports, because the rest may have crashed. \
          Processes can therefore see different reports, so a second phase asks whether any saw a \

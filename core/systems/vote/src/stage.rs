@@ -41,7 +41,7 @@ const HUES: &[Hue] = &[Hue::BLUE, Hue::ORANGE, Hue::BLUE, Hue::ORANGE, Hue::SLAT
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-slow-links"),
     speed: Some(8.0),
-    still_ms: 54,
+    thumbnail_ms: 54,
     panel: Panel::Chart(0),
     settings: &["voters", "coin", "latency", "starts"],
 };
@@ -54,7 +54,7 @@ impl Voter {
 
     /// How many reports or proposals it waits for, its own included.
     fn quorum(&self) -> u32 {
-        u32::from(self.context.cast.total()) - self.context.settings.f
+        u32::from(self.context.membership.total()) - self.context.settings.f
     }
 
     /// The tally of reports or proposals in this process's latest round. While that is empty,
@@ -215,7 +215,7 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             let what = t!(
                 "{text} from {sender}",
                 text,
-                sender = voter.context.cast.name(sender)
+                sender = voter.context.membership.name(sender)
             );
             let cell = Cell {
                 key: Some(sender.0.into()),
@@ -227,7 +227,8 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     let (some, all) = (tally.total(), needed);
     let missing = Cell::new(" ", Hue::SLATE, Fill::Empty, t!("nothing").into());
     cells.resize(cells.len().max(needed as usize), missing);
-    let majority = |senders: &Voters| 2 * senders.count() > u32::from(voter.context.cast.total());
+    let majority =
+        |senders: &Voters| 2 * senders.count() > u32::from(voter.context.membership.total());
     let (is_open, count) = (
         proposes && voter.decided.is_none(),
         voter.context.settings.f + 1,

@@ -23,7 +23,7 @@ fn ours() -> u64 {
     );
     let scenario = Scenario::parse(&text).expect("a valid scenario");
     let mut world = open(&scenario);
-    while world.sketch(NodeId(scenario.servers())).done < REQUESTS {
+    while world.summary(NodeId(scenario.servers())).done < REQUESTS {
         world.run_until(Time::NEVER, 1 << 12);
     }
     world.stats().total_sent()

@@ -48,7 +48,7 @@ impl Cluster {
 
     /// Applies a timeout, delivery or restart from our run to the crate's server.
     fn replay(&mut self, event: &Event, responds: bool, world: &dyn World) {
-        match &event.what {
+        match &event.kind {
             EventKind::TimerFired { timer: "election" } => {
                 self.servers[event.node.index()].campaign();
             }
@@ -59,7 +59,7 @@ impl Cluster {
                     self.servers[to].deliver(message, *is_pipelined, &mut self.held[to], responds);
                 }
             }
-            EventKind::Ordered(index) => {
+            EventKind::ActionStarted(index) => {
                 let action = &world.scenario().script[*index as usize];
                 if let ("restart", Some(node)) = (action.fault.name, action.args.node("node")) {
                     self.servers[node.index()].restart();
@@ -78,7 +78,7 @@ impl Cluster {
             to,
             label,
             ..
-        } = &event.what
+        } = &event.kind
         else {
             return Ok(());
         };
@@ -114,13 +114,13 @@ fn reaches(to: &Recipients, server: NodeId, from: NodeId) -> bool {
 
 /// The state of one of our servers.
 fn state(world: &dyn World, server: NodeId) -> State {
-    let details = world.portrait(server);
+    let details = world.details(server);
     let log = details.log.iter();
     State {
-        term: details.sketch.round.into(),
+        term: details.summary.round.into(),
         vote: details.fact("voted for").unwrap_or_default().into(),
-        is_leader: details.sketch.leads,
-        commit: details.sketch.done,
+        is_leader: details.summary.leads,
+        commit: details.summary.done,
         log: log
             .map(|cell| (cell.round.into(), cell.value.clone().unwrap_or_default()))
             .collect(),
@@ -139,7 +139,7 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         seen += events.len();
         let responds = events
             .iter()
-            .any(|it| matches!(it.what, EventKind::Sent { .. }));
+            .any(|it| matches!(it.kind, EventKind::Sent { .. }));
         for event in events {
             cluster.replay(event, responds, world);
         }

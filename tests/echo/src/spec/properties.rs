@@ -12,7 +12,7 @@ const TRUE_ECHO: Property = Property::builder("true-echo")
     .description("A client accepts only the value that it sent.")
     .source("RFC 862")
     .severity(8)
-    .guarantee(|assumptions| match assumptions.liars {
+    .guarantee(|assumptions| match assumptions.active_byzantine {
         0 => Guarantee::Promised,
         _ => Guarantee::NotNow("A Byzantine server may send the first echo.".into()),
     })
@@ -39,7 +39,7 @@ impl Checker for TrueEcho {
                 values: vec![op.to_string()],
                 says: format!(
                     "{} accepted a wrong echo for {op}",
-                    context.cast.name(op.client)
+                    context.membership.name(op.client)
                 ),
             });
         }

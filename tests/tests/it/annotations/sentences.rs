@@ -17,7 +17,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 fn narrate(names: &[&str], nodes: impl IntoIterator<Item = u16>) -> String {
-    let membership = Scenario::default().cast.with(0, 10).named(names);
+    let membership = Scenario::default().membership.with(0, 10).named(names);
     let nodes = Vec::from_iter(nodes.into_iter().map(NodeId));
     let fields = Fields::new(&membership).nodes("who", &nodes);
     say("{Who} {who:agrees|agree}[ with {peer}].", &fields).text
@@ -64,7 +64,7 @@ fn texts(world: &dyn World) -> String {
             Source::Picked(plot) => plot(world, Pick::default()),
             Source::Sweep(_) => continue,
         };
-        all.push(format!("{} {:?}", plot.says, plot.table()));
+        all.push(format!("{} {:?}", plot.caption, plot.table()));
     }
     let witnesses = world.properties().iter().flat_map(|one| &one.witnesses);
     all.extend(witnesses.map(|witness| witness.says.clone()));
@@ -79,9 +79,9 @@ fn no_text_calls_a_named_node_by_its_number() {
     let mut found = BTreeSet::new();
     for preset in sample::presets() {
         let mut scenario = preset.scenario();
-        let plain = scenario.cast;
+        let plain = scenario.membership;
         let names = Vec::from_iter((0..plain.total()).map(|node| format!("host_{node}")));
-        scenario.cast = plain.named(&Vec::from_iter(names.iter().map(String::as_str)));
+        scenario.membership = plain.named(&Vec::from_iter(names.iter().map(String::as_str)));
         let texts = texts(&*beginning(&scenario, Time::NEVER));
         for node in (0..plain.total().min(12)).map(NodeId) {
             let mut numbered = vec![format!("{} {node}", plain.role(node).noun())];

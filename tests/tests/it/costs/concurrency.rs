@@ -45,7 +45,7 @@ fn every_request_is_answered_once_despite_losses_and_restarts() {
         let all = Vec::from_iter(issued_requests(&*world).take(20));
         let open = |at| {
             all.iter()
-                .filter(|it| it.at <= at && at < it.answered.unwrap().0)
+                .filter(|it| it.at <= at && at < it.response.unwrap().0)
                 .count()
         };
         assert_eq!(

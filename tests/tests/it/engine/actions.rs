@@ -20,8 +20,8 @@ fn after(script: &[Value]) -> (Network, Vec<NodeAction>) {
         let entry = action_from_value(entry, &scenario, "").unwrap();
         let scope = Scope {
             args: &entry.args,
-            order: index as u32,
-            cast: &Membership::with_default_counts(systems::first().roles),
+            action_index: index as u32,
+            membership: &Membership::with_default_counts(systems::first().roles),
             now: Time::ZERO,
             spec: systems::first(),
         };
@@ -155,7 +155,7 @@ fn every_lasting_fault_can_be_lifted_and_healed() {
     ];
     let lasting = actions::ALL
         .iter()
-        .filter(|fault| fault.lasts && (fault.fits)(systems::first()));
+        .filter(|fault| fault.has_duration && (fault.applies_to)(systems::first()));
     for fault in lasting {
         assert!(
             script.iter().any(|entry| entry["do"] == fault.name),
@@ -172,7 +172,7 @@ fn every_lasting_fault_can_be_lifted_and_healed() {
     let (mut network, actions) = after(&script);
     assert!(matches!(
         actions.as_slice(),
-        [NodeAction::Wear { order: 14, .. }]
+        [NodeAction::RandomCrashes { action: 14, .. }]
     ));
     assert_eq!(
         network.clone().heal(Time::ZERO),
@@ -258,9 +258,9 @@ fn behaviours_become_byzantine_plans() {
         assert_eq!(acts(lie), Some((ByzantineAct::Lie(lie), u64::MAX)));
     }
     let two_faced = json!({ "do": "corrupt", "node": 0, "behaviour": "two-faced" });
-    assert_eq!(plan(two_faced).camps, Some(Vec::new()));
+    assert_eq!(plan(two_faced).groups, Some(Vec::new()));
     let alarm = json!({ "do": "corrupt", "node": 0, "behaviour": "false-view-change" });
-    assert_eq!(plan(alarm).provoke, Some(Span::from_ms(500)));
+    assert_eq!(plan(alarm).disruption_period, Some(Span::from_ms(500)));
 }
 
 #[test]
@@ -270,7 +270,7 @@ fn tampering_can_match_a_message_by_its_fields() {
         let fields = entry.as_object_mut().unwrap();
         fields.extend(more.as_object().unwrap().clone());
         match action(entry) {
-            NodeAction::Tamper { like, .. } => like,
+            NodeAction::Tamper { pattern: like, .. } => like,
             action => panic!("{action:?}"),
         }
     };

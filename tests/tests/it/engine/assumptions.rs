@@ -27,7 +27,7 @@ fn byzantine(behaviour: &str, nodes: &[u16]) -> Vec<Value> {
 #[test]
 fn a_fault_free_run_has_all_guarantees() {
     let assumed = assumptions(&json!({}), 100);
-    assert_eq!(assumed.progress(), LivenessExpectation::Promised);
+    assert_eq!(assumed.progress(), LivenessExpectation::Guaranteed);
     assert_eq!(warnings(&assumed), "");
 }
 
@@ -37,33 +37,33 @@ fn liveness_is_not_guaranteed_without_a_connected_quorum() {
         "until_ms": 150 }] });
     assert_eq!(
         assumptions(&cut, 40).progress(),
-        LivenessExpectation::Promised
+        LivenessExpectation::Guaranteed
     );
     let during = assumptions(&cut, 100);
     assert_eq!(
-        (during.progress(), during.together),
-        (LivenessExpectation::NotWhileCut, 2)
+        (during.progress(), during.largest_connected),
+        (LivenessExpectation::NotWhilePartitioned, 2)
     );
     assert!(warnings(&during).contains("No quorum of 3 is fully connected"));
     assert_eq!(
         assumptions(&cut, 200).progress(),
-        LivenessExpectation::Promised
+        LivenessExpectation::Guaranteed
     );
     let lost = json!({ "script": [{ "at_ms": 50, "do": "omit" }] });
     assert_eq!(
         assumptions(&lost, 100).progress(),
-        LivenessExpectation::NotWhileCut
+        LivenessExpectation::NotWhilePartitioned
     );
     let minority = json!({ "script": [{ "at_ms": 50, "do": "partition",
         "groups": [[0, 1, 2], [3]] }] });
     assert_eq!(
         assumptions(&minority, 100).progress(),
-        LivenessExpectation::Promised
+        LivenessExpectation::Guaranteed
     );
     // A node in neither group reaches both sides, but there is still no fully connected quorum.
     let bridge = json!({ "nodes": 5, "script": [{ "at_ms": 50, "do": "partition",
         "groups": [[0, 1], [2, 3]] }] });
-    assert_eq!(assumptions(&bridge, 100).together, 3);
+    assert_eq!(assumptions(&bridge, 100).largest_connected, 3);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn warnings_distinguish_small_quorums_byzantine_nodes_and_state_loss() {
         |node: u16| json!({ "at_ms": 50, "do": "restart", "node": node, "keeps": "nothing" });
     let script: Vec<Value> = (0..4).map(forget).collect();
     let all = assumptions(&json!({ "script": script }), 100);
-    assert_eq!((all.liars, all.forgetful), (0, 4));
+    assert_eq!((all.active_byzantine, all.state_loss_count), (0, 4));
     assert!(warnings(&all).starts_with("With 4 replicas out of 4 having lost persistent state"));
 }
 
@@ -109,7 +109,7 @@ fn systems_without_quorums_get_no_quorum_warnings() {
     let scenario = Scenario::parse(&json!({ "script": script }).to_string()).expect("a scenario");
     let mut assumptions = FaultAssumptions::with_byzantine(&scenario, 4);
     assert_ne!(assumptions.warnings(), [""; 0]);
-    assumptions.by_votes = false;
+    assumptions.uses_quorums = false;
     assert_eq!(assumptions.warnings(), [""; 0]);
     assert!(
         assumptions.agreement().is_guaranteed() && assumptions.liveness_guarantee().is_guaranteed()

@@ -9,8 +9,11 @@ use quorumscope_core::engine::world::open;
 
 /// Whether a node takes part in the event.
 fn at_node(what: &EventKind) -> bool {
-    use EventKind::{Broken, Dropped, Lifted, Ordered};
-    !matches!(what, Dropped(..) | Ordered(_) | Lifted(_) | Broken { .. })
+    use EventKind::{ActionEnded, ActionStarted, Dropped, Violated};
+    !matches!(
+        what,
+        Dropped(..) | ActionStarted(_) | ActionEnded(_) | Violated { .. }
+    )
 }
 
 /// The vector clock of each event: how many events of each node it knows of.
@@ -19,8 +22,8 @@ fn vectors(events: &[Event], nodes: usize) -> Vec<Vec<usize>> {
     let mut all: Vec<Vec<usize>> = Vec::new();
     for event in events {
         let own = event.node.index();
-        if at_node(&event.what) {
-            if matches!(event.what, EventKind::Delivered(_)) {
+        if at_node(&event.kind) {
+            if matches!(event.kind, EventKind::Delivered(_)) {
                 let sent = &all[event.cause as usize];
                 let known = now[own].iter().zip(sent);
                 now[own] = known.map(|(one, other)| *one.max(other)).collect();
@@ -46,11 +49,11 @@ fn causal_cones_match_vector_clocks() {
     };
     for (at, event) in events.iter().enumerate().step_by(7) {
         let Some(cone) = cone(events, event.id, nodes) else {
-            assert!(!at_node(&event.what));
+            assert!(!at_node(&event.kind));
             continue;
         };
         for (other, one) in events.iter().enumerate() {
-            if other == at || !at_node(&one.what) {
+            if other == at || !at_node(&one.kind) {
                 continue;
             }
             let side = match (before(other, at), before(at, other)) {

@@ -12,7 +12,7 @@ fn a_limited_log_holds_the_latest_events_after_rewinds_and_forks() {
         let open = |limit| {
             let mut world = world::open(&Scenario::of(spec));
             world.record(true);
-            world.remember(limit);
+            world.set_event_limit(limit);
             world
         };
         let mut complete = open(usize::MAX);

@@ -18,7 +18,7 @@ fn size(scenario: &Scenario) -> Forecast {
     }
     Forecast {
         events: world.events(),
-        under_way: peak as u64,
+        in_flight: peak as u64,
     }
 }
 
@@ -46,7 +46,7 @@ fn forecasts_are_close_to_measured_sizes() {
             "{document}: {estimate:?}, {real:?}"
         );
         assert!(
-            near(estimate.under_way, real.under_way),
+            near(estimate.in_flight, real.in_flight),
             "{document}: {estimate:?}, {real:?}"
         );
     }

@@ -27,7 +27,7 @@ fn derived_timestamps_match_those_of_the_nodes() {
     stamps.update(&events[..20], world.nodes());
     stamps.update(events, world.nodes());
     for node in (0..world.nodes() as u16).map(NodeId) {
-        let own = world.portrait(node).log;
+        let own = world.details(node).log;
         let found = stamps.within(node, Time::ZERO, Time::NEVER);
         assert_eq!(own.len(), found.len());
         for (cell, stamp) in own.iter().zip(found) {
@@ -50,7 +50,7 @@ fn a_receive_has_a_higher_timestamp_than_its_send() {
     stamps.update(events, world.nodes());
     assert!(stamps.is_complete());
     for event in events {
-        if let EventKind::Delivered(transit) = &event.what {
+        if let EventKind::Delivered(transit) = &event.kind {
             let sent = stamps.number(transit.from, event.cause);
             assert!(sent < stamps.number(event.node, event.id));
         }

@@ -28,12 +28,12 @@ fn verb_and_key_are_those_issued_and_each_write_has_its_own_value() {
                  "workload": { "requests": 12, "keys": 5, "reads_per_mille": 500 } }"#);
     let names = Operations::of(world.as_ref());
     let (mut writes, mut values, mut results) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
-    for asked in world.event_log().asked.iter().flatten() {
+    for asked in world.event_log().requests.iter().flatten() {
         let (op, key) = (asked.op, key_name(asked.op.key));
         let name = names.resolve(&op.to_string());
         if op.read {
             assert_eq!(name, format!("get {key}"));
-            results.extend(asked.answered.and_then(|(_, read)| names.result(op, read)));
+            results.extend(asked.response.and_then(|(_, read)| names.result(op, read)));
         } else {
             let value = names.value(op.client, op.number);
             assert_eq!(name, format!("put {key} = {value}"));

@@ -31,19 +31,19 @@ fn play(document: Value, script: &Value) -> Box<dyn World> {
 
 fn terms(world: &dyn World) -> Vec<u32> {
     let servers = (0..world.scenario().servers()).map(NodeId);
-    servers.map(|node| world.sketch(node).round).collect()
+    servers.map(|node| world.summary(node).round).collect()
 }
 
 fn is_step(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Delivered(_)
             | EventKind::Sent { .. }
             | EventKind::TimerSet { .. }
             | EventKind::TimerFired { .. }
             | EventKind::WorkDone { .. }
-            | EventKind::Asked { .. }
-            | EventKind::Because(..)
+            | EventKind::Requested { .. }
+            | EventKind::RuleApplied(..)
             | EventKind::Claimed(_)
     )
 }
@@ -88,7 +88,7 @@ fn every_node_resumes_in_the_order_that_its_pause_names() {
             assert_guarantees_kept(&*world);
             let own = world.event_log().events.iter();
             let mut own = own.filter(|event| event.node == node && event.at == until);
-            own.find_map(|event| match event.what {
+            own.find_map(|event| match event.kind {
                 EventKind::TimerFired { .. } => Some(true),
                 EventKind::Delivered(_) => Some(false),
                 _ => None,
@@ -129,7 +129,7 @@ fn a_node_that_was_taken_for_dead_carries_on() {
     for script in stops(&json!(1), 2000, 2500) {
         let world = play(json!({ "protocol": "detector" }), &script);
         let mut events = world.event_log().events.iter();
-        let is_sent = |event: &Event| matches!(event.what, EventKind::Sent { .. });
+        let is_sent = |event: &Event| matches!(event.kind, EventKind::Sent { .. });
         let last = events.rfind(|event| event.node == NodeId(1) && is_sent(event));
         assert!(last.unwrap().at > Time(19_000_000), "{script}");
         assert_eq!(broken(&*world), ["accuracy"], "{script}");
@@ -143,7 +143,7 @@ fn a_timer_expires_when_its_own_clock_has_run_for_its_length() {
         let world = play(document, &script);
         let own = world.event_log().events.iter();
         let own = own.filter(|event| event.node == NodeId(1));
-        let sent = own.filter(|event| matches!(event.what, EventKind::Sent { .. }));
+        let sent = own.filter(|event| matches!(event.kind, EventKind::Sent { .. }));
         let mut times = Vec::from_iter(sent.map(|event| event.at.0));
         times.dedup();
         times
@@ -168,7 +168,7 @@ fn busy_nodes() -> Vec<(Scenario, NodeId, Time)> {
     for spec in systems::known() {
         let scenario = Scenario::of(spec);
         let world = recorded(&scenario);
-        for (_, role) in scenario.cast.role_ranges() {
+        for (_, role) in scenario.membership.role_ranges() {
             let node = NodeId(role.start);
             let own = world.event_log().events.iter();
             let steps = Vec::from_iter(own.filter(|event| event.node == node && is_step(event)));
@@ -232,8 +232,8 @@ fn work_stands_still_in_a_pause() {
             "latency": { "model": "constant", "ms": 1 }, "settings": { "policy": "by-name" },
             "workload": { "requests": 0 } });
         let world = play(document, &script);
-        let request = world.event_log().asked[1][0];
-        request.answered.unwrap().0.since(request.at).ms()
+        let request = world.event_log().requests[1][0];
+        request.response.unwrap().0.since(request.at).ms()
     };
     let request = json!({ "do": "request", "work_ms": 100 });
     let pause = json!({ "do": "pause", "node": 0, "at_ms": 50, "until_ms": 120 });

@@ -38,12 +38,12 @@ fn the_caption_of_a_finished_run_has_its_mean_rates() {
     world.run_until(Time(8_000_000), u64::MAX);
     assert!(
         plot(world.as_ref())
-            .says
+            .caption
             .starts_with("Latest rates per second: offered 0,")
     );
     world.run_until(Time::NEVER, u64::MAX);
     assert_eq!(
-        plot(world.as_ref()).says,
+        plot(world.as_ref()).caption,
         "Mean rates per second over the whole run: offered 40, work done 20, goodput 20."
     );
 }

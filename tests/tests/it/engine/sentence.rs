@@ -77,8 +77,8 @@ fn only_lasting_faults_have_an_end_sentence() {
         "The partition ends: replicas 0 and 1 | replicas 2 and 3."
     );
     for fault in actions::ALL {
-        let ends = (fault.ends)(&Args::default());
-        assert_eq!(fault.lasts, !ends.is_empty(), "{}", fault.name);
+        let ends = (fault.end_template)(&Args::default());
+        assert_eq!(fault.has_duration, !ends.is_empty(), "{}", fault.name);
     }
 }
 
@@ -117,11 +117,12 @@ fn the_settings_of_a_behaviour_follow_in_brackets() {
 fn templates_use_only_their_faults_fields() {
     let more = ["kind", "about", "settings", "from"];
     for fault in actions::ALL {
-        for words in [fault.tells, fault.ends].map(|words| words(&Args::default())) {
+        for words in [fault.start_template, fault.end_template].map(|words| words(&Args::default()))
+        {
             for field in words.split('{').skip(1) {
                 let name = field.split(['}', '|', ':']).next().unwrap();
                 let name = name.trim_start_matches('?').to_ascii_lowercase();
-                let parameters = fault.knobs.iter().map(|parameter| parameter.name);
+                let parameters = fault.parameters.iter().map(|parameter| parameter.name);
                 let known = parameters.chain(more).any(|known| known == name);
                 assert!(known, "{}: {name}", fault.name);
             }
@@ -305,7 +306,7 @@ fn describe_in_any_system(action: &Json) -> String {
         assert!(
             !quorumscope_core::systems::known()
                 .iter()
-                .any(|spec| (fault.fits)(spec)),
+                .any(|spec| (fault.applies_to)(spec)),
             "{action}"
         );
         String::new()
@@ -332,7 +333,7 @@ fn each_parameter_of_each_fault_shows_in_its_sentence() {
         }
     }
     for fault in actions::ALL {
-        for parameter in fault.knobs {
+        for parameter in fault.parameters {
             let is_covered = seen
                 .iter()
                 .any(|(name, of)| name == fault.name && of == parameter.name);

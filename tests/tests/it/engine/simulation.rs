@@ -18,7 +18,7 @@ fn a_multicast_can_be_paused_and_restored_after_each_copy() {
     loop {
         let (mut in_flight, now) = (0, world.now());
         world.some_in_flight(0, &mut |copy| {
-            assert!(copy.lands >= now && copy.transit.to != copy.transit.from);
+            assert!(copy.arrives_at >= now && copy.transit.to != copy.transit.from);
             in_flight += 1;
         });
         assert_eq!(in_flight, world.in_flight_count(), "after {steps} steps");

@@ -11,7 +11,7 @@ fn arrivals(document: &Value, script: Value) -> Vec<u64> {
     let mut document = document.clone();
     document["script"] = script;
     let world = run(&read(&document));
-    let requests = world.event_log().asked.iter().flatten();
+    let requests = world.event_log().requests.iter().flatten();
     requests.map(|it| it.at.0).collect()
 }
 

@@ -236,7 +236,7 @@ fn only_responses_in_the_time_range_have_rows_and_their_paths_are_whole() {
 fn eviction_removes_a_path_or_leaves_it_unchanged() {
     let full = run(&json!({ "workload": { "requests": 20, "gap_ms": 0 } }));
     let mut short = recorded(full.scenario());
-    short.remember(500);
+    short.set_event_limit(500);
     let paths = |world: &dyn World| {
         let paths = Paths::between(world, Time::ZERO, Time::NEVER);
         Vec::from_iter(issued_requests(world).filter_map(|it| paths.of(it)))
@@ -256,15 +256,15 @@ fn is_recorded(world: &dyn World, segment: &Segment) -> bool {
         .filter(|it| it.node == segment.nodes[1]);
     match (segment.kind, segment.subject) {
         (_, Subject::Message(transit, id)) => log.event(id).is_some_and(|it| {
-            it.what == EventKind::Delivered(transit)
+            it.kind == EventKind::Delivered(transit)
                 && transit.sent <= segment.from
                 && segment.to <= it.at
         }),
         (SegmentKind::Timer, Subject::Timer(timer)) => {
-            ends.any(|it| it.what == EventKind::TimerFired { timer })
+            ends.any(|it| it.kind == EventKind::TimerFired { timer })
         }
         (SegmentKind::Processing, Subject::Work(piece)) => {
-            ends.any(|it| it.what == EventKind::WorkDone { piece })
+            ends.any(|it| it.kind == EventKind::WorkDone { piece })
         }
         (SegmentKind::Queue, Subject::Work(_) | Subject::Turn) => ends.next().is_some(),
         (SegmentKind::Timer, Subject::Action) => !world.scenario().script.is_empty(),
@@ -292,7 +292,7 @@ fn assert_covered(scenario: &Scenario) -> usize {
             );
             end = segment.to;
         }
-        let response = record.answered.map(|it| it.0);
+        let response = record.response.map(|it| it.0);
         assert_eq!(path.as_ref().map(|_| end), response, "{}", context());
         // The page indexes only the time of one request.
         if let Some(at) = response.filter(|_| count < 10) {

@@ -20,7 +20,7 @@ type Deliveries = BTreeMap<(NodeId, NodeId), Vec<(MessageId, Time)>>;
 fn deliveries(world: &dyn World) -> Deliveries {
     let mut all = Deliveries::new();
     for event in &world.event_log().events {
-        if let EventKind::Delivered(transit) = &event.what {
+        if let EventKind::Delivered(transit) = &event.kind {
             let channel = all.entry((transit.from, transit.to)).or_default();
             channel.push((transit.message, event.at));
         }
@@ -137,7 +137,7 @@ fn every_system_delivers_in_send_order_and_no_message_is_stuck_after_the_faults(
                 prop_assert!(is_ordered, "{:?} in {}", channel, document);
             }
             let mut arrivals = Vec::new();
-            world.in_flight(&mut |flight| arrivals.push(flight.lands));
+            world.in_flight(&mut |flight| arrivals.push(flight.arrives_at));
             prop_assert_eq!(arrivals.len(), world.in_flight_count(), "{}", document);
             let is_healed = world.ended() || world.now() > Time(HEALED_MS * 1000);
             prop_assert!(

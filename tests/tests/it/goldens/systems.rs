@@ -40,7 +40,7 @@ fn reason(world: &dyn World) -> Vec<String> {
 
 fn slowest_path(world: &dyn World) -> Vec<String> {
     let has_paths = export::supports(world.scenario().spec, "critical-path-csv");
-    let answered = issued_requests(world).filter_map(|it| Some((it, it.answered?.0)));
+    let answered = issued_requests(world).filter_map(|it| Some((it, it.response?.0)));
     let slowest = answered.min_by_key(|(it, end)| Reverse(end.since(it.at)));
     let Some((record, end)) = slowest.filter(|_| has_paths) else {
         return Vec::new();
@@ -49,7 +49,7 @@ fn slowest_path(world: &dyn World) -> Vec<String> {
     let mut lines = vec![format!(
         "slowest path: request {} of {}, {} ms from {} ms",
         record.op.number,
-        world.scenario().cast.short(record.op.client),
+        world.scenario().membership.short(record.op.client),
         end.since(record.at).ms(),
         record.at.ms()
     )];
@@ -96,7 +96,7 @@ pub(crate) fn subject(world: &dyn World, segment: &Segment) -> &'static str {
 }
 
 fn segment(world: &dyn World, segment: &Segment) -> String {
-    let name = |node: &NodeId| world.scenario().cast.short(*node);
+    let name = |node: &NodeId| world.scenario().membership.short(*node);
     let subject = subject(world, segment);
     let place = match &segment.nodes {
         [from, to] if from == to => format!("at {}", name(to)),

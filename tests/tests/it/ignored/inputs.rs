@@ -31,8 +31,12 @@ enum Place {
 /// The default settings, and then each other value of each choice and flag.
 pub(super) fn variants_of(spec: &'static Spec) -> Vec<(&'static str, Value)> {
     let (mut all, defaults) = (vec![("", Value::Null)], Scenario::of(spec).to_value());
-    for setting in spec.knobs.iter().filter(|it| it.breaks.is_empty()) {
-        let values = match setting.takes {
+    for setting in spec
+        .parameters
+        .iter()
+        .filter(|it| it.voids_guarantees.is_empty())
+    {
+        let values = match setting.value_type {
             ParameterType::Flag => vec![json!(false), json!(true)],
             ParameterType::Choice(names) => names.iter().map(|it| json!(it)).collect(),
             ParameterType::Number { min, max } if max == min + 1 => vec![json!(min), json!(max)],
@@ -49,7 +53,7 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
     let mut all = Vec::new();
     let mut add = |place, parameter: Option<&'static Parameter>| {
         let choices = match parameter.filter(|it| it.name == removable::SETTING) {
-            Some(rules) => spec.names(rules.takes).into_iter().map(Some).collect(),
+            Some(rules) => spec.names(rules.value_type).into_iter().map(Some).collect(),
             None => vec![None],
         };
         all.extend(choices.into_iter().map(|choice| Input {
@@ -59,7 +63,7 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
             choice,
         }));
     };
-    for (section, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+    for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         // A demo acts on the page, whose tests hold it to that.
         for parameter in parameters.iter().filter(|it| it.name != demo::SETTING) {
             add(Place::Section(section), Some(parameter));
@@ -67,24 +71,25 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
     }
     for fault in actions::of(spec) {
         if fault
-            .knobs
+            .parameters
             .iter()
-            .any(|it| it.takes == ParameterType::Behaviour)
+            .any(|it| it.value_type == ParameterType::Behaviour)
         {
             for &behaviour in spec.behaviours {
                 let place = Place::Action(fault, Some(behaviour));
                 add(place, None);
                 // These select among a node's messages, and the run warns if none is left.
                 let arguments = behaviour
-                    .knobs
+                    .parameters
                     .iter()
                     .filter(|it| !matches!(it.name, "kinds" | "to" | "per_mille"));
                 arguments.for_each(|it| add(place, Some(it)));
             }
         } else if is_up_to_the_system(fault, spec) {
-            let arguments = fault.knobs.iter();
+            let arguments = fault.parameters.iter();
             let arguments = arguments.filter(|it| it.name != "old_messages");
-            for argument in arguments.filter(|it| !matches!(it.takes, ParameterType::Node(_))) {
+            for argument in arguments.filter(|it| !matches!(it.value_type, ParameterType::Node(_)))
+            {
                 add(Place::Action(fault, None), Some(argument));
             }
         }
@@ -117,7 +122,7 @@ impl Input {
     pub(super) fn choice_in(&self, scenario: &Scenario) -> Option<String> {
         let parameter = self.parameter.filter(|_| self.is_of_action())?;
         let is_choice = matches!(
-            parameter.takes,
+            parameter.value_type,
             ParameterType::Choice([_, ..]) | ParameterType::Disk
         );
         let value = scenario.script.last()?.args.name(parameter.name);
@@ -206,11 +211,15 @@ impl Input {
 
     /// The action with its required arguments, at several nodes and times.
     fn actions(&self, fault: &Fault, behaviour: Option<&Behaviour>, of: &Scenario) -> Vec<Value> {
-        let own = behaviour.map_or(&[][..], |it| it.knobs);
+        let own = behaviour.map_or(&[][..], |it| it.parameters);
         let mut all = Vec::new();
         for (turn, at) in TIMES_MS.into_iter().cycle().take(6).enumerate() {
             let mut action = json!({ "do": fault.name, "at_ms": at });
-            let required = fault.knobs.iter().chain(own).filter(|it| it.is_required());
+            let required = fault
+                .parameters
+                .iter()
+                .chain(own)
+                .filter(|it| it.is_required());
             for (place, parameter) in required.enumerate() {
                 let values = self.samples(parameter, of);
                 let value = values.get((turn / 2 + place) % values.len().max(1));
@@ -234,9 +243,9 @@ impl Input {
             all.dedup();
             all
         };
-        match parameter.takes {
+        match parameter.value_type {
             ParameterType::Node(among) => {
-                let all: Vec<_> = of.cast.matching(among).map(|it| json!(it)).collect();
+                let all: Vec<_> = of.membership.matching(among).map(|it| json!(it)).collect();
                 let some = [all.first(), all.get(all.len() / 2), all.last(), all.get(1)];
                 some.into_iter().flatten().cloned().collect()
             }

@@ -53,14 +53,14 @@ pub(super) const LAWS: &[Law] = &[
         ],
         |said| {
             use DropReason::{Corruption, ReceiveBufferOverflow, RouterQueueOverflow};
-            let has_effect = said.run.events().iter().any(|event| match &event.what {
+            let has_effect = said.run.events().iter().any(|event| match &event.kind {
                 EventKind::Dropped(_, reason) => {
                     matches!(
                         reason,
                         RouterQueueOverflow | ReceiveBufferOverflow | Corruption
                     ) || said.says("no message")
                 }
-                EventKind::Delivered(transit) => transit.lie,
+                EventKind::Delivered(transit) => transit.forged,
                 _ => false,
             });
             !has_effect
@@ -89,11 +89,11 @@ pub(super) const LAWS: &[Law] = &[
             "new NameNode",
         ],
         |said| {
-            said.run.during(said.span()).any(|event| match &event.what {
+            said.run.during(said.span()).any(|event| match &event.kind {
                 EventKind::Claimed(Claim::Entered {
                     leader: Some(_), ..
                 }) => true,
-                EventKind::Because(rule, label) => {
+                EventKind::RuleApplied(rule, label) => {
                     rule.name == "take-over" || rule.name == "start-round" && label.view > 0
                 }
                 _ => false,
@@ -164,7 +164,7 @@ fn delays(said: &Statement<'_>) -> Vec<Span> {
     let answered = said
         .run
         .requests()
-        .filter(|request| request.answered.is_some());
+        .filter(|request| request.response.is_some());
     Vec::from_iter(
         answered
             .filter_map(|request| said.run.delay(request))

@@ -86,7 +86,7 @@ pub(super) const LIES: &[Law] = &[
         let askers = said
             .run
             .claims()
-            .filter(|(_, claim)| matches!(claim, Claim::GaveUp { .. }));
+            .filter(|(_, claim)| matches!(claim, Claim::RoundChangeRequested { .. }));
         let askers = Vec::from_iter(askers.map(|(event, _)| event.node));
         said.agrees("count", askers.len() as u64)
             && askers.iter().all(|node| said.nodes("who").contains(node))
@@ -303,7 +303,7 @@ fn lies_arrive(said: &Statement<'_>, kind: &str) -> bool {
         .run
         .delivered()
         .map(|(_, transit)| transit)
-        .filter(|transit| transit.lie && said.run.kind(transit) == kind);
+        .filter(|transit| transit.forged && said.run.kind(transit) == kind);
     let senders = Vec::from_iter(
         lies.filter(|transit| said.run.is_honest(transit.to))
             .map(|transit| transit.from),
@@ -319,7 +319,7 @@ fn behaves(said: &Statement<'_>, behaviour: &str) -> bool {
         .script
         .retain(|action| action.args.name("behaviour") != Some(behaviour));
     let traffic = |run: &Run| {
-        Vec::from_iter(run.events().iter().filter_map(|event| match event.what {
+        Vec::from_iter(run.events().iter().filter_map(|event| match event.kind {
             EventKind::Sent { label, .. } => Some((event.at, label.digest)),
             EventKind::Delivered(transit) => Some((event.at, transit.label.digest)),
             _ => None,

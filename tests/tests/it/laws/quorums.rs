@@ -59,13 +59,12 @@ pub(super) const LAWS: &[Law] = &[
     }),
     law(&["took over from {old}"], |said| {
         let took_office = |at: Time| {
-            said.run.during(at..=at).any(|event| match event.what {
+            said.run.during(at..=at).any(|event| match event.kind {
                 EventKind::Claimed(Claim::Entered { round, leader }) => {
                     said.agrees("round", round.into()) && leader == Some(said.node("new"))
                 }
-                EventKind::Claimed(Claim::Reached { label, .. }) | EventKind::Because(_, label) => {
-                    said.agrees("round", label.view.into())
-                }
+                EventKind::Claimed(Claim::Reached { label, .. })
+                | EventKind::RuleApplied(_, label) => said.agrees("round", label.view.into()),
                 _ => false,
             })
         };
@@ -99,7 +98,7 @@ pub(super) const LAWS: &[Law] = &[
                 .run
                 .events()
                 .iter()
-                .filter(|event| matches!(event.what, EventKind::TimerFired { .. }));
+                .filter(|event| matches!(event.kind, EventKind::TimerFired { .. }));
             let mut instants = Vec::from_iter(timeouts.map(|event| event.at));
             instants.retain(|at| {
                 said.run
@@ -202,7 +201,7 @@ fn askers(run: &Run) -> impl Iterator<Item = Option<NodeId>> {
 fn count(run: &Run, state: &State, asker: Option<NodeId>) -> (u64, u64) {
     let voters = run.voters();
     let collectors = match asker {
-        Some(proposer) if !run.scenario().cast.is_client(proposer) => vec![proposer],
+        Some(proposer) if !run.scenario().membership.is_client(proposer) => vec![proposer],
         _ => Vec::from_iter(
             voters
                 .iter()
@@ -288,8 +287,8 @@ fn leaders(run: &Run) -> Vec<(u32, Time, NodeId)> {
     let first = run
         .voters()
         .into_iter()
-        .find(|node| start.sketch(*node).leads);
-    let mut all = Vec::from_iter(first.map(|node| (start.sketch(node).round, Time::ZERO, node)));
+        .find(|node| start.summary(*node).leads);
+    let mut all = Vec::from_iter(first.map(|node| (start.summary(node).round, Time::ZERO, node)));
     let offices = match run.scenario().spec.name {
         "paxos" => {
             let ballots = run.reached("preparing");
@@ -346,11 +345,11 @@ pub(super) fn steps_down(said: &Statement<'_>) -> Option<Time> {
     let (old, round) = (said.node("old"), said.number("round") as u32);
     let (asking, _) = said.run.claims().find(|(event, claim)| {
         event.node == said.node("who")
-            && matches!(claim, Claim::GaveUp { round: asked, .. } if *asked == round)
+            && matches!(claim, Claim::RoundChangeRequested { round: asked, .. } if *asked == round)
     })?;
     let adoption = said.run.during(asking.at..).find(|event| {
         event.node == old
-            && matches!(event.what, EventKind::Because(_, label) if label.view == round)
+            && matches!(event.kind, EventKind::RuleApplied(_, label) if label.view == round)
     })?;
     let mut all = leaders(said.run).into_iter();
     let (led, _, latest) = all.rfind(|(_, at, _)| *at <= adoption.at)?;
@@ -364,14 +363,14 @@ fn changes(run: &Run) -> u64 {
         let mut timeouts = run.uses("time-out");
         timeouts.any(|(timeout, label)| timeout.id == event.cause && label.view == round)
     };
-    let mut rounds = Vec::from_iter(run.events().iter().filter_map(|event| match event.what {
-        EventKind::Claimed(Claim::GaveUp { round, .. })
+    let mut rounds = Vec::from_iter(run.events().iter().filter_map(|event| match event.kind {
+        EventKind::Claimed(Claim::RoundChangeRequested { round, .. })
             if run.is_honest(event.node) && !is_current(event, round) =>
         {
             Some((0, round))
         }
-        EventKind::Because(rule, label) if rule.name == "retry" => Some((0, label.view)),
-        EventKind::Because(rule, label) if rule.name == "start-round" && label.view > 0 => {
+        EventKind::RuleApplied(rule, label) if rule.name == "retry" => Some((0, label.view)),
+        EventKind::RuleApplied(rule, label) if rule.name == "start-round" && label.view > 0 => {
             Some((label.sequence, label.view))
         }
         _ => None,
@@ -388,11 +387,11 @@ fn a_timer_expired_on_a_working_leader(said: &Statement<'_>) -> bool {
         .run
         .events()
         .iter()
-        .any(|event| matches!(event.what, EventKind::Dropped(..)));
+        .any(|event| matches!(event.kind, EventKind::Dropped(..)));
     let own = || said.run.events().iter().filter(|event| event.node == who);
-    let has_expired = own().any(|event| match event.what {
+    let has_expired = own().any(|event| match event.kind {
         EventKind::TimerSet { timer, until } if said.is_span("timeout", until.since(event.at)) => {
-            own().any(|later| later.at == until && later.what == EventKind::TimerFired { timer })
+            own().any(|later| later.at == until && later.kind == EventKind::TimerFired { timer })
                 && can_lead(said.run, said.run.state(until), leader)
         }
         _ => false,
@@ -410,7 +409,7 @@ pub(super) fn is_replaced_while_up(run: &Run, old: NodeId) -> bool {
 fn has_lost_a_proposal(run: &Run, leader: NodeId, at: Time) -> bool {
     let spec = run.scenario().spec;
     run.during(..at).any(|event| {
-        let EventKind::Dropped(lost, _) = &event.what else {
+        let EventKind::Dropped(lost, _) = &event.kind else {
             return false;
         };
         let kind = run.world.kinds()[usize::from(lost.kind)].name;
@@ -418,7 +417,7 @@ fn has_lost_a_proposal(run: &Run, leader: NodeId, at: Time) -> bool {
             (other.from, other.kind, other.sent) == (lost.from, lost.kind, lost.sent)
         });
         lost.from == leader
-            && spec.path.get(1) == Some(&kind)
+            && spec.normal_path.get(1) == Some(&kind)
             && copies.all(|(_, copy)| copy.to == leader)
     })
 }

@@ -103,17 +103,17 @@ pub(super) const LAWS: &[Law] = &[
         let is_ordered = |at: Time| {
             said.run
                 .during(at..=at)
-                .any(|event| matches!(event.what, EventKind::Ordered(_)))
+                .any(|event| matches!(event.kind, EventKind::ActionStarted(_)))
         };
-        let alarms = said.run.scenario().spec.alarms;
+        let alarms = said.run.scenario().spec.timeouts;
         said.run.events().iter().all(|event| {
-            !matches!(event.what, EventKind::TimerFired { timer } if alarms.contains(&timer))
+            !matches!(event.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))
                 || is_ordered(event.at)
         })
     }),
     law(&["done before any fault"], |said| {
         let results = |run: &Run| {
-            let responses = Vec::from_iter(run.requests().map(|request| request.answered));
+            let responses = Vec::from_iter(run.requests().map(|request| request.response));
             (responses, run.decisions().next().map(|event| event.at))
         };
         said.run.is_done() && results(said.run) == results(said.run.baseline())
@@ -121,8 +121,8 @@ pub(super) const LAWS: &[Law] = &[
     law(&["but never deviated"], |said| {
         let who = said.nodes("who");
         who.iter().all(|node| !said.run.is_honest(*node))
-            && !said.run.events().iter().any(|event| match &event.what {
-                EventKind::Delivered(transit) => transit.lie && who.contains(&transit.from),
+            && !said.run.events().iter().any(|event| match &event.kind {
+                EventKind::Delivered(transit) => transit.forged && who.contains(&transit.from),
                 EventKind::Dropped(transit, DropReason::Withheld) => who.contains(&transit.from),
                 _ => false,
             })
@@ -319,9 +319,9 @@ fn an_idle_fault_hides_a_violation(said: &Statement<'_>) -> bool {
 }
 
 fn has_alarm(run: &Run) -> bool {
-    let alarms = run.scenario().spec.alarms;
+    let alarms = run.scenario().spec.timeouts;
     (run.events().iter()).any(
-        |event| matches!(event.what, EventKind::TimerFired { timer } if alarms.contains(&timer)),
+        |event| matches!(event.kind, EventKind::TimerFired { timer } if alarms.contains(&timer)),
     )
 }
 
@@ -338,7 +338,7 @@ fn a_timeout_is_below_the_round_trip(said: &Statement<'_>) -> bool {
         let mut is_short = false;
         for setting in scenario
             .spec
-            .knobs
+            .parameters
             .iter()
             .filter(|setting| setting.title.contains("imeout") || setting.name == "probe_ms")
         {
@@ -402,7 +402,7 @@ fn gains(said: &Statement<'_>, widen: impl Fn(&mut serde_json::Value)) -> bool {
 }
 
 fn is_faster(one: &Run, other: &Run) -> bool {
-    let last = |run: &Run| run.requests().filter_map(|request| request.answered).max();
+    let last = |run: &Run| run.requests().filter_map(|request| request.response).max();
     let total = |run: &Run| run.latencies().map(|span| span.0).sum::<u64>();
     one.answered() > other.answered() || last(one) < last(other) || total(one) < total(other)
 }

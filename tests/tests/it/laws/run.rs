@@ -117,14 +117,14 @@ impl Run {
     }
 
     pub(super) fn claims(&self) -> impl Iterator<Item = (&Event, &Claim)> {
-        self.events().iter().filter_map(|event| match &event.what {
+        self.events().iter().filter_map(|event| match &event.kind {
             EventKind::Claimed(claim) => Some((event, claim)),
             _ => None,
         })
     }
 
     pub(super) fn delivered(&self) -> impl Iterator<Item = (Time, &Transit)> {
-        self.events().iter().filter_map(|event| match &event.what {
+        self.events().iter().filter_map(|event| match &event.kind {
             EventKind::Delivered(transit) => Some((event.at, transit)),
             _ => None,
         })
@@ -134,8 +134,8 @@ impl Run {
     pub(super) fn uses(&self, name: &str) -> impl Iterator<Item = (&Event, Label)> {
         self.events()
             .iter()
-            .filter_map(move |event| match event.what {
-                EventKind::Because(rule, label) if rule.name == name => Some((event, label)),
+            .filter_map(move |event| match event.kind {
+                EventKind::RuleApplied(rule, label) if rule.name == name => Some((event, label)),
                 _ => None,
             })
     }
@@ -156,7 +156,7 @@ impl Run {
     pub(super) fn decisions(&self) -> impl Iterator<Item = &Event> {
         let stages = self.scenario().spec.stages;
         let decisions = self.claims().filter(move |(_, claim)| match claim {
-            Claim::Reached { stage, .. } => stages[usize::from(*stage)].firm,
+            Claim::Reached { stage, .. } => stages[usize::from(*stage)].is_final,
             claim => matches!(claim, Claim::Applied { .. }),
         });
         decisions.map(|(event, _)| event)
@@ -193,7 +193,7 @@ impl Run {
 
     pub(super) fn answered(&self) -> u64 {
         self.requests()
-            .filter(|request| request.answered.is_some())
+            .filter(|request| request.response.is_some())
             .count() as u64
     }
 
@@ -204,7 +204,7 @@ impl Run {
     }
 
     pub(super) fn latencies(&self) -> impl Iterator<Item = Span> {
-        (self.requests()).filter_map(|request| Some(request.answered?.0.since(request.at)))
+        (self.requests()).filter_map(|request| Some(request.response?.0.since(request.at)))
     }
 
     /// By how much a request ends later than without faults. One that is not made there is measured
@@ -227,7 +227,7 @@ impl Run {
     }
 
     pub(super) fn voters(&self) -> Vec<NodeId> {
-        self.scenario().cast.nodes_of(0).map(NodeId).collect()
+        self.scenario().membership.nodes_of(0).map(NodeId).collect()
     }
 
     pub(super) fn traitors(&self) -> u64 {
@@ -271,7 +271,7 @@ impl Run {
                     || is_steady && !self.world.node_status(request.op.client).up
             })
             && clients.all(|client| {
-                is_steady || !self.is_honest(client) || self.world.asked(client) >= each
+                is_steady || !self.is_honest(client) || self.world.request_count(client) >= each
             })
             && (scenario.clients() > 0 || self.world.visuals().headline().alert.is_none())
     }
@@ -280,8 +280,11 @@ impl Run {
     pub(super) fn states(&self) -> &[State] {
         self.states.get_or_init(|| {
             let changes = self.events().iter().filter(|event| {
-                use EventKind::{Lifted, Ordered, Repaired, WornOut};
-                matches!(event.what, Ordered(_) | Lifted(_) | WornOut | Repaired)
+                use EventKind::{ActionEnded, ActionStarted, RandomCrash, Repaired};
+                matches!(
+                    event.kind,
+                    ActionStarted(_) | ActionEnded(_) | RandomCrash | Repaired
+                )
             });
             let mut instants = Vec::from_iter(
                 [Time::ZERO]
@@ -308,7 +311,7 @@ impl Run {
     pub(super) fn has_timer(&self, node: NodeId, at: Time) -> bool {
         let mut running = Vec::new();
         for event in self.during(..=at).filter(|event| event.node == node) {
-            match event.what {
+            match event.kind {
                 EventKind::TimerSet { timer, .. } => running.push(timer),
                 EventKind::TimerCancelled { timer } | EventKind::TimerFired { timer } => {
                     running.retain(|other| *other != timer);

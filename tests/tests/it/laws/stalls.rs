@@ -29,10 +29,13 @@ pub(super) const LAWS: &[Law] = &[
                 let own = said.run.claims().filter(|(event, _)| event.node == **node);
                 let last = own
                     .filter(|(_, claim)| {
-                        matches!(claim, Claim::GaveUp { .. } | Claim::Entered { .. })
+                        matches!(
+                            claim,
+                            Claim::RoundChangeRequested { .. } | Claim::Entered { .. }
+                        )
                     })
                     .last();
-                matches!(last, Some((_, Claim::GaveUp { round, .. })) if said.agrees("round", (*round).into()))
+                matches!(last, Some((_, Claim::RoundChangeRequested { round, .. })) if said.agrees("round", (*round).into()))
             };
             2 * correct.iter().filter(waits).count() > correct.len()
                 && u64::from(said.node("who").0)
@@ -54,7 +57,7 @@ pub(super) const LAWS: &[Law] = &[
                 .number("views_per_leader")
                 .unwrap() as u64;
             let leader = |node| {
-                (u64::from(said.run.world.sketch(node).round) - 1) / turn
+                (u64::from(said.run.world.summary(node).round) - 1) / turn
                     % said.run.voters().len() as u64
             };
             let mut correct = said
@@ -125,7 +128,7 @@ pub(super) const LAWS: &[Law] = &[
             .into_iter()
             .filter(|node| is_running(said.run, *node));
         said.agrees("round", last_round(said.run))
-            && correct.all(|node| !said.run.world.sketch(node).leads)
+            && correct.all(|node| !said.run.world.summary(node).leads)
     }),
     law(&["heartbeats prevent an election"], |said| {
         let late = Time(said.run.world.now().0 / 10 * 9);
@@ -201,7 +204,7 @@ fn last_round(run: &Run) -> u64 {
         .into_iter()
         .filter(|node| is_running(run, *node));
     correct
-        .map(|node| run.world.sketch(node).round.into())
+        .map(|node| run.world.summary(node).round.into())
         .max()
         .unwrap_or(0)
 }
@@ -216,11 +219,12 @@ fn is_as_described(said: &Statement<'_>) -> bool {
             .settings
             .span("view_timeout_ms")
             .unwrap();
-        let failures = said
-            .run
-            .events()
-            .iter()
-            .filter(|event| matches!(event.what, EventKind::Claimed(Claim::GaveUp { .. })));
+        let failures = said.run.events().iter().filter(|event| {
+            matches!(
+                event.kind,
+                EventKind::Claimed(Claim::RoundChangeRequested { .. })
+            )
+        });
         (1..=failures.count().min(40)).any(|times| said.is_span("timeout", first.times(1 << times)))
     };
     said.says("traitor") != status.honest

@@ -90,8 +90,10 @@ impl Statement<'_> {
         ) {
             return beat.nodes.clone();
         }
-        let cast = &self.run.scenario().cast;
-        let named = cast.given_names().filter(|(_, name)| text.contains(name));
+        let membership = &self.run.scenario().membership;
+        let named = membership
+            .given_names()
+            .filter(|(_, name)| text.contains(name));
         let mut nodes = Vec::from_iter(named.map(|(node, _)| node));
         let words = Vec::from_iter(text.split([' ', ',', '(', ')']));
         for (index, word) in words.iter().enumerate() {

@@ -39,7 +39,7 @@ pub(super) const LAWS: &[Law] = &[
                 .run
                 .during(said.span().start..=said.beat().during.start);
             events.any(|event| {
-                event.node == *node && matches!(event.what, EventKind::TimerFired { .. })
+                event.node == *node && matches!(event.kind, EventKind::TimerFired { .. })
             })
         })
     }),
@@ -53,7 +53,7 @@ pub(super) const LAWS: &[Law] = &[
                         request.at <= at
                             && request.end().is_none_or(|end| end > at)
                             && (request.op.client == node
-                                || !said.run.scenario().cast.is_client(node))
+                                || !said.run.scenario().membership.is_client(node))
                     })
                 })
         },
@@ -85,9 +85,9 @@ pub(super) const LAWS: &[Law] = &[
             let own = said
                 .nodes("who")
                 .into_iter()
-                .map(|node| then.sketch(node).round)
+                .map(|node| then.summary(node).round)
                 .max();
-            let leads = |node| then.sketch(node).leads && Some(then.sketch(node).round) >= own;
+            let leads = |node| then.summary(node).leads && Some(then.summary(node).round) >= own;
             waits(said)
                 && hears_nothing(said, |from, kind| {
                     leads(from) && ["heartbeat", "beat", "append"].contains(&kind)
@@ -145,7 +145,7 @@ pub(super) const LAWS: &[Law] = &[
     law(&["enough other replicas answer"], |said| {
         said.requests().any(|request| {
             request
-                .answered
+                .response
                 .is_some_and(|(at, _)| said.span().contains(&at))
         })
     }),
@@ -158,15 +158,15 @@ pub(super) const LAWS: &[Law] = &[
         let beat = said.beat().during.start;
         said.run
             .requests()
-            .any(|job| job.at <= beat && job.answered.is_none_or(|(at, _)| at >= said.span().end))
+            .any(|job| job.at <= beat && job.response.is_none_or(|(at, _)| at >= said.span().end))
     }),
     law(&["That took {time}"], |said| {
         let from = said.span().start;
         let mut events = said.run.during(said.span());
         events.any(|event| {
             matches!(
-                event.what,
-                EventKind::Because(..)
+                event.kind,
+                EventKind::RuleApplied(..)
                     | EventKind::Claimed(_)
                     | EventKind::Sent { .. }
                     | EventKind::TimerFired { .. }
@@ -224,7 +224,7 @@ pub(super) const LAWS: &[Law] = &[
             .times(2)
             .max(Span(8));
         said.requests().any(|request| {
-            request.answered.is_some() && said.run.delay(request).is_none_or(|late| late <= jitter)
+            request.response.is_some() && said.run.delay(request).is_none_or(|late| late <= jitter)
         })
     }),
     law(
@@ -235,7 +235,7 @@ pub(super) const LAWS: &[Law] = &[
         ],
         |said| {
             said.requests().any(|request| {
-                request.answered.is_some()
+                request.response.is_some()
                     && said
                         .run
                         .delay(request)
@@ -244,7 +244,7 @@ pub(super) const LAWS: &[Law] = &[
         },
     ),
     law(&["stays unanswered"], |said| {
-        said.requests().any(|request| request.answered.is_none())
+        said.requests().any(|request| request.response.is_none())
     }),
     law(&["stays unfinished"], |said| {
         !said.run.is_done()
@@ -270,7 +270,7 @@ pub(super) const LAWS: &[Law] = &[
         let mut servers = (0..said.run.scenario().servers()).map(NodeId);
         lags(said.run, node, at, at)
             && then.node_status(node).up
-            && servers.any(|other| then.sketch(other).done > then.sketch(node).done)
+            && servers.any(|other| then.summary(other).done > then.summary(node).done)
     }),
     law(&["has caught up with"], |said| {
         let at = said.beat().during.start;
@@ -328,7 +328,7 @@ pub(super) const LAWS: &[Law] = &[
         let ops = held.and_then(|(_, label)| said.run.world.event_log().value(label.digest));
         said.run.requests().any(|request| {
             ops.is_some_and(|ops| ops.contains(&request.op))
-                && (request.answered).is_some_and(|(at, _)| at > said.beat().during.start)
+                && (request.response).is_some_and(|(at, _)| at > said.beat().during.start)
         })
     }),
 ];
@@ -350,8 +350,8 @@ fn accepted(said: &Statement<'_>, node: NodeId, field: &str) -> Option<(Time, La
 fn is_sign(said: &Statement<'_>, sign: Sign, who: NodeId, event: &Event) -> bool {
     let is_own = event.node == who;
     let has_round = |round: u32| said.agrees("round", round.into());
-    match (sign, &event.what) {
-        (Sign::Rule(name), EventKind::Because(rule, label)) => {
+    match (sign, &event.kind) {
+        (Sign::Rule(name), EventKind::RuleApplied(rule, label)) => {
             is_own && rule.name == name && (has_round(label.view))
         }
         (Sign::Stage(name), EventKind::Claimed(Claim::Reached { stage, .. })) => {
@@ -370,7 +370,7 @@ fn is_sign(said: &Statement<'_>, sign: Sign, who: NodeId, event: &Event) -> bool
         (Sign::Leader, EventKind::Claimed(Claim::Entered { round, leader })) => {
             *leader == Some(who) && has_round(*round)
         }
-        (Sign::Leader, EventKind::Because(rule, label)) => {
+        (Sign::Leader, EventKind::RuleApplied(rule, label)) => {
             rule.name == "start-round" && has_round(label.view)
         }
         _ => false,
@@ -412,7 +412,7 @@ pub(super) fn lags(run: &Run, node: NodeId, at: Time, others_at: Time) -> bool {
         Claim::Applied { label, .. } => Some(label.sequence),
         _ => None,
     });
-    Some(Run::until(run.scenario(), at).world.sketch(node).done) < foremost.max()
+    Some(Run::until(run.scenario(), at).world.summary(node).done) < foremost.max()
 }
 
 /// Whether the leader of a round is a traitor for which no majority has voted.

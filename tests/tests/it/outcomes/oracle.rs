@@ -63,7 +63,7 @@ impl<'a> Trace<'a> {
     }
 
     fn voters(&self) -> impl Iterator<Item = NodeId> + use<> {
-        self.world.scenario().cast.nodes_of(0).map(NodeId)
+        self.world.scenario().membership.nodes_of(0).map(NodeId)
     }
 
     fn quorum(&self) -> u64 {
@@ -72,30 +72,30 @@ impl<'a> Trace<'a> {
     }
 
     fn delivered(&self) -> impl Iterator<Item = (Time, Transit)> {
-        self.events.iter().filter_map(|event| match event.what {
+        self.events.iter().filter_map(|event| match event.kind {
             EventKind::Delivered(transit) => Some((event.at, transit)),
             _ => None,
         })
     }
 
     fn claims(&self) -> impl Iterator<Item = (NodeId, &Claim)> {
-        self.events.iter().filter_map(|event| match &event.what {
+        self.events.iter().filter_map(|event| match &event.kind {
             EventKind::Claimed(claim) => Some((event.node, claim)),
             _ => None,
         })
     }
 
     fn count(&self, test: impl Fn(&EventKind) -> bool) -> u64 {
-        self.events.iter().filter(|it| test(&it.what)).count() as u64
+        self.events.iter().filter(|it| test(&it.kind)).count() as u64
     }
 
     fn check_kind(&self, kind: OutcomeKind) -> Checked {
         let properties = self.world.properties();
         let is_unsafe = (properties.iter()).any(|it| !it.holds() && it.promise.name != "progress");
         ensure(is_unsafe == (kind == OutcomeKind::Violated), "violated")?;
-        let waits = issued_requests(self.world).any(|it| it.answered.is_none());
+        let waits = issued_requests(self.world).any(|it| it.response.is_none());
         let traitors = self.voters().filter(|it| !self.is_correct(*it)).count();
-        let has_lied = self.delivered().any(|(_, it)| it.lie);
+        let has_lied = self.delivered().any(|(_, it)| it.forged);
         let withheld = self.count(|it| matches!(it, EventKind::Dropped(_, DropReason::Withheld)));
         match kind {
             OutcomeKind::Normal => ensure(!waits && traitors == 0, "a fault, or work left"),
@@ -118,7 +118,7 @@ impl<'a> Trace<'a> {
         let mut all: BTreeMap<(u64, u64), BTreeSet<NodeId>> = BTreeMap::new();
         for event in self.events {
             if let EventKind::Sent { label, .. }
-            | EventKind::Claimed(Claim::Reached { label, .. }) = event.what
+            | EventKind::Claimed(Claim::Reached { label, .. }) = event.kind
             {
                 let Label {
                     sequence, digest, ..
@@ -141,8 +141,8 @@ impl<'a> Trace<'a> {
             if is_by_kind {
                 // The generals' votes are recursive majorities, so the decision is checked instead.
                 let name = row.heading.rsplit(' ').next().unwrap_or_default();
-                let cast = self.world.scenario().cast;
-                let general = self.voters().find(|it| cast.short(*it) == name);
+                let membership = self.world.scenario().membership;
+                let general = self.voters().find(|it| membership.short(*it) == name);
                 let state = self
                     .world
                     .visuals()
@@ -213,7 +213,7 @@ impl<'a> Trace<'a> {
         } else if after.starts_with("messages missed") {
             let (_, violated_at) = violation(self.world)?;
             let late = self.events.iter().filter(
-                |event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "late"),
+                |event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == "late"),
             );
             late.filter(|event| event.at <= violated_at && self.is_correct(event.node))
                 .count()
@@ -287,7 +287,9 @@ impl<'a> Trace<'a> {
         for (_, claim) in self.claims().filter(|(node, _)| self.is_correct(*node)) {
             match *claim {
                 // It asks for the first view of the next turn.
-                Claim::GaveUp { round, .. } => failed.insert(i64::from(round) - length),
+                Claim::RoundChangeRequested { round, .. } => {
+                    failed.insert(i64::from(round) - length)
+                }
                 Claim::Entered { round, .. } => entered.insert(round.into()),
                 _ => continue,
             };
@@ -298,5 +300,5 @@ impl<'a> Trace<'a> {
 
 /// Whether a node leads before anything has happened.
 fn leads_at_first(world: &dyn World, node: NodeId) -> bool {
-    open(world.scenario()).sketch(node).leads
+    open(world.scenario()).summary(node).leads
 }

@@ -78,7 +78,7 @@ fn measure(world: &dyn World) -> Measured {
     // The clients of a program may give up by design.
     let may_fail = world.scenario().spec.is_programmable();
     let requests = || issued_requests(world);
-    let latencies = || requests().filter_map(|it| Some(it.answered?.0.since(it.at)));
+    let latencies = || requests().filter_map(|it| Some(it.response?.0.since(it.at)));
     let servers = (0..world.scenario().servers()).map(NodeId);
     let correct = servers.filter(|it| world.node_status(*it).honest);
     Measured {
@@ -93,8 +93,8 @@ fn measure(world: &dyn World) -> Measured {
         failed: requests()
             .filter(|it| it.failed.is_some() && !may_fail)
             .count(),
-        waits: requests().any(|it| it.answered.is_none() && it.failed.is_none()),
-        round: correct.map(|it| world.sketch(it).round).max().unwrap_or(0),
+        waits: requests().any(|it| it.response.is_none() && it.failed.is_none()),
+        round: correct.map(|it| world.summary(it).round).max().unwrap_or(0),
         sent: world.stats().total_sent(),
         slowest: latencies().max(),
     }

@@ -13,7 +13,7 @@ fn faulty_openings() -> Vec<(Value, u64)> {
         let mut opening = opening(system.spec);
         opening
             .script
-            .retain(|it| !it.fault.lasts && it.fault.name != "heal");
+            .retain(|it| !it.fault.has_duration && it.fault.name != "heal");
         let at = run(&opening).now().ms() as u64 / 5 + 1;
         // At one instant, a time limit comes before other actions, and `heal` after them.
         let is_free = |ms: &u64| opening.script.iter().all(|it| it.at.0 != ms * 1000);

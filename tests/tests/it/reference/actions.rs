@@ -14,8 +14,8 @@ pub(super) fn overview() -> String {
         [
             format!("[`{0}`](#{0})", action.name),
             plain(action.title),
-            if action.lasts { "yes" } else { "no" }.into(),
-            systems_where(action.fits),
+            if action.has_duration { "yes" } else { "no" }.into(),
+            systems_where(action.applies_to),
         ]
     };
     let head = ["`do`", "label", "takes `until_ms`", "systems"];
@@ -28,14 +28,18 @@ pub(super) fn sections() -> String {
 }
 
 fn section(action: &Fault) -> String {
-    let Fault { name, says, .. } = action;
-    let until = match action.lasts {
+    let Fault {
+        name,
+        description: says,
+        ..
+    } = action;
+    let until = match action.has_duration {
         true => "Lasts until `until_ms`, if given.",
         false => "Takes no `until_ms`.",
     };
-    let (says, accepted) = (plain(says), systems_where(action.fits));
+    let (says, accepted) = (plain(says), systems_where(action.applies_to));
     let mut text = format!("### `{name}`\n\n{says}\n\n{until} Systems: {accepted}.\n\n");
-    text += &parameters::fields(systems::first(), action.knobs);
+    text += &parameters::fields(systems::first(), action.parameters);
     if let Some(note) = note(action) {
         let note = note.replace(
             "of the behaviour",
@@ -53,7 +57,7 @@ fn section(action: &Fault) -> String {
 pub(super) fn shared_behaviours() -> String {
     let offers = |spec: &Spec, one: &Behaviour| {
         let own = spec.behaviour(one.name);
-        own.is_some_and(|own| own.says == one.says)
+        own.is_some_and(|own| own.description == one.description)
     };
     let mut shared: Vec<&Behaviour> = Vec::new();
     for one in specs().flat_map(|spec| spec.behaviours) {
@@ -74,8 +78,8 @@ pub(super) fn behaviours(
     cell: impl Fn(&Behaviour) -> String,
 ) -> String {
     let row = |one: &&Behaviour| {
-        let fields = codes(one.knobs.iter().map(|parameter| parameter.name));
-        let (label, effect) = (plain(one.title), plain(one.says));
+        let fields = codes(one.parameters.iter().map(|parameter| parameter.name));
+        let (label, effect) = (plain(one.title), plain(one.description));
         [code(one.name), label, effect, fields, cell(one)]
     };
     let head = ["`behaviour`", "label", "effect", "fields", column];
@@ -86,8 +90,8 @@ pub(super) fn behaviours(
 fn behaviour_fields(spec: &Spec, all: &[&Behaviour]) -> String {
     let mut fields: Vec<([String; 4], Vec<&str>)> = Vec::new();
     for one in all {
-        for parameter in one.knobs {
-            let [default, meaning] = default_and_meaning(parameter, one.knobs);
+        for parameter in one.parameters {
+            let [default, meaning] = default_and_meaning(parameter, one.parameters);
             let cells = [
                 code(parameter.name),
                 type_of(spec, parameter),

@@ -18,7 +18,7 @@ const TASK_TABLES: [&str; 6] = [
 ];
 
 fn lesson_page() -> String {
-    let audited = systems_where(|spec| spec.knobs.iter().any(|it| it.name == "audit"));
+    let audited = systems_where(|spec| spec.parameters.iter().any(|it| it.name == "audit"));
     from_template("lesson", &[("audited", audited)])
 }
 

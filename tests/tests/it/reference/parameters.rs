@@ -8,8 +8,8 @@ use quorumscope_core::engine::text::template::capital;
 
 /// The values that a parameter accepts, on a page that may be about all systems.
 pub(super) fn type_of(spec: &Spec, parameter: &Parameter) -> String {
-    match parameter.takes {
-        ParameterType::Answer => "one of the choices on the system's page".into(),
+    match parameter.value_type {
+        ParameterType::ByzantineChoice => "one of the choices on the system's page".into(),
         ParameterType::Disk => {
             let shared = spec.disk_names();
             let shared = shared.filter(|name| spec.disks.iter().all(|own| own.name != *name));

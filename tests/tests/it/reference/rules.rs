@@ -10,7 +10,7 @@ use quorumscope_tests::files::{root, sources};
 /// The section of a system's page that lists its named rules.
 pub(super) fn trace_rules(spec: &Spec) -> String {
     let row = |rule: &&Rule| {
-        let step = sentence(spec, &plain(rule.says), "*");
+        let step = sentence(spec, &plain(rule.description), "*");
         [code(rule.name), step, plain(rule.source)]
     };
     let rules = table(["rule", "step", "source"], spec.rules.iter().map(row));
@@ -65,8 +65,12 @@ fn every_rule_number_in_a_comment_is_specified() {
 /// `say` leaves out a field that has no value, which would leave a gap in the sentence.
 #[test]
 fn every_field_of_a_rule_or_stage_has_a_symbol() {
-    let rules = specs().flat_map(|spec| spec.rules).map(|rule| rule.says);
-    let stages = specs().flat_map(|spec| spec.stages).map(|stage| stage.says);
+    let rules = specs()
+        .flat_map(|spec| spec.rules)
+        .map(|rule| rule.description);
+    let stages = specs()
+        .flat_map(|spec| spec.stages)
+        .map(|stage| stage.description);
     for template in rules.chain(stages) {
         for rest in template.to_lowercase().split('{').skip(1) {
             let field = rest.split([':', '|', '}']).next().unwrap();

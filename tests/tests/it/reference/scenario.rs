@@ -19,7 +19,7 @@ pub(super) const UNKNOWN: &str = "zzzzzzzzzz";
 
 pub(super) fn page() -> String {
     let has_quorum = |spec: &Spec| {
-        spec.knobs
+        spec.parameters
             .iter()
             .any(|parameter| parameter.name == "quorum")
     };
@@ -44,7 +44,7 @@ fn system_table() -> String {
             code(spec.name),
             format!("[{}](systems/{}.md)", plain(spec.title), spec.name),
             code(spec.roles[spec.main_role()].plural),
-            commas(roles.map(|role| format!("`{}` ({})", role.plural, role.usual))),
+            commas(roles.map(|role| format!("`{}` ({})", role.plural, role.default_count))),
         ]
     };
     let head = [

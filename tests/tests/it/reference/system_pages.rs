@@ -17,7 +17,7 @@ pub(super) fn index() -> String {
         [
             format!("[{title}]({name}.md)"),
             code(name),
-            plain(spec.says),
+            plain(spec.description),
             tables,
         ]
     };
@@ -83,7 +83,7 @@ fn roles(spec: &Spec) -> String {
             1 => nodes.start.to_string(),
             _ => format!("{} to {}", nodes.start, nodes.end - 1),
         };
-        let (noun, default) = (capital(role.noun()), role.usual.to_string());
+        let (noun, default) = (capital(role.noun()), role.default_count.to_string());
         [noun, code(role.plural), count, default, numbers]
     });
     let head = [
@@ -99,20 +99,25 @@ fn roles(spec: &Spec) -> String {
 fn settings(spec: &Spec) -> String {
     let mut introduction = String::from("The fields of the scenario's `settings`.");
     if spec
-        .knobs
+        .parameters
         .iter()
         .any(|parameter| parameter.name == "quorum")
     {
         introduction += " `quorum` may also be given at the top level of the scenario.";
     }
-    let settings = parameters::settings(spec, spec.knobs);
+    let settings = parameters::settings(spec, spec.parameters);
     section("Settings", &introduction, &settings)
 }
 
 fn properties(spec: &Spec) -> String {
-    let rows = spec.promises.iter().map(|one| {
+    let rows = spec.properties.iter().map(|one| {
         let title = plain(&spec.property_title(one.name));
-        [code(one.name), title, plain(one.says), plain(one.source)]
+        [
+            code(one.name),
+            title,
+            plain(one.description),
+            plain(one.source),
+        ]
     });
     section(
         "Properties",
@@ -170,8 +175,11 @@ fn behaviours(spec: &Spec) -> String {
     let mut introduction = String::from(
         "The action [`corrupt`](../scenario.md#corrupt) takes a `behaviour` and its fields.",
     );
-    if !spec.no_lies.is_empty() {
-        introduction += &format!(" None of them forges messages: {}.", plain(spec.no_lies));
+    if !spec.why_no_false_messages.is_empty() {
+        introduction += &format!(
+            " None of them forges messages: {}.",
+            plain(spec.why_no_false_messages)
+        );
     }
     let roles = |one: &Behaviour| {
         let able = spec.roles.iter();
@@ -184,7 +192,7 @@ fn behaviours(spec: &Spec) -> String {
 
 fn kinds(spec: &Spec) -> String {
     let rows = spec.kinds.iter().map(|kind| {
-        let purpose = format!("{}.", plain(&capital(kind.story)));
+        let purpose = format!("{}.", plain(&capital(kind.description)));
         [code(kind.name), plain(kind.title), purpose]
     });
     section(
@@ -196,7 +204,7 @@ fn kinds(spec: &Spec) -> String {
 
 fn metrics(system: &System) -> String {
     let rows = system.metrics.iter();
-    let rows = rows.map(|one| [code(one.name), plain(one.title), plain(one.says)]);
+    let rows = rows.map(|one| [code(one.name), plain(one.title), plain(one.description)]);
     section(
         "Metrics",
         "The fields of a report's `metrics`.",

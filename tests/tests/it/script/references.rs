@@ -20,9 +20,9 @@ use std::collections::BTreeSet;
 fn leader_at(document: &Value, ms: u64) -> u16 {
     let mut world = open(&read(document));
     world.run_until(Time(ms * 1000 - 1), u64::MAX);
-    let leads = |node: &NodeId| world.node_status(*node).up && world.sketch(*node).leads;
+    let leads = |node: &NodeId| world.node_status(*node).up && world.summary(*node).leads;
     let leaders = replicas(world.as_ref()).filter(leads);
-    let leader = leaders.max_by_key(|node| world.sketch(*node).round);
+    let leader = leaders.max_by_key(|node| world.summary(*node).round);
     leader.expect("some node leads").0
 }
 
@@ -74,13 +74,13 @@ fn a_reference_gives_the_same_run_as_its_node_number() {
 #[test]
 fn assumptions_count_the_bound_nodes() {
     let assumed = |world: Box<dyn World>| FaultAssumptions::of(world.as_ref());
-    assert_eq!(assumed(played("raft", &two_crashes())).gone, 2);
+    assert_eq!(assumed(played("raft", &two_crashes())).down, 2);
     let lie =
         |at: u64| json!({ "at_ms": at, "do": "corrupt", "node": "leader", "behaviour": "silent" });
     let world = played("pbft", &json!([lie(100), lie(6000)]));
     let byzantine: Vec<NodeId> = world.scenario().byzantine_by(Time::NEVER).collect();
     assert_eq!(byzantine, [NodeId(0), NodeId(1)]);
-    assert_eq!(assumed(world).traitors, 2);
+    assert_eq!(assumed(world).byzantine, 2);
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn without_a_leader_no_node_is_affected() {
     for part in ["messages", "servers", "properties"] {
         assert_eq!(report(with.as_ref())[part], report(without.as_ref())[part]);
     }
-    assert_eq!(with.event_log().idle.len(), 2);
+    assert_eq!(with.event_log().no_effect.len(), 2);
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn diagrams_omit_an_action_that_found_no_node() {
         finish(world.as_mut());
         let mut events = world.event_log().events.iter();
         events.any(|event| {
-            Marker::of(event, world.scenario()).is_some_and(|sign| sign.kind == Kind::Order)
+            Marker::of(event, world.scenario()).is_some_and(|sign| sign.kind == Kind::Action)
         })
     };
     assert_eq!((diagram(100), diagram(1000)), (false, true));

@@ -15,7 +15,7 @@ fn scripted(protocol: &str, script: &Value) -> Value {
 /// What the reads returned, client by client.
 fn results(world: &dyn World) -> Vec<String> {
     let names = Operations::of(world);
-    let results = issued_requests(world).filter_map(|one| names.result(one.op, one.answered?.1));
+    let results = issued_requests(world).filter_map(|one| names.result(one.op, one.response?.1));
     results.collect()
 }
 

@@ -13,7 +13,7 @@ fn a_role_equals_the_list_of_its_nodes_in_every_system() {
         let scenario = Scenario::of(spec);
         let mut groups = Vec::from_iter(
             scenario
-                .cast
+                .membership
                 .role_ranges()
                 .map(|(role, nodes)| (role.plural, nodes)),
         );

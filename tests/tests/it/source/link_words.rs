@@ -16,7 +16,7 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
         words.extend(
             spec.roles
                 .iter()
-                .map(|it| format!("{}={}", it.plural, it.usual + 1)),
+                .map(|it| format!("{}={}", it.plural, it.default_count + 1)),
         );
         words.extend(
             spec.behaviours

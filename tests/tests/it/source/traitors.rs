@@ -29,7 +29,7 @@ fn generals(words: &str) -> (Scenario, String) {
 
 fn traitors(run: &Scenario, by: Time) -> usize {
     run.byzantine_by(by)
-        .filter(|it| !run.cast.is_client(*it))
+        .filter(|it| !run.membership.is_client(*it))
         .count()
 }
 

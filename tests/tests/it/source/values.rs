@@ -47,10 +47,10 @@ fn forms(name: &str, takes: ParameterType) -> Vec<(String, Value)> {
 fn every_parameter_takes_the_same_forms_in_a_file_and_in_a_link() {
     let mut accepted = 0;
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        for (section, parameters) in [("settings", spec.knobs), ("workload", spec.workload)] {
+        for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
             for parameter in parameters {
                 let (system, name) = (spec.name, parameter.name);
-                for (text, value) in forms(name, parameter.takes) {
+                for (text, value) in forms(name, parameter.value_type) {
                     let document = json!({ "protocol": system, section: { name: value } });
                     let expected = Scenario::from_value(&document).ok();
                     let file = format!("protocol: {system}\n{section}:\n  {name}: {text}");
@@ -175,11 +175,11 @@ fn every_algorithm_has_a_name_as_a_protocol() {
             }
         }
         let choices = spec
-            .knobs
+            .parameters
             .iter()
             .filter(|it| matches!(it.name, "algorithm" | "mode"));
         for parameter in choices {
-            for choice in spec.names(parameter.takes) {
+            for choice in spec.names(parameter.value_type) {
                 let setting = format!("{}={choice}", parameter.name);
                 let is_named = aliases.iter().any(|it| it.1 == setting);
                 assert!(is_named || matches!(choice, "none" | "naive"), "{setting}");

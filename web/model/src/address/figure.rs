@@ -168,7 +168,7 @@ fn within_limits(settings: &[Offered], scenario: &Scenario) -> Vec<Offered> {
                 spec.roles[role]
                     .bounds
                     .1
-                    .saturating_sub(scenario.cast.count(role)),
+                    .saturating_sub(scenario.membership.count(role)),
             );
         }
     }
@@ -249,8 +249,8 @@ pub fn choices(scenario: &Scenario) -> Vec<(String, Field)> {
         )
     };
     fields.retain(|field| match *field {
-        Field::Workload(index) => is_single(spec.workload[index].takes),
-        Field::System(index) => is_single(spec.knobs[index].takes),
+        Field::Workload(index) => is_single(spec.workload[index].value_type),
+        Field::System(index) => is_single(spec.parameters[index].value_type),
         _ => true,
     });
     fields.extend(ScriptField::all(scenario).into_iter().map(Field::Script));

@@ -65,7 +65,7 @@ impl Form {
             pause: note.pause,
         });
         let names =
-            (0..scenario.total_nodes()).map(|node| scenario.cast.explicit_name(NodeId(node)));
+            (0..scenario.total_nodes()).map(|node| scenario.membership.explicit_name(NodeId(node)));
         Self {
             base: scenario.unannotated(),
             title: scenario.title(),

@@ -57,7 +57,7 @@ pub fn for_target(
 }
 
 fn has(fault: &Fault, fits: impl Fn(&Parameter) -> bool) -> bool {
-    fault.knobs.iter().any(fits)
+    fault.parameters.iter().any(fits)
 }
 
 fn named(name: &'static str) -> impl Fn(&Parameter) -> bool {
@@ -71,7 +71,7 @@ fn is_service(target: Option<Target>, scenario: &Scenario) -> bool {
         Some(Target::Link(from, to)) => from.max(to),
         _ => return false,
     };
-    scenario.cast.services().contains(&node.0)
+    scenario.membership.services().contains(&node.0)
 }
 
 /// Whether a fault can be done to what is selected.
@@ -84,8 +84,8 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
     let ends = has(fault, named("from")) && has(fault, named("to")) && !message;
     let node = |id: NodeId| {
         scenario.lets_perform(fault, id)
-            && has(fault, |parameter| match parameter.takes {
-                ParameterType::Node(among) => scenario.cast.allows(id, among),
+            && has(fault, |parameter| match parameter.value_type {
+                ParameterType::Node(among) => scenario.membership.allows(id, among),
                 ParameterType::NodeOrAll => parameter.name == "node",
                 _ => false,
             })
@@ -101,7 +101,7 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
                 && !ends
                 && !has(fault, |parameter| {
                     matches!(
-                        parameter.takes,
+                        parameter.value_type,
                         ParameterType::Node(NodeFilter::Corruptible | NodeFilter::Any)
                     )
                 })
@@ -128,7 +128,7 @@ fn ready_variants(
     };
     let is_complete = |draft: &Draft| {
         let behaves = has(fault, |parameter| {
-            parameter.takes == ParameterType::Behaviour
+            parameter.value_type == ParameterType::Behaviour
         });
         let action = entry(fault, draft, scenario.spec, Time::ZERO);
         let is_valid = |action| action_from_value(&action, scenario, "").is_ok();
@@ -147,7 +147,7 @@ fn directions(
     to: NodeId,
     scenario: &Scenario,
 ) -> Vec<(String, Draft)> {
-    let short = |node: NodeId| scenario.cast.short(node);
+    let short = |node: NodeId| scenario.membership.short(node);
     let variant = |title: String, from: NodeId, to: NodeId, both: &str| {
         let mut aimed = draft.clone();
         aimed.set("from", from.to_string());
@@ -167,9 +167,9 @@ fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Dr
     let mut offered = parameters(fault, draft, spec)
         .into_iter()
         .filter(|parameter| !declared::means(spec.name, parameter.name, Meaning::Cosmetic))
-        .filter_map(|parameter| match parameter.takes {
+        .filter_map(|parameter| match parameter.value_type {
             ParameterType::Choice([_, ..]) | ParameterType::Disk => {
-                Some((parameter.name, spec.names(parameter.takes)))
+                Some((parameter.name, spec.names(parameter.value_type)))
             }
             _ => None,
         });
@@ -252,7 +252,7 @@ mod tests {
         assert!(fits(corrupt, Some(client), &scenario));
         let first = for_target(corrupt, Some(client), &scenario).draft;
         let behaviour = scenario.spec.behaviour(first.get("behaviour"));
-        assert!(behaviour.is_some_and(|first| scenario.cast.allows(NodeId(4), first.by)));
+        assert!(behaviour.is_some_and(|first| scenario.membership.allows(NodeId(4), first.by)));
     }
 
     #[test]

@@ -187,9 +187,9 @@ pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
 
 fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
-    let allows = |filter| scenario.cast.allows(node, filter);
+    let allows = |filter| scenario.membership.allows(node, filter);
     let fits = Field::first(scenario.spec).contains(&Field::Byzantine)
-        && !scenario.cast.is_client(node)
+        && !scenario.membership.is_client(node)
         && allows(behaviour.by)
         && allows(NodeFilter::Corruptible);
     let is_repair = byzantine_nodes(scenario).iter().any(|it| it.0 == node);
@@ -199,7 +199,7 @@ fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
             t!("It follows the protocol from the start."),
         )
     } else {
-        (t(actions::find("corrupt")?.title), t(behaviour.says))
+        (t(actions::find("corrupt")?.title), t(behaviour.description))
     };
     fits.then(|| Offer {
         fault: names::CORRUPT,
@@ -316,7 +316,7 @@ pub fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
 
 /// The correct clients that get further requests.
 fn asking_clients(world: &dyn World) -> Vec<NodeId> {
-    let clients = world.scenario().cast.matching(NodeFilter::Asking);
+    let clients = world.scenario().membership.matching(NodeFilter::Requesting);
     let correct = clients.filter(|client| world.node_status(*client).honest);
     correct.take(MAX_CLIENTS).collect()
 }
@@ -339,7 +339,7 @@ pub(crate) fn further_load(
     let scenario = world.scenario();
     let number = |name| Some(scenario.workload.number(name)?.unsigned_abs() as usize);
     let (each, rate) = (number(WORKLOAD_SIZE.name)?, number(RATE.name)?);
-    let clients = scenario.cast.matching(NodeFilter::Asking).count();
+    let clients = scenario.membership.matching(NodeFilter::Requesting).count();
     let is_open_loop = scenario.workload.name(ARRIVALS.name) != Some("closed");
     if !is_open_loop || each * clients == 0 || is_steady(world) || scenario.spec.is_programmable() {
         return None;
@@ -379,7 +379,7 @@ pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
     let open = issued_requests(world).filter(|it| it.is_open_at(at));
     let planned = unissued(world) + scripted.count() + open.count();
     // A steady load goes on while the run has later requests.
-    let asked = world.event_log().asked.iter().flatten();
+    let asked = world.event_log().requests.iter().flatten();
     let is_loaded = is_steady(world) && asked.filter(|it| it.at > at).count() >= REQUESTS;
     let wanted = match asking_clients(world).len() {
         _ if is_loaded || scenario.spec.is_programmable() => 0,
@@ -475,10 +475,14 @@ pub fn needed_limit(scenario: &Scenario) -> Time {
 pub fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
     let (scenario, log) = (world.scenario(), world.event_log());
     let is_sent = |it: &&Event| {
-        matches!(it.what, EventKind::Sent { .. }) && (nodes.is_empty() || nodes.contains(&it.node))
+        matches!(it.kind, EventKind::Sent { .. }) && (nodes.is_empty() || nodes.contains(&it.node))
     };
     let mut sent = log.events.iter().filter(is_sent);
-    let has_clients = scenario.cast.matching(NodeFilter::Asking).next().is_some();
+    let has_clients = scenario
+        .membership
+        .matching(NodeFilter::Requesting)
+        .next()
+        .is_some();
     if has_clients || sent.clone().next_back().is_some_and(|it| it.at > now) {
         return None;
     }
@@ -486,7 +490,7 @@ pub fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
         let causes = std::iter::successors(Some(*it), |it| log.event(it.cause));
         causes
             .take_while(|cause| cause.at == it.at)
-            .any(|it| matches!(it.what, EventKind::Delivered(_)))
+            .any(|it| matches!(it.kind, EventKind::Delivered(_)))
     };
     let lead = scenario.latency.sampled_mean().0 / 2;
     let at = sent

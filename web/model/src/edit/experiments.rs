@@ -39,9 +39,9 @@ mod tests {
                 );
             }
             for (name, _) in overview.violations {
-                assert!(spec.promises.iter().any(|it| it.name == *name), "{name}");
+                assert!(spec.properties.iter().any(|it| it.name == *name), "{name}");
             }
-            for property in spec.promises {
+            for property in spec.properties {
                 let text = overview.violation(property.name, &spec.property_title(property.name));
                 assert!(!text.starts_with("No "), "{text}");
             }

@@ -89,7 +89,8 @@ pub(crate) fn strength(fault: &Fault, scenario: &Scenario) -> Option<(&'static s
 /// Whether a fault can have an effect in a run.
 #[must_use]
 pub fn is_offered(fault: &Fault, scenario: &Scenario) -> bool {
-    (fault.fits)(scenario.spec) && (fault.name != names::WEAKEN || scenario.uses_cpu(NodeId(0)))
+    (fault.applies_to)(scenario.spec)
+        && (fault.name != names::WEAKEN || scenario.uses_cpu(NodeId(0)))
 }
 
 /// The faults by failure model, after the common ones.

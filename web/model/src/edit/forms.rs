@@ -45,14 +45,14 @@ impl Draft {
 /// The currently applicable parameters of the fault and of its chosen Byzantine behaviour.
 #[must_use]
 pub fn parameters(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<&'static Parameter> {
-    let mut all: Vec<&'static Parameter> = fault.knobs.iter().collect();
+    let mut all: Vec<&'static Parameter> = fault.parameters.iter().collect();
     let chosen = fault
-        .knobs
+        .parameters
         .iter()
-        .find(|parameter| parameter.takes == ParameterType::Behaviour);
+        .find(|parameter| parameter.value_type == ParameterType::Behaviour);
     if let Some(parameter) = chosen {
         let found = spec.behaviour(draft.get(parameter.name));
-        all.extend(found.map_or(&[] as &[Parameter], |found| found.knobs));
+        all.extend(found.map_or(&[] as &[Parameter], |found| found.parameters));
     }
     all.retain(|parameter| {
         fault.uses(parameter, spec) && validation::applies(fault, parameter, draft, spec)
@@ -71,14 +71,14 @@ pub fn initial_draft(
 ) -> Draft {
     let mut draft = Draft::default();
     let first = scenario.spec.behaviours.first();
-    for parameter in fault.knobs {
-        let text = match parameter.takes {
-            ParameterType::Groups if parameter.is_required() => halves(&scenario.cast),
+    for parameter in fault.parameters {
+        let text = match parameter.value_type {
+            ParameterType::Groups if parameter.is_required() => halves(&scenario.membership),
             ParameterType::Behaviour => first.map_or("", |behaviour| behaviour.name).into(),
             ParameterType::TEXT if parameter.name == "body" => r#"{"type":"read"}"#.into(),
             ParameterType::TEXT if parameter.is_required() => "A".into(),
             ParameterType::Choice([name, ..]) if parameter.is_required() => (*name).into(),
-            ParameterType::Answer => scenario
+            ParameterType::ByzantineChoice => scenario
                 .spec
                 .choices
                 .first()
@@ -92,11 +92,11 @@ pub fn initial_draft(
         draft.set(name, text);
     }
     if let Some(target) = selected {
-        apply_target(fault, &mut draft, target, &scenario.cast);
+        apply_target(fault, &mut draft, target, &scenario.membership);
     }
     let is_allowed = |by| {
         let node = draft.get("node").parse().map(NodeId);
-        node.is_ok_and(|node| scenario.cast.allows(node, by))
+        node.is_ok_and(|node| scenario.membership.allows(node, by))
     };
     let first = scenario
         .spec
@@ -119,21 +119,23 @@ pub fn apply_target(
     let of_a_message = fault.targets_message();
     // If an action has both a node and a recipient, the target fills the node.
     let has_both = fault
-        .knobs
+        .parameters
         .iter()
         .filter(|it| it.is_required() && ["node", "to"].contains(&it.name))
         .count()
         == 2;
     // It never fills a third party, such as the member through which the node joins.
     let has_node = fault
-        .knobs
+        .parameters
         .iter()
         .any(|it| it.is_required() && it.name == "node");
     let is_third_party = |it: &Parameter| {
-        has_node && matches!(it.takes, ParameterType::Node(_)) && !["node", "to"].contains(&it.name)
+        has_node
+            && matches!(it.value_type, ParameterType::Node(_))
+            && !["node", "to"].contains(&it.name)
     };
     for parameter in fault
-        .knobs
+        .parameters
         .iter()
         .filter(|parameter| !is_third_party(parameter))
         .filter(|parameter| !has_both || parameter.name != "to")
@@ -149,7 +151,7 @@ pub fn apply_target(
 
 /// A parameter's value for the target, if it has one.
 fn target_value(parameter: &Parameter, target: Target, membership: &Membership) -> Option<String> {
-    let text = match (parameter.takes, parameter.name, target) {
+    let text = match (parameter.value_type, parameter.name, target) {
         (_, "message", Target::Message(message, _)) => message.0.to_string(),
         (ParameterType::Node(_), "to", Target::Message(_, to)) => to.to_string(),
         (ParameterType::NodeOrAll, "from", Target::Link(from, _)) => from.to_string(),
@@ -210,7 +212,7 @@ pub fn entry(
         if text.is_empty() {
             // A form has no pattern that could name the message instead.
             let is_required = parameter.is_required() || parameter.name == "message";
-            if is_required && parameter.takes != ParameterType::NodeOrAll {
+            if is_required && parameter.value_type != ParameterType::NodeOrAll {
                 return Err((parameter.name, labels::required_message(parameter, spec)));
             }
             continue;
@@ -220,7 +222,7 @@ pub fn entry(
     }
     validation::check(fault, &entry)?;
     let duration = draft.get(DURATION_FIELD).trim();
-    if fault.lasts && !duration.is_empty() {
+    if fault.has_duration && !duration.is_empty() {
         let until = end_time_ms(duration, now).map_err(|message| (DURATION_FIELD, message))?;
         entry.insert(DURATION_FIELD.into(), until.into());
     }
@@ -245,7 +247,7 @@ fn end_time_ms(duration: &str, now: Time) -> Result<f64, String> {
 
 /// Parses a field's text according to the parameter's type.
 fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
-    Ok(match parameter.takes {
+    Ok(match parameter.value_type {
         ParameterType::Node(_) | ParameterType::NodeOrAll => parse_node(text),
         ParameterType::Votes => parse_integer(text, 1, i64::from(u16::MAX))?,
         ParameterType::Number { .. } if parameter.name == "key" && parse_lenient(text).is_err() => {
@@ -267,7 +269,7 @@ fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
             ms => ms.into(),
         },
         ParameterType::Choice(_)
-        | ParameterType::Answer
+        | ParameterType::ByzantineChoice
         | ParameterType::Disk
         | ParameterType::Behaviour => text.into(),
         ParameterType::Kinds => {
@@ -376,7 +378,9 @@ mod tests {
                         assert!(!problem.path.is_empty(), "{}: {problem}", fault.name);
                     }
                 }
-                Err((parameter, _)) => assert!(fault.knobs.iter().any(|k| k.name == parameter)),
+                Err((parameter, _)) => {
+                    assert!(fault.parameters.iter().any(|k| k.name == parameter))
+                }
             }
         }
     }
@@ -388,7 +392,7 @@ mod tests {
             fault,
             None,
             &Scenario {
-                cast: Scenario::default().cast.with(0, 5),
+                membership: Scenario::default().membership.with(0, 5),
                 ..Scenario::default()
             },
         );
@@ -425,14 +429,14 @@ mod tests {
             fault,
             &mut draft,
             Target::Node(NodeId(2)),
-            &Scenario::default().cast,
+            &Scenario::default().membership,
         );
         assert_eq!((draft.get("from"), draft.get("extra_ms")), ("2", "123"));
         apply_target(
             fault,
             &mut draft,
             Target::Link(NodeId(1), NodeId(3)),
-            &Scenario::default().cast,
+            &Scenario::default().membership,
         );
         assert_eq!((draft.get("from"), draft.get("to")), ("1", "3"));
         let fault = actions::find("tamper").unwrap();
@@ -442,7 +446,7 @@ mod tests {
             fault,
             &mut draft,
             Target::Message(MessageId(9), NodeId(1)),
-            &Scenario::default().cast,
+            &Scenario::default().membership,
         );
         assert_eq!((draft.get("message"), draft.get("to")), ("9", "1"));
     }

@@ -210,11 +210,11 @@ async fn run_longer(scenario: &Scenario) -> Option<NextStep> {
 fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
     let bound = systems::overview(scenario.spec.name).bound;
     let traitors = byzantine_nodes(scenario).len() as u32;
-    let mut sizes = scenario.servers()..=scenario.cast.roles()[0].bounds.1;
+    let mut sizes = scenario.servers()..=scenario.membership.roles()[0].bounds.1;
     // The bound depends only on the numbers, so the script is adapted once.
     let enough = sizes.find(|n| {
         let larger = Scenario {
-            cast: scenario.cast.with(0, *n),
+            membership: scenario.membership.with(0, *n),
             ..scenario.clone()
         };
         let bound = bound(&larger).filter(|it| it.setting == "byzantine");

@@ -43,7 +43,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     let Latency::Regions(regions) = &scenario.latency else {
         return None;
     };
-    if regions.places.len() < 2 || scenario.spec.is_programmable() {
+    if regions.names.len() < 2 || scenario.spec.is_programmable() {
         return None;
     }
     let measured = measure(&scenario).await;
@@ -52,7 +52,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     }
     let (leader, leader_changes) = first_leader(&scenario).await;
     let mut all = Vec::new();
-    for (index, name) in regions.places.iter().enumerate() {
+    for (index, name) in regions.names.iter().enumerate() {
         let servers = (0..scenario.servers()).map(NodeId);
         let servers = servers.filter(|it| regions.region_of(*it) == index);
         // The role moves, and each region keeps its number of servers.

@@ -50,7 +50,10 @@ pub fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
 pub fn without(scenario: &Scenario, rule: Option<&'static str>) -> Scenario {
     let (spec, mut changed) = (scenario.spec, scenario.clone());
     changed.settings = spec.with(&scenario.settings, SETTING, rule.map(Value::Name));
-    let titles = spec.promises.iter().map(|it| spec.property_title(it.name));
+    let titles = spec
+        .properties
+        .iter()
+        .map(|it| spec.property_title(it.name));
     let mut titles = titles.map(|some| t!("Counterexample to {some}, with a rule removed", some));
     if titles.any(|title| title == scenario.title()) {
         changed.commentary = Commentary::default();

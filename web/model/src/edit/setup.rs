@@ -88,7 +88,7 @@ pub fn parse_actions(
 #[must_use]
 pub fn byzantine_nodes(scenario: &Scenario) -> Vec<(NodeId, &'static str)> {
     let from_start = scenario.byzantine_by(Time::ZERO);
-    let from_start = from_start.filter(|node| !scenario.cast.is_client(*node));
+    let from_start = from_start.filter(|node| !scenario.membership.is_client(*node));
     let behaviour = |node| {
         scenario
             .script

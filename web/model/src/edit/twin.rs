@@ -143,7 +143,7 @@ fn run_title(run: &Scenario) -> String {
 fn varied_titles(first: &Scenario, second: &Scenario, variation: &Variation) -> [String; 2] {
     let own = match variation {
         Variation::System(_) => return [first, second].map(|run| short_title(run.spec).into()),
-        Variation::Nodes(_) => title(first, &Variation::Nodes(first.cast.count(0))),
+        Variation::Nodes(_) => title(first, &Variation::Nodes(first.membership.count(0))),
         Variation::Setting(name, _) => title(
             first,
             &Variation::Setting(name.clone(), setting_of(first, name)),

@@ -76,7 +76,7 @@ impl Traitors {
             // The sliders count servers, so a client's attack is a part of the script to them.
             let behaviour = run.spec.behaviour(named?);
             traitors.behaviour = behaviour
-                .filter(|known| known.by != NodeFilter::Asking)?
+                .filter(|known| known.by != NodeFilter::Requesting)?
                 .name
                 .into();
         }

@@ -211,7 +211,7 @@ pub(super) fn setting_of(run: &Scenario, name: &str) -> Json {
 }
 
 fn with_size(first: &Scenario, count: u16) -> VariedScenario {
-    let lost = script_losses(first, first.cast.with(0, count)).into_iter();
+    let lost = script_losses(first, first.membership.with(0, count)).into_iter();
     let reason = |loss| match loss {
         ScriptLoss::Dropped(index) => (index, t!("its nodes do not exist in the other run").into()),
         ScriptLoss::Reduced(index) => (
@@ -230,7 +230,7 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
     let spec = systems::find(name)
         .ok_or_else(|| Problem::new("protocol", t!("is a system that is not here yet")))?;
     let defaults = equivalent(first, spec).unwrap_or_else(|| Scenario {
-        cast: matching_membership(&first.cast, Scenario::of(spec).cast),
+        membership: matching_membership(&first.membership, Scenario::of(spec).membership),
         ..Scenario::of(spec)
     });
     let mut scenario = Scenario {
@@ -250,7 +250,7 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
             .spec
             .workload
             .iter()
-            .any(|ours| (ours.name, ours.takes) == (parameter.name, parameter.takes));
+            .any(|ours| (ours.name, ours.value_type) == (parameter.name, parameter.value_type));
         if let Some(value) = first.workload.0.get(parameter.name).filter(|_| known) {
             scenario.workload.0.insert(parameter.name, value.clone());
         }
@@ -323,7 +323,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
             list(&names.clone().map(|it| title(first, &Variation::System(it))))
         }
         Variation::Nodes(count) => {
-            let role = first.cast.role_ranges().next();
+            let role = first.membership.role_ranges().next();
             role.map_or_else(|| count.to_string(), |(role, _)| role.counted(*count))
         }
         Variation::Without(index) => {
@@ -338,7 +338,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
         }
         Variation::Setting(..) if *variation == rules::restored() => t!("With all rules").into(),
         Variation::Setting(name, value) => {
-            let mut parameters = first.spec.knobs.iter();
+            let mut parameters = first.spec.parameters.iter();
             let parameter = parameters.find(|parameter| parameter.name == &**name);
             let setting = parameter
                 .filter(|parameter| !parameter.title.is_empty())
@@ -367,7 +367,7 @@ pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, S
     let other = other.map(|listed| Variation::System(listed.name.into()));
     let other = other.map(|system| (t!("Another system"), title(first, &system), system));
     all.extend(other.map(|(group, title, system)| (group, system, title)));
-    let current_count = first.cast.count(0);
+    let current_count = first.membership.count(0);
     let sizes = SIZES
         .into_iter()
         .filter(|count| *count != current_count)
@@ -398,9 +398,9 @@ pub fn available_variations(first: &Scenario) -> Vec<(&'static str, Variation, S
 /// Variations of the settings that have few values: flags, choices and quorum sizes.
 fn setting_variations(first: &Scenario) -> Vec<Variation> {
     let mut all = Vec::new();
-    for parameter in first.spec.knobs {
+    for parameter in first.spec.parameters {
         let with = |value: Json| Variation::Setting(parameter.name.into(), value);
-        match parameter.takes {
+        match parameter.value_type {
             ParameterType::Flag => all.push(with((!first.settings.flag(parameter.name)).into())),
             ParameterType::Choice(names) => {
                 let current = first.settings.name(parameter.name);

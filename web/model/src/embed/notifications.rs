@@ -48,7 +48,7 @@ impl Topic {
             Self::Round | Self::ViewChange => {
                 matches!(kind, EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0)
             }
-            Self::Violation => matches!(kind, EventKind::Broken { .. }),
+            Self::Violation => matches!(kind, EventKind::Violated { .. }),
         }
     }
 }
@@ -156,7 +156,7 @@ impl Notifier {
     /// One notification per subscribed topic that matches the event.
     fn notifications_for(&self, event: &Event, view: &View) -> Vec<Value> {
         let wanted =
-            |(_, topic): &&(&str, Topic)| self.topics.contains(topic) && topic.matches(&event.what);
+            |(_, topic): &&(&str, Topic)| self.topics.contains(topic) && topic.matches(&event.kind);
         let topics = Topic::ALL.iter().filter(wanted);
         let notifications = topics
             .filter_map(|(name, topic)| Some(calls::event(name, &payload(*topic, event, view)?)));
@@ -194,7 +194,7 @@ impl Notifier {
 /// The notification payload.
 fn payload(topic: Topic, event: &Event, view: &View) -> Option<Value> {
     let mut data = json!({ "event": event.id, "at_ms": event.at.ms(), "node": event.node.0 });
-    match &event.what {
+    match &event.kind {
         EventKind::Claimed(Claim::Applied { label, ops, .. }) => {
             data["view"] = label.view.into();
             data["sequence"] = label.sequence.into();
@@ -207,7 +207,7 @@ fn payload(topic: Topic, event: &Event, view: &View) -> Option<Value> {
         }) => {
             let stage = view.present.spec.stages.get(usize::from(*stage))?;
             data["stage"] = stage.name.into();
-            data["firm"] = stage.firm.into();
+            data["firm"] = stage.is_final.into();
             data["round"] = label.view.into();
             data["sequence"] = label.sequence.into();
             data["votes"] = (*votes).into();
@@ -219,10 +219,7 @@ fn payload(topic: Topic, event: &Event, view: &View) -> Option<Value> {
             data["round"] = (*round).into();
             data["leader"] = leader.map(|node| node.0).into();
         }
-        EventKind::Broken {
-            promise: property,
-            witness,
-        } => {
+        EventKind::Violated { property, witness } => {
             let property = view.present.properties.get(usize::from(*property))?;
             data["property"] = property.promise.name.into();
             let witness = property.witnesses.get(*witness as usize);

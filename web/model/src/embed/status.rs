@@ -27,7 +27,7 @@ pub fn state(view: &View) -> Value {
         "nodes": nodes.map(node).collect::<Vec<_>>(),
         "properties": properties
             .map(|(property, verdict)| json!({ "name": property.promise.name, "holds": property.holds(),
-                "judged": property.judged, "status": verdict.status.name(), "reason": verdict.status.reason(),
+                "judged": property.checked, "status": verdict.status.name(), "reason": verdict.status.reason(),
                 "guaranteed": verdict.given.is_guaranteed() }))
             .collect::<Vec<_>>(),
     })

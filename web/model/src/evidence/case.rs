@@ -42,7 +42,7 @@ impl Run {
         for action in &self.scenario.script {
             let behaviour = action.args.name("behaviour");
             match behaviour.and_then(|name| self.scenario.spec.behaviour(name)) {
-                Some(behaviour) => lies.push(t(behaviour.says).to_owned()),
+                Some(behaviour) => lies.push(t(behaviour.description).to_owned()),
                 None => faults.push(sentence(action, &self.scenario, None, false).text),
             }
         }

@@ -104,7 +104,10 @@ fn a_fork_of_hotstuff_shows_its_two_quorums_in_both_variants() {
         let scenario = Scenario::from_value(&document).unwrap();
         let evidence = Evidence::at_end(&scenario, (0..4).map(NodeId).collect()).unwrap();
         assert_eq!(
-            names(&scenario.cast, evidence.fork.expect(variant).overlap()),
+            names(
+                &scenario.membership,
+                evidence.fork.expect(variant).overlap()
+            ),
             "R0, R1"
         );
     }

@@ -135,7 +135,7 @@ impl Class {
     /// What it is, and how other nodes can tell it from the others; empty without a failure.
     #[must_use]
     pub fn definition(self) -> String {
-        let both = |it: &classes::Failure| format!("{} {}", t(it.says), t(it.told_apart));
+        let both = |it: &classes::Failure| format!("{} {}", t(it.description), t(it.detection));
         self.model().map(both).unwrap_or_default()
     }
 
@@ -211,7 +211,7 @@ impl Class {
             Self::Byzantine if lies(base).is_empty() => without_lies(base),
             _ => Cell::impossible(t!(
                 "{Node} cannot fail this way.",
-                node = base.cast.name(plan.node)
+                node = base.membership.name(plan.node)
             )),
         })
     }
@@ -269,7 +269,7 @@ pub(super) fn lies(scenario: &Scenario) -> Vec<&'static Behaviour> {
 
 /// The Byzantine cell of a system whose nodes cannot lie.
 pub(super) fn without_lies(scenario: &Scenario) -> Cell {
-    let why = t(scenario.spec.no_lies);
+    let why = t(scenario.spec.why_no_false_messages);
     Cell::impossible(match why {
         "" => t!("This system has no Byzantine behaviour that lies.").into(),
         _ => format!("{}.", capital(why)),

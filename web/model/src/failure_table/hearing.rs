@@ -62,7 +62,7 @@ impl Run {
 }
 
 fn hear(event: &Event, scenario: &Scenario, plan: &Plan) -> Option<Heard> {
-    let EventKind::Delivered(it) = event.what else {
+    let EventKind::Delivered(it) = event.kind else {
         return None;
     };
     (it.from == plan.node && Some(it.to) == plan.witness).then(|| Heard {

@@ -29,7 +29,7 @@ const LATEST_BURST: usize = 4;
 pub(super) fn base(scenario: &Scenario) -> Scenario {
     // The author's notes describe another run, but the names of the nodes hold.
     let named = Scenario {
-        cast: scenario.cast,
+        membership: scenario.membership,
         ..scenario.unannotated()
     };
     let mut base = with_traitors(&named, 0, "");
@@ -132,7 +132,7 @@ fn subject(base: &Scenario) -> Option<NodeId> {
         .roles
         .iter()
         .position(|role| role.plural == cure)?;
-    base.cast.nodes_of(role).next().map(NodeId)
+    base.membership.nodes_of(role).next().map(NodeId)
 }
 
 /// When a system has dealt with a fault: its last timeout, the repair that follows, or the response
@@ -159,7 +159,7 @@ async fn reaction(scenario: &Scenario) -> Time {
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {
-    let responses = issued_requests(world).filter_map(|it| Some(it.answered?.0));
+    let responses = issued_requests(world).filter_map(|it| Some(it.response?.0));
     responses.min()
 }
 
@@ -173,7 +173,7 @@ fn instant_of_work(world: &dyn World, ready: Option<Time>) -> Option<Time> {
     let later = issued_requests(world).filter(|it| it.at >= ready);
     let next = later.map(|it| it.at).min().or_else(|| {
         let first = issued_requests(world).min_by_key(|it| it.at)?;
-        Some(first.at + Span(first.answered?.0.since(first.at).0 / 3))
+        Some(first.at + Span(first.response?.0.since(first.at).0 / 3))
     });
     next.map(whole_ms)
 }
@@ -192,10 +192,10 @@ struct Traffic {
 impl Traffic {
     async fn of(calm: &dyn World, node: NodeId) -> Self {
         let mut all = Self::default();
-        hearing::read(calm, &mut |past, event| match &event.what {
+        hearing::read(calm, &mut |past, event| match &event.kind {
             EventKind::Sent { .. } if event.node == node => {
                 all.bursts.push(event.at);
-                if all.leads_from.is_none() && past.sketch(node).leads {
+                if all.leads_from.is_none() && past.summary(node).leads {
                     all.leads_from = Some(event.at);
                 }
             }
@@ -237,6 +237,6 @@ impl Traffic {
         }
         let nodes = (0..base.total_nodes()).rev().map(NodeId);
         let hearers = nodes.filter(|it| counts[it.index()] > 0);
-        hearers.max_by_key(|it| (!base.cast.is_client(*it), counts[it.index()]))
+        hearers.max_by_key(|it| (!base.membership.is_client(*it), counts[it.index()]))
     }
 }

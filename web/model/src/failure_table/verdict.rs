@@ -124,7 +124,7 @@ fn told(world: &dyn World, judgement: &Judgement, stories: &[Story]) -> String {
         sentences.push(t!(
             "At {time}, {node} is replaced while it is running.",
             time = duration(at.since(Time::ZERO)),
-            node = world.scenario().cast.name(*old)
+            node = world.scenario().membership.name(*old)
         ));
     }
     sentences.join(" ")
@@ -177,7 +177,7 @@ fn failure(world: &dyn World, judgement: &Judgement) -> String {
 
 /// The cost without a failure, which the others are late against: the median latency.
 fn usual(world: &dyn World) -> String {
-    let latencies = issued_requests(world).filter_map(|it| Some(it.answered?.0.since(it.at)));
+    let latencies = issued_requests(world).filter_map(|it| Some(it.response?.0.since(it.at)));
     let mut latencies = Vec::from_iter(latencies);
     latencies.sort_unstable();
     match latencies.get(latencies.len() / 2) {
@@ -220,7 +220,7 @@ async fn survival(
     mut judgement: Judgement,
     stories: &[Story],
 ) -> String {
-    let is_unchecked = world.properties().iter().all(|it| !it.judged);
+    let is_unchecked = world.properties().iter().all(|it| !it.checked);
     if let Some(result) = world.visuals().conclusion().filter(|_| is_unchecked) {
         return result;
     }

@@ -25,9 +25,9 @@ pub(super) fn too_long() -> String {
 
 pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
     let system = |it: &Scenario| {
-        let peers = it.cast.peers();
+        let peers = it.membership.peers();
         let size = it
-            .cast
+            .membership
             .role(NodeId(peers.start))
             .counted(peers.len() as u16);
         format!("{}, {size}", short_title(it.spec))
@@ -50,7 +50,7 @@ impl Table {
     /// A server's name, with its office if it leads.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        let (name, office) = (self.base.cast.name(node), self.base.spec.words.leads);
+        let (name, office) = (self.base.membership.name(node), self.base.spec.words.leads);
         match office.filter(|_| self.leader == Some(node)).map(t) {
             Some(office) if !name.to_lowercase().contains(&office.to_lowercase()) => {
                 format!("{name} ({office})")
@@ -70,7 +70,10 @@ impl Table {
     #[must_use]
     pub fn hearing(&self) -> String {
         match self.witness {
-            Some(it) => t!("What {node} hears from it", node = self.base.cast.name(it)),
+            Some(it) => t!(
+                "What {node} hears from it",
+                node = self.base.membership.name(it)
+            ),
             None => t!("No node hears from it").into(),
         }
     }
@@ -110,7 +113,7 @@ impl Table {
         Some(t!(
             "Until {time}, {node} hears the same from it in {count} runs. It cannot tell them apart, so a timeout is a guess.",
             time = time(same.end),
-            node = self.base.cast.name(witness),
+            node = self.base.membership.name(witness),
             count = self.rows.iter().filter(|it| it.is_like_crash).count()
         ))
     }

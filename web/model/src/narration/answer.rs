@@ -13,11 +13,11 @@ use std::rc::Rc;
 
 /// The accused, or that one cannot tell.
 #[must_use]
-pub fn accused_text(accused: &[NodeId], cast: &Membership) -> String {
+pub fn accused_text(accused: &[NodeId], membership: &Membership) -> String {
     match accused {
         [] => t!("Cannot tell").into(),
         _ => list(&Vec::from_iter(
-            accused.iter().map(|node| cast.short(*node)),
+            accused.iter().map(|node| membership.short(*node)),
         )),
     }
 }
@@ -29,7 +29,10 @@ pub fn in_words(step: &Rc<Step>, progress: &Progress) -> Option<String> {
     match &step.task {
         Task::Accusation(_) => {
             let runs = step.scenarios_of_learner(seed).ok()?;
-            Some(accused_text(&Accusation::read(typed)?, &runs.first()?.cast))
+            Some(accused_text(
+                &Accusation::read(typed)?,
+                &runs.first()?.membership,
+            ))
         }
         Task::Point(_) => {
             let mut runs = Evaluation::of_learner(step, seed).ok()?;

@@ -143,7 +143,7 @@ fn noun(actions: &[&FaultInjection]) -> &'static str {
 
 /// Labels two runs by the first setting that differs.
 fn names_by_setting(older: &Scenario, newer: &Scenario) -> [String; 2] {
-    let parameters = older.spec.knobs.iter().chain(older.spec.workload);
+    let parameters = older.spec.parameters.iter().chain(older.spec.workload);
     let value = |scenario: &Scenario, name: &str| {
         let (settings, workload) = (&scenario.settings, &scenario.workload);
         settings.0.get(name).or(workload.0.get(name)).cloned()
@@ -225,7 +225,11 @@ pub fn difference(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time) -
 
 /// Whether both runs have the same system and membership, so that their events are comparable.
 fn same_nodes([one, other]: [ComparedRun<'_>; 2]) -> bool {
-    one.scenario.spec == other.scenario.spec && one.scenario.cast.has_sizes_of(&other.scenario.cast)
+    one.scenario.spec == other.scenario.spec
+        && one
+            .scenario
+            .membership
+            .has_sizes_of(&other.scenario.membership)
 }
 
 fn ms(micros: u64) -> String {
@@ -234,18 +238,18 @@ fn ms(micros: u64) -> String {
 
 fn outcome(run: &EventLog, until: Time) -> Outcome {
     let requests: Vec<&RequestRecord> = run
-        .asked
+        .requests
         .iter()
         .flatten()
         .filter(|op| op.at <= until)
         .collect();
     let latencies = latencies(run, until);
     let past = &run.events[..run.events.partition_point(|event| event.at <= until)];
-    let messages = past.iter().map(|event| match &event.what {
+    let messages = past.iter().map(|event| match &event.kind {
         EventKind::Sent { to, .. } => to.copies(),
         _ => 0,
     });
-    let rounds = past.iter().map(|event| match event.what {
+    let rounds = past.iter().map(|event| match event.kind {
         EventKind::Claimed(Claim::Entered { round, .. }) => round,
         // Paxos emits no `Claim::Entered`, so read its ballot from `Claim::Reached`.
         EventKind::Claimed(Claim::Reached { label, .. }) => label.view,
@@ -263,7 +267,7 @@ fn outcome(run: &EventLog, until: Time) -> Outcome {
 /// The latencies of the requests that are answered by `until`, in microseconds.
 pub(crate) fn latencies(run: &EventLog, until: Time) -> Vec<u64> {
     let latency = |op: &RequestRecord| Some(response_time(op, until)?.since(op.at).0);
-    run.asked.iter().flatten().filter_map(latency).collect()
+    run.requests.iter().flatten().filter_map(latency).collect()
 }
 
 pub(crate) fn mean(values: &[u64]) -> Option<u64> {
@@ -277,7 +281,7 @@ pub(crate) fn mean_latency(run: &EventLog, until: Time) -> Option<String> {
 
 /// The time of an operation's response, if it is no later than `until`.
 fn response_time(op: &RequestRecord, until: Time) -> Option<Time> {
-    op.answered.map(|(at, _)| at).filter(|at| *at <= until)
+    op.response.map(|(at, _)| at).filter(|at| *at <= until)
 }
 
 /// Describes the first response that differs in time or is missing from one run.
@@ -286,10 +290,10 @@ fn compare_responses(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time
     let same = |op: Op| {
         let index = op.client.0.checked_sub(newer.scenario.servers());
         let client = index.map_or(op.client.0, |index| older.scenario.servers() + index);
-        let theirs = older.event_log.asked.get(usize::from(client))?;
+        let theirs = older.event_log.requests.get(usize::from(client))?;
         theirs.get((op.number as usize).checked_sub(1)?)
     };
-    let ours = newer.event_log.asked.iter().flatten();
+    let ours = newer.event_log.requests.iter().flatten();
     let mut pairs = ours.filter_map(|op| {
         Some((
             op.op,
@@ -322,7 +326,7 @@ fn compare_responses(older: ComparedRun<'_>, newer: ComparedRun<'_>, until: Time
 
 /// Whether any request has a response by `until`.
 fn any_answered(run: &EventLog, until: Time) -> bool {
-    let mut requests = run.asked.iter().flatten();
+    let mut requests = run.requests.iter().flatten();
     requests.any(|op| response_time(op, until).is_some())
 }
 
@@ -343,15 +347,15 @@ fn first_divergence(
 ) -> Option<(EventId, Time)> {
     let same = |one: &Event, other: &Event| {
         let action = |compared: ComparedRun<'_>, kind: &EventKind| match kind {
-            EventKind::Ordered(index) | EventKind::Lifted(index) => {
+            EventKind::ActionStarted(index) | EventKind::ActionEnded(index) => {
                 compared.scenario.script.get(*index as usize).cloned()
             }
             _ => None,
         };
-        let actions = (action(older, &one.what), action(newer, &other.what));
+        let actions = (action(older, &one.kind), action(newer, &other.kind));
         let kind = match actions {
             (Some(one), Some(other)) => one == other,
-            _ => one.what == other.what,
+            _ => one.kind == other.kind,
         };
         kind && (one.at, one.node) == (other.at, other.node)
     };

@@ -91,7 +91,7 @@ fn with_overlap(world: &dyn World, outcome: &str) -> String {
     if shared.is_empty() {
         return t!("{outcome}.", outcome);
     }
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .text("outcome", outcome)
         .nodes("who", &shared);
     let template = text!("{outcome}; the last read quorum overlaps the write quorum in {who}.");
@@ -100,12 +100,12 @@ fn with_overlap(world: &dyn World, outcome: &str) -> String {
 
 /// A system's own conclusion counts the nodes that take part, so this names the others.
 fn with_absent(world: &dyn World, outcome: String) -> String {
-    let cast = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let servers = |condition| {
-        let all = (0..cast.servers()).map(NodeId);
+        let all = (0..membership.servers()).map(NodeId);
         Vec::from_iter(all.filter(|node| Condition::of(world, *node) == condition))
     };
-    let fields = Fields::new(cast)
+    let fields = Fields::new(membership)
         .text("outcome", outcome)
         .nodes("down", &servers(Condition::Down))
         .nodes("silent", &servers(Condition::Silent))
@@ -159,7 +159,7 @@ fn requests(world: &dyn World) -> String {
     } else if all == 0 {
         return t!("No request was made").into();
     }
-    let mut fields = Fields::new(&world.scenario().cast).number("answered", answered);
+    let mut fields = Fields::new(&world.scenario().membership).number("answered", answered);
     for (name, count) in [
         ("all", all),
         ("degraded", degraded),

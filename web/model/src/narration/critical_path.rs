@@ -42,13 +42,13 @@ pub struct PathWords<'a> {
 impl PathWords<'_> {
     fn region(self, node: NodeId) -> Option<String> {
         match &self.scenario.latency {
-            Latency::Regions(regions) if regions.places.len() > 1 => title_of(regions, node),
+            Latency::Regions(regions) if regions.names.len() > 1 => title_of(regions, node),
             _ => None,
         }
     }
 
     fn node(self, id: NodeId) -> String {
-        let node = self.scenario.cast.short(id);
+        let node = self.scenario.membership.short(id);
         match self.region(id) {
             Some(name) => t!("{node} in {name}", node, name),
             None => node,
@@ -90,7 +90,7 @@ impl PathWords<'_> {
         let [from, to] = match segment.nodes.map(|it| self.region(it)) {
             _ if segment.kind != SegmentKind::Network => return self.node(segment.nodes[0]),
             [Some(from), Some(to)] if from != to => [from, to],
-            _ => segment.nodes.map(|it| self.scenario.cast.short(it)),
+            _ => segment.nodes.map(|it| self.scenario.membership.short(it)),
         };
         format!("{from} → {to}")
     }
@@ -143,7 +143,7 @@ impl PathWords<'_> {
 
     fn quorum(self, segment: &Segment) -> Option<String> {
         let (quorum, name) = (segment.quorum.as_ref()?, self.subject(segment));
-        let [sender, node] = segment.nodes.map(|it| self.scenario.cast.short(it));
+        let [sender, node] = segment.nodes.map(|it| self.scenario.membership.short(it));
         Some(match &quorum.not_awaited[..] {
             [] => t!(
                 "{node} waits for every {name}, and that of {sender} comes last.",

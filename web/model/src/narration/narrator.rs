@@ -146,9 +146,9 @@ impl<'a> Narrator<'a> {
         };
         // A repeated event is placed at its last occurrence.
         let first = if repeats > 0 { last } else { first };
-        let mut args = sentence.told;
+        let mut args = sentence.values;
         let why = why.map(|mut why| {
-            args.append(&mut why.told);
+            args.append(&mut why.values);
             self.operations().with_keys(why.text)
         });
         let member = |event: &&Event| Member {
@@ -176,7 +176,7 @@ impl<'a> Narrator<'a> {
         let found = self.repeats.binary_search_by_key(&event, |(id, _)| *id);
         let count = found.map_or(0, |index| self.repeats[index].1);
         // The empty blocks of two branches have one label, so the second may be the other block.
-        let is_empty_block = |it: &Event| matches!(it.what, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
+        let is_empty_block = |it: &Event| matches!(it.kind, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
         let is_other = count == 1
             && self
                 .event_log
@@ -191,7 +191,7 @@ impl<'a> Narrator<'a> {
             .fields()
             .node("who", event.node)
             .number("again", repeats);
-        Some(match &event.what {
+        Some(match &event.kind {
             EventKind::Sent { kind, label, .. } => {
                 let about = self.about(
                     self.label_meaning(*kind, *label),
@@ -225,8 +225,8 @@ impl<'a> Narrator<'a> {
         participants: &Participants,
     ) -> Option<LineParts> {
         let paper = level == Level::Paper;
-        Some(match &event.what {
-            EventKind::Asked { number } => {
+        Some(match &event.kind {
+            EventKind::Requested { number } => {
                 let op = self
                     .operations()
                     .name(Op::plain(event.node, *number, false));
@@ -272,14 +272,14 @@ impl<'a> Narrator<'a> {
             }
             EventKind::WorkBegun { .. }
             | EventKind::WorkDone { .. }
-            | EventKind::Happened
-            | EventKind::WornOut
-            | EventKind::Repaired => self.local_event(&event.what, participants)?,
-            EventKind::Because(rule, label) => self.rule(rule, *label, participants, level),
+            | EventKind::Scripted
+            | EventKind::RandomCrash
+            | EventKind::Repaired => self.local_event(&event.kind, participants)?,
+            EventKind::RuleApplied(rule, label) => self.rule(rule, *label, participants, level),
             EventKind::Claimed(claim) => {
                 claims::describe(self, participants, claim, event.at, paper)
             }
-            EventKind::Ordered(index) => {
+            EventKind::ActionStarted(index) => {
                 let why = self.no_effect_reason(*index);
                 let why = why.map(|text| Rendered {
                     text,
@@ -287,11 +287,10 @@ impl<'a> Narrator<'a> {
                 });
                 (Tone::Action, self.narrate_action(*index, false)?, why)
             }
-            EventKind::Lifted(index) => (Tone::Action, self.narrate_action(*index, true)?, None),
-            EventKind::Broken {
-                promise: property,
-                witness,
-            } => self.violation(*property, *witness)?,
+            EventKind::ActionEnded(index) => {
+                (Tone::Action, self.narrate_action(*index, true)?, None)
+            }
+            EventKind::Violated { property, witness } => self.violation(*property, *witness)?,
         })
     }
 
@@ -309,8 +308,8 @@ impl<'a> Narrator<'a> {
                 say(IS_DONE, &fields.text("piece", self.word(work))),
                 None,
             ),
-            EventKind::Happened => (Tone::Step, say(HAPPENS, &fields), None),
-            EventKind::WornOut => (Tone::Lost, say(CRASHES, &fields), None),
+            EventKind::Scripted => (Tone::Step, say(HAPPENS, &fields), None),
+            EventKind::RandomCrash => (Tone::Lost, say(CRASHES, &fields), None),
             EventKind::Repaired => (Tone::Good, say(IS_REPAIRED, &fields), None),
             _ => return None,
         })
@@ -346,12 +345,12 @@ impl<'a> Narrator<'a> {
         let (template, fields, ends) = match to {
             Recipients::One(to) => (SENDS, fields.node("to", *to), vec![event.node, *to]),
             Recipients::Role { role, copies: 1 } => {
-                let all = self.scenario.cast.nodes_of((*role).into());
+                let all = self.scenario.membership.nodes_of((*role).into());
                 let only = NodeId(all.start + u16::from(all.start == event.node.0));
                 (SENDS, fields.node("to", only), vec![event.node])
             }
             Recipients::Role { role, .. } => {
-                let role = self.scenario.cast.roles().get(usize::from(*role));
+                let role = self.scenario.membership.roles().get(usize::from(*role));
                 let all = role.map_or(text!("nodes"), |role| role.nouns());
                 (SENDS_ALL, fields.text("servers", all), vec![event.node])
             }
@@ -415,7 +414,7 @@ impl<'a> Narrator<'a> {
             label,
             &participants.nodes,
         );
-        let sentence = say(rule.says, &self.with_quorums(fields));
+        let sentence = say(rule.description, &self.with_quorums(fields));
         let about = self.about(
             rule.about,
             label,
@@ -441,19 +440,19 @@ impl<'a> Narrator<'a> {
     #[must_use]
     pub fn is_narrated(&self, event: &Event, level: Level) -> bool {
         // A Byzantine node's progress reports are unreliable, so omit them from the summary level.
-        let is_stage_claim = matches!(event.what, EventKind::Claimed(Claim::Reached { .. }));
-        let min_level = match &event.what {
+        let is_stage_claim = matches!(event.kind, EventKind::Claimed(Claim::Reached { .. }));
+        let min_level = match &event.kind {
             _ if is_stage_claim && self.is_byzantine_at(event) => Level::Steps,
             EventKind::Sent { kind, .. } if self.beginner_template(*kind).is_some() => {
                 Level::Summary
             }
-            EventKind::Because(rule, _) if rule.news => Level::Summary,
-            EventKind::TimerFired { timer } if self.scenario.spec.alarms.contains(timer) => {
+            EventKind::RuleApplied(rule, _) if rule.narrated => Level::Summary,
+            EventKind::TimerFired { timer } if self.scenario.spec.timeouts.contains(timer) => {
                 Level::Summary
             }
             EventKind::Sent { .. }
             | EventKind::TimerFired { .. }
-            | EventKind::Because(..)
+            | EventKind::RuleApplied(..)
             | EventKind::WorkBegun { .. }
             | EventKind::WorkDone { .. } => Level::Steps,
             EventKind::Delivered(_)
@@ -495,7 +494,7 @@ fn non_empty(part: &Rendered) -> Option<&str> {
 
 /// Adds the template arguments of `part` to a sentence.
 fn merge_args(mut sentence: Rendered, mut part: Rendered) -> Rendered {
-    sentence.told.append(&mut part.told);
+    sentence.values.append(&mut part.values);
     sentence
 }
 

@@ -12,12 +12,12 @@ use quorumscope_core::{systems, t};
 pub fn in_flight(present: &Present) -> Option<String> {
     let kinds = present.kinds.iter().zip(&present.in_flight_by_kind);
     let normal_path =
-        kinds.filter(|(kind, count)| **count > 0 && present.spec.path.contains(&kind.name));
+        kinds.filter(|(kind, count)| **count > 0 && present.spec.normal_path.contains(&kind.name));
     let (kind, _) = normal_path.max_by_key(|(_, count)| **count)?;
     Some(t!(
         "{One} is in flight: it {story}.",
         one = kind.one,
-        story = kind.story
+        story = kind.description
     ))
 }
 
@@ -31,15 +31,15 @@ pub fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
     let (sent, kind) = future
         .iter()
         .take(DEPTH)
-        .find_map(|event| match event.what {
+        .find_map(|event| match event.kind {
             EventKind::Sent { kind, .. } => Some((event, present.kinds[usize::from(kind)].name)),
             _ => None,
         })?;
     let causes = std::iter::successors(Some(sent), |event| log.event(event.cause));
     let timer = causes
         .take_while(|it| it.at == sent.at)
-        .find_map(|event| match event.what {
-            EventKind::TimerFired { timer } if spec.alarms.contains(&timer) => {
+        .find_map(|event| match event.kind {
+            EventKind::TimerFired { timer } if spec.timeouts.contains(&timer) => {
                 Some(spec.word(timer))
             }
             _ => None,

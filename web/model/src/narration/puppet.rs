@@ -17,13 +17,13 @@ const QUESTION: &str = text!(
 pub fn describe_search(outcome: SearchOutcome) -> String {
     let SearchOutcome {
         tried,
-        won,
-        part,
-        over,
+        violating: won,
+        explored_fraction,
+        finished,
     } = outcome;
-    let share = format!("{:.0}", part * 100.0);
-    match (won, over) {
-        (0, true) if part < 1.0 => t!(
+    let share = format!("{:.0}", explored_fraction * 100.0);
+    match (won, finished) {
+        (0, true) if explored_fraction < 1.0 => t!(
             "You win if a property is violated. None of the {tried} strategies tested achieves that, and \
                 there are too many to test them all.",
             tried
@@ -33,7 +33,7 @@ pub fn describe_search(outcome: SearchOutcome) -> String {
                 achieves that.",
             tried
         ),
-        (won, true) if part < 1.0 => t!(
+        (won, true) if explored_fraction < 1.0 => t!(
             "You win if a property is violated: {won} of the {tried} strategies tested achieve that.",
             won,
             tried
@@ -62,11 +62,11 @@ pub fn question(awaited: &[Awaited], scenario: &Scenario) -> Option<String> {
     let transit = awaited.first()?.transit;
     let kind = scenario.spec.kinds.get(usize::from(transit.kind));
     let about = kind.map(|kind| {
-        let fields = Fields::new(&scenario.cast);
+        let fields = Fields::new(&scenario.membership);
         let fields = scenario.spec.labelled(fields, kind.about, transit.label);
         say(scenario.spec.sentences.about(kind.about), &fields).text
     });
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("who", transit.from)
         .text("message", kind.map_or(text!("a message"), |kind| kind.one))
         .maybe("about", about.filter(|about| !about.is_empty()));

@@ -68,9 +68,9 @@ impl Conditions {
         settings.retain(|name, _| !RESET.contains(&name.as_str()));
         let timeouts = run
             .spec
-            .knobs
+            .parameters
             .iter()
-            .filter(|it| it.takes == ParameterType::Period);
+            .filter(|it| it.value_type == ParameterType::Period);
         settings.extend(timeouts.map(|it| (it.name.into(), PATIENCE_MS.into())));
         let mut document = json!({
             "protocol": run.spec.name, "settings": settings, "until_ms": PATIENCE_MS,
@@ -214,10 +214,10 @@ pub fn conclusion(all: &[Series], conditions: &Conditions) -> String {
 /// The chart, with a mark at the crossover once all runs are done.
 #[must_use]
 pub fn plot(all: &[Series]) -> Plot {
-    let curve = |(series, look): (&Series, Look)| Curve {
+    let curve = |(series, style): (&Series, Look)| Curve {
         key: Key {
             name: series.title,
-            look,
+            style,
         },
         stroke: Stroke::Joined,
         points: SIZES
@@ -227,9 +227,9 @@ pub fn plot(all: &[Series]) -> Plot {
     };
     let mark = crossover(all).filter(|_| all.iter().all(Series::is_complete));
     Plot {
-        says: String::new(),
+        caption: String::new(),
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: "n",
                 unit: Unit::Count,

@@ -8,7 +8,7 @@ use quorumscope_core::engine::scenario::Scenario;
 #[must_use]
 pub fn is_byzantine_tolerant(scenario: &Scenario) -> bool {
     // Seven nodes tolerate two Byzantine faults or three crashes; in small clusters f is the same.
-    let seven = scenario.cast.with(0, 7);
+    let seven = scenario.membership.with(0, 7);
     let count = scenario.spec.quorums;
     count.is_some_and(|count| count(&scenario.settings, &seven).f == Quorums::byzantine(7).f)
 }

@@ -84,11 +84,11 @@ impl Verdict {
 
 fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
     let is_consensus = systems::overview(present.spec.name).topic == Topic::Consensus;
-    let is_checked = present.properties.iter().any(|it| it.judged);
+    let is_checked = present.properties.iter().any(|it| it.checked);
     // Where agreement is checked only at the end, nodes may disagree until then.
     let tells_agreement = is_consensus
         && !(present.properties.iter())
-            .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.judged);
+            .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.checked);
     let has_decided =
         is_checked && (present.actors.iter()).any(|it| it.status.honest && it.summary.done > 0);
     let tells_requests = known.focus == Focus::Requests;
@@ -137,7 +137,7 @@ fn name_kept(present: &Present, focus: Focus) -> String {
     let named = kept.max_by_key(
         |status| match focus == Focus::Property(status.promise.name) {
             true => u8::MAX,
-            false => status.promise.gravity,
+            false => status.promise.severity,
         },
     );
     named.map_or_else(String::new, |status| {
@@ -160,7 +160,7 @@ pub fn reason_title(outcome: &Outcome, present: &Present) -> String {
     let violated = outcome
         .property()
         .filter(|_| outcome.kind() == OutcomeKind::Violated && overview.topic != Topic::Consensus);
-    match violated.and_then(|index| present.spec.promises.get(index)) {
+    match violated.and_then(|index| present.spec.properties.get(index)) {
         Some(property) => {
             overview.violation(property.name, &present.spec.property_title(property.name))
         }

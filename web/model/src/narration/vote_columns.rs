@@ -114,7 +114,7 @@ mod tests {
         let sizes = grouped.iter().map(|it| (it.voters.len(), it.is_traitor));
         assert_eq!(Vec::from_iter(sizes), [(6, true), (5, false), (5, false)]);
         assert_eq!(grouped[0].cells, [[0], [1]]);
-        let titles = grouped.iter().map(|it| it.title(&scenario.cast));
+        let titles = grouped.iter().map(|it| it.title(&scenario.membership));
         assert_eq!(Vec::from_iter(titles), ["R0, …", "R1–R5", "R6–R10"]);
         assert_eq!(columns(table, 16).len(), 16);
     }

@@ -143,7 +143,8 @@ fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
 fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
     let visuals = world.visuals();
     Vec::from_iter(present.actors.iter().map(|it| {
-        let timer = || (it.status.waits).and_then(|(set, due)| present.now.share_left(set, due));
+        let timer =
+            || (it.status.pending_timeout).and_then(|(set, due)| present.now.share_left(set, due));
         // An exercise shows every node as running.
         let own = visuals
             .timeout(it.id)
@@ -458,13 +459,13 @@ impl Present {
     pub fn notes(&self) -> String {
         let mut notes: Vec<String> = Vec::new();
         for rule in &self.impairments {
-            let note = match rule.ill {
+            let note = match rule.kind {
                 _ if rule.from.is_some() || rule.to.is_some() => continue,
                 LinkFaultKind::Cut => t!("all links down"),
                 LinkFaultKind::Lossy => t!("all links lossy"),
                 LinkFaultKind::Garbled => t!("all links corrupt messages"),
                 LinkFaultKind::Slow => t!("all links slow"),
-                LinkFaultKind::Doubled => t!("all links duplicate messages"),
+                LinkFaultKind::Duplicated => t!("all links duplicate messages"),
             };
             notes.push(note.into());
         }

@@ -31,7 +31,7 @@ pub fn with_faults_hidden(present: Present) -> Present {
     let actors = present.actors.into_iter().map(unmarked).collect();
     let mut flights = present.flights;
     for flight in &mut flights {
-        (flight.transit.lie, flight.lost) = (false, None);
+        (flight.transit.forged, flight.lost) = (false, None);
     }
     let is_visible =
         |flash: &Flash| !matches!(flash.kind, FlashKind::Lost(..) | FlashKind::Violation(_));
@@ -53,7 +53,7 @@ pub fn with_faults_hidden(present: Present) -> Present {
 fn unmarked(actor: Actor) -> Actor {
     let status = NodeStatus {
         load: actor.status.load,
-        waits: actor.status.waits,
+        pending_timeout: actor.status.pending_timeout,
         ..healthy_status()
     };
     Actor {
@@ -70,7 +70,7 @@ pub fn healthy_status() -> NodeStatus {
     NodeStatus {
         up: true,
         honest: true,
-        faces: 1,
+        twins: 1,
         ..NodeStatus::default()
     }
 }

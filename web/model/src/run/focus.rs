@@ -81,13 +81,13 @@ impl Focus {
             event: moment,
             ..Self::default()
         };
-        match &event.what {
+        match &event.kind {
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                 Self::of_transit(*transit, moment)
             }
             EventKind::Sent { message, .. } => {
                 let later = &event_log.events[event_index(&event_log.events, event.id)..];
-                let copy = later.iter().find_map(|later| match later.what {
+                let copy = later.iter().find_map(|later| match later.kind {
                     EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
                         if transit.message == *message =>
                     {
@@ -101,7 +101,7 @@ impl Focus {
                     ..copy.map_or_else(Self::default, |transit| Self::of_transit(transit, None))
                 }
             }
-            EventKind::Because(_, label) => at_node(sequence_of(*label)),
+            EventKind::RuleApplied(_, label) => at_node(sequence_of(*label)),
             EventKind::Claimed(claim) => at_node(claim_sequence(claim)),
             _ => at_node(None),
         }
@@ -150,7 +150,7 @@ fn arrival_event(
 ) -> Option<(Transit, &Event)> {
     let events = &event_log.events;
     let first = events.partition_point(|event| event.at < from);
-    events[first..].iter().find_map(|event| match event.what {
+    events[first..].iter().find_map(|event| match event.kind {
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
             if (transit.message, transit.to) == (message, to) =>
         {
@@ -169,10 +169,10 @@ fn claim_sequence(claim: &Claim) -> Option<u64> {
     match claim {
         Claim::Reached { label, .. }
         | Claim::Applied { label, .. }
-        | Claim::TookOver { label }
-        | Claim::Erased { label } => sequence_of(*label),
+        | Claim::StateTransferred { label }
+        | Claim::Truncated { label } => sequence_of(*label),
         Claim::RolledBack { .. }
-        | Claim::GaveUp { .. }
+        | Claim::RoundChangeRequested { .. }
         | Claim::Entered { .. }
         | Claim::Answered { .. }
         | Claim::Failed { .. }
@@ -210,7 +210,7 @@ mod tests {
         });
         assert!(in_flight.transit.is_some() && in_flight.arrival.is_none());
         let delivered = focus(|event_log, _| {
-            let arrived = |event: &&Event| matches!(event.what, EventKind::Delivered(_));
+            let arrived = |event: &&Event| matches!(event.kind, EventKind::Delivered(_));
             Target::Event(event_log.events.iter().find(arrived).unwrap().id)
         });
         let transit = delivered.transit.unwrap();

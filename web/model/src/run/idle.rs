@@ -37,7 +37,7 @@ impl IdleTime {
             if is_next && gap.span() >= delay.times(MIN_DELAYS) && self.gaps.len() < MAX_BREAKS {
                 self.gaps.push(gap);
             }
-            match event.what {
+            match event.kind {
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                     while self.gaps.pop_if(|gap| gap.to > transit.sent).is_some() {}
                 }

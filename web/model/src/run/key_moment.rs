@@ -30,14 +30,14 @@ pub fn present(scenario: &Scenario) -> Present {
 /// The first violation, or else the time after the last script action with most messages in flight.
 fn key_instant(run: &EventLog) -> Time {
     let mut events = run.events.iter();
-    let violated = |kind: &EventKind| matches!(kind, EventKind::Broken { .. });
-    if let Some(event) = events.find(|event| violated(&event.what)) {
+    let violated = |kind: &EventKind| matches!(kind, EventKind::Violated { .. });
+    if let Some(event) = events.find(|event| violated(&event.kind)) {
         return event.at;
     }
     let mut past = run.events.iter().rev();
-    let last = past.find(|event| matches!(event.what, EventKind::Ordered(_)));
+    let last = past.find(|event| matches!(event.kind, EventKind::ActionStarted(_)));
     let from = last.map_or(Time::ZERO, |event| event.at);
-    let flights = run.events.iter().filter_map(|event| match event.what {
+    let flights = run.events.iter().filter_map(|event| match event.kind {
         EventKind::Delivered(transit) => Some((transit, event.at)),
         _ => None,
     });

@@ -37,7 +37,7 @@ pub fn last_received(
     let mut received = vec![None; present.actors.len()];
     let mut missing = received.len().saturating_sub(1);
     for event in event_log.events[..end].iter().rev().take(SCAN_LIMIT) {
-        let EventKind::Delivered(transit) = event.what else {
+        let EventKind::Delivered(transit) = event.kind else {
             continue;
         };
         let slot = received.get_mut(transit.from.index());
@@ -67,7 +67,7 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
     let past = event_log.events[..end].iter().rev().take(SCAN_LIMIT);
     let kinds = past
         .filter(|event| event.node == node)
-        .map(|event| match event.what {
+        .map(|event| match event.kind {
             EventKind::Sent { kind, .. } => 1 << kind,
             EventKind::Delivered(transit) => 1 << transit.kind,
             _ => 0,
@@ -81,11 +81,11 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
 #[must_use]
 pub fn can_observe(event: &Event, node: NodeId) -> bool {
     let seen = !matches!(
-        event.what,
+        event.kind,
         EventKind::Dropped(..)
-            | EventKind::Ordered(_)
-            | EventKind::Lifted(_)
-            | EventKind::Broken { .. }
+            | EventKind::ActionStarted(_)
+            | EventKind::ActionEnded(_)
+            | EventKind::Violated { .. }
     );
     seen && event.node == node
 }

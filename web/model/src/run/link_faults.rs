@@ -88,7 +88,7 @@ mod tests {
         let client = NodeId(world.scenario().servers());
         let shown = of(&*world).into_iter();
         let to_client = shown.filter(|rule| rule.joins(NodeId(0), client));
-        let faults = Vec::from_iter(to_client.map(|rule| rule.ill));
+        let faults = Vec::from_iter(to_client.map(|rule| rule.kind));
         assert_eq!(faults, [LinkFaultKind::Slow]);
     }
 
@@ -106,7 +106,7 @@ mod tests {
                 world.in_flight(&mut |flight| {
                     let transit = flight.transit;
                     let kind = &spec.kinds[usize::from(transit.kind)];
-                    let has_client = scenario.cast.is_client(transit.from.max(transit.to));
+                    let has_client = scenario.membership.is_client(transit.from.max(transit.to));
                     let is_wrong = has_client && is_between_servers(spec, kind);
                     assert!(!is_wrong, "{}: {}", preset.name, kind.name);
                 });

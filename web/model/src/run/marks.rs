@@ -242,7 +242,7 @@ impl Marks {
             if event.id >= self.after {
                 self.repeats.observe(event);
                 self.lulls.observe(event);
-                if let EventKind::Broken { .. } = event.what {
+                if let EventKind::Violated { .. } = event.kind {
                     self.logged.push((event.at, Some(event.node)));
                 }
                 match tick(event) {
@@ -253,7 +253,7 @@ impl Marks {
                     None => {}
                 }
             }
-            match frequency(&event.what) {
+            match frequency(&event.kind) {
                 Some(Frequency::Rare) => self.rare.push(event.id),
                 Some(Frequency::Common) => self.common.push(event.id),
                 None => {}
@@ -342,7 +342,7 @@ enum Frequency {
 
 fn frequency(kind: &EventKind) -> Option<Frequency> {
     match kind {
-        EventKind::Ordered(_) | EventKind::Lifted(_) | EventKind::Broken { .. } => {
+        EventKind::ActionStarted(_) | EventKind::ActionEnded(_) | EventKind::Violated { .. } => {
             Some(Frequency::Rare)
         }
         EventKind::Claimed(Claim::Entered { .. }) => Some(Frequency::Rare),
@@ -355,11 +355,11 @@ fn frequency(kind: &EventKind) -> Option<Frequency> {
 
 /// The marker for a response, a new round, or the start or end of a script action.
 fn tick(event: &Event) -> Option<Tick> {
-    let kind = match &event.what {
+    let kind = match &event.kind {
         EventKind::Claimed(Claim::Answered { .. }) => TickKind::Response,
         EventKind::Claimed(Claim::Entered { round, .. }) if *round > 0 => TickKind::Round,
-        EventKind::Ordered(_) if event.at > Time::ZERO => TickKind::ActionBegan,
-        EventKind::Lifted(_) => TickKind::ActionEnded,
+        EventKind::ActionStarted(_) if event.at > Time::ZERO => TickKind::ActionBegan,
+        EventKind::ActionEnded(_) => TickKind::ActionEnded,
         _ => return None,
     };
     Some((event.at, kind))
@@ -389,7 +389,7 @@ mod tests {
         marks.update(&session.reader());
         let shown: Vec<EventId> = marks.within(0, u64::MAX, 8).collect();
         let crashes = session.reader().event_log(|event_log| {
-            let is_action = |event: &&Event| matches!(event.what, EventKind::Ordered(_));
+            let is_action = |event: &&Event| matches!(event.kind, EventKind::ActionStarted(_));
             event_log
                 .events
                 .iter()

@@ -40,7 +40,7 @@ impl MessageDetails {
             .map(|(id, _)| id)
             .filter(|id| *id < event_count);
         let event = arrival.and_then(|id| event_log.event(id));
-        let lost = event.and_then(|event| match event.what {
+        let lost = event.and_then(|event| match event.kind {
             EventKind::Dropped(_, reason) => Some(reason),
             _ => None,
         });
@@ -62,7 +62,7 @@ fn send_event(event_log: &EventLog, transit: &Transit) -> Option<EventId> {
     let simultaneous = events[first..]
         .iter()
         .take_while(|event| event.at == transit.sent);
-    let is_send = |event: &&Event| matches!(event.what, EventKind::Sent { message, .. } if message == transit.message);
+    let is_send = |event: &&Event| matches!(event.kind, EventKind::Sent { message, .. } if message == transit.message);
     simultaneous.into_iter().find(is_send).map(|event| event.id)
 }
 
@@ -85,14 +85,17 @@ fn effects(event_log: &EventLog, event: &Event) -> Vec<EventId> {
 pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
     let last = event_log
         .causal_chain(event)
-        .find_map(|cause| match cause.what {
+        .find_map(|cause| match cause.kind {
             EventKind::Delivered(transit) => Some((cause, transit)),
             _ => None,
         });
-    let step = event_log.event(event).map(|event| &event.what);
-    let Some((last, transit)) =
-        last.filter(|_| matches!(step, Some(EventKind::Because(..) | EventKind::Claimed(_))))
-    else {
+    let step = event_log.event(event).map(|event| &event.kind);
+    let Some((last, transit)) = last.filter(|_| {
+        matches!(
+            step,
+            Some(EventKind::RuleApplied(..) | EventKind::Claimed(_))
+        )
+    }) else {
         return Vec::new();
     };
     let upto = &event_log.events[..event_index(&event_log.events, last.id + 1)];
@@ -102,7 +105,7 @@ pub fn votes(event_log: &EventLog, event: EventId) -> Vec<EventId> {
         .take(SCAN_LIMIT)
         .filter(|other| other.node == last.node);
     let mut matching: Vec<EventId> = before
-        .filter(|other| match other.what {
+        .filter(|other| match other.kind {
             EventKind::Delivered(other) => {
                 (other.kind, other.label) == (transit.kind, transit.label)
             }
@@ -137,14 +140,14 @@ mod tests {
         let prepared = event_log
             .events
             .iter()
-            .find(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "prepared"))
+            .find(|event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == "prepared"))
             .expect("somebody is prepared");
         let focus = Focus::of(Some(Target::Event(prepared.cause)), event_log, &[]);
         let details = MessageDetails::open(&focus, event_log, events).expect("a message");
         assert!(details.effects.contains(&prepared.id));
         let sent = details.sent.and_then(|id| event_log.event(id)).unwrap();
         assert!(
-            matches!(sent.what, EventKind::Sent { message, .. } if message == details.transit.message)
+            matches!(sent.kind, EventKind::Sent { message, .. } if message == details.transit.message)
         );
         let before = MessageDetails::open(&focus, event_log, prepared.cause).unwrap();
         assert_eq!((before.arrival, before.effects.len()), (None, 0));
@@ -155,7 +158,7 @@ mod tests {
         let mut session = Session::open(&Scenario::default());
         session.precompute(&mut || true);
         session.reader().event_log(|event_log| {
-            let rule = |event: &&Event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "committed");
+            let rule = |event: &&Event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == "committed");
             let committed = event_log.events.iter().find(rule).expect("somebody has committed");
             // The third vote is the replica's own COMMIT, which it does not send to itself.
             assert_eq!(votes(event_log, committed.id).len(), 2);

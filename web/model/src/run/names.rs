@@ -65,7 +65,7 @@ impl<'a> Names<'a> {
     pub fn of(scenario: &'a Scenario, arrangement: &'a Arrangement) -> Self {
         Self {
             spec: scenario.spec,
-            membership: &scenario.cast,
+            membership: &scenario.membership,
             arrangement,
             regions: match &scenario.latency {
                 Latency::Regions(regions) => Some(regions),

@@ -100,7 +100,7 @@ impl Stretch {
 
     /// Whether an event sends one of these kinds, a bit mask, in its round and slot.
     pub(crate) fn shares_slot(&self, event: &Event, kinds: u64) -> bool {
-        let EventKind::Sent { kind, label, .. } = event.what else {
+        let EventKind::Sent { kind, label, .. } = event.kind else {
             return false;
         };
         kinds >> kind & 1 == 1

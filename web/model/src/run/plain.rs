@@ -126,12 +126,12 @@ pub struct Timer {
 impl Timer {
     fn of(node: NodeId, world: &dyn World, present: &Present) -> Option<Self> {
         let mut own = past(world).filter(|event| event.node == node);
-        let (name, from, until) = own.find_map(|event| match event.what {
+        let (name, from, until) = own.find_map(|event| match event.kind {
             EventKind::TimerSet { timer, until } => Some((timer, event.at, until)),
             _ => None,
         })?;
         let stop =
-            own.find(|it| matches!(it.what, EventKind::TimerCancelled { timer } if timer == name));
+            own.find(|it| matches!(it.kind, EventKind::TimerCancelled { timer } if timer == name));
         let end = stop.map_or(present.now, |event| event.at).min(until);
         Some(Self {
             passed_ms: end.since(from).ms(),
@@ -206,7 +206,7 @@ fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
         world.event_log(),
         world.scenario().spec.extensions().values?,
     );
-    past(world).find_map(|event| match event.what {
+    past(world).find_map(|event| match event.kind {
         EventKind::Sent { kind, label, .. } => {
             (values.stated)(log, kind, label).and(Some((event.node, label)))
         }
@@ -243,7 +243,7 @@ fn is_traitor(node: NodeId, scenario: &Scenario) -> bool {
 /// traitors, or else the first server. Below are the other servers.
 fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
     let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
-    let named = clients.filter(|it| scenario.cast.explicit_name(*it).is_some());
+    let named = clients.filter(|it| scenario.membership.explicit_name(*it).is_some());
     let servers = (0..scenario.servers()).map(NodeId);
     let traitors = servers.clone().filter(|it| is_traitor(*it, scenario));
     let candidates = [named.collect(), traitors.collect(), vec![NodeId(0)]];
@@ -256,7 +256,7 @@ fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
 /// A node's name and its role. A traitor that `is_marked` has that word as the one or the other.
 fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'static str) {
     let (scenario, summary) = (world.scenario(), actor.summary);
-    let is_named = scenario.cast.explicit_name(actor.id).is_some();
+    let is_named = scenario.membership.explicit_name(actor.id).is_some();
     let has_led = || first_proposal(world).is_some_and(|it| it.0 == actor.id);
     let mut own = scenario
         .script
@@ -356,7 +356,7 @@ pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight>
         if is_later || present.board.labels.get(index).is_some_and(|it| it.faint) {
             continue;
         }
-        let length = flight.lands.since(it.sent).0.max(1);
+        let length = flight.arrives_at.since(it.sent).0.max(1);
         let request = Operations::of(world).carried(it);
         shown.push(Flight {
             ends: [it.from, it.to],

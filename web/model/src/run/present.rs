@@ -296,7 +296,7 @@ impl RunReader {
     /// The detailed current state of a node.
     #[must_use]
     pub fn node_details(&self, node: NodeId) -> NodeDetails {
-        self.0.borrow().portrait(node)
+        self.0.borrow().details(node)
     }
 }
 

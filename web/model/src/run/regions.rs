@@ -28,7 +28,7 @@ pub fn title(name: &str) -> String {
 /// The title of a node's region.
 #[must_use]
 pub fn title_of(regions: &Regions, node: NodeId) -> Option<String> {
-    Some(title(regions.places.get(regions.region_of(node))?))
+    Some(title(regions.names.get(regions.region_of(node))?))
 }
 
 /// The longitude and the latitude of each region, if all are built in.

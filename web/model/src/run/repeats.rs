@@ -18,7 +18,7 @@ pub(super) struct SendCounts(BTreeMap<MessageKey, u32>);
 impl SendCounts {
     /// Counts a send as one with this `label`, and returns the number of equal ones before it.
     pub(super) fn count(&mut self, event: &Event, label: Label) -> u32 {
-        let EventKind::Sent { kind, to, .. } = &event.what else {
+        let EventKind::Sent { kind, to, .. } = &event.kind else {
             return 0;
         };
         let to = match to {
@@ -55,12 +55,12 @@ pub struct Repeats {
 impl Repeats {
     /// Indexes the next event.
     pub fn observe(&mut self, event: &Event) {
-        match event.what {
+        match event.kind {
             EventKind::Claimed(Claim::SetClock { .. }) => self.awaits_clock = Some(false),
-            EventKind::Ordered(_) => self.awaits_clock = self.awaits_clock.map(|_| true),
+            EventKind::ActionStarted(_) => self.awaits_clock = self.awaits_clock.map(|_| true),
             _ => {}
         }
-        let times = match &event.what {
+        let times = match &event.kind {
             EventKind::Sent { label, .. } => self.sends.count(event, *label),
             EventKind::TimerFired { timer } => self.fire(event, timer),
             EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
@@ -73,11 +73,11 @@ impl Repeats {
             | EventKind::TimerCancelled { .. }
             | EventKind::WorkBegun { .. }
             | EventKind::WorkDone { .. }
-            | EventKind::Because(..) => return,
+            | EventKind::RuleApplied(..) => return,
             _ => 0,
         };
         match times {
-            0 if matches!(event.what, EventKind::TimerFired { .. }) => {}
+            0 if matches!(event.kind, EventKind::TimerFired { .. }) => {}
             0 => {
                 self.last_progress = (event.id, event.at);
                 if let Some(expired) = self.expired.get_mut(event.node.index()) {

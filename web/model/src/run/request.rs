@@ -8,7 +8,7 @@ use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
 /// The selected or latest request at `now`; `None` before the first.
 #[must_use]
 pub fn focused_request(event_log: &EventLog, focus: &Focus, now: Time) -> Option<RequestRecord> {
-    let record = event_log.asked.iter().flatten();
+    let record = event_log.requests.iter().flatten();
     let so_far = record.filter(|record| record.at <= now);
     let selected = decided(event_log, focus);
     let is_selected = |record: &&RequestRecord| {
@@ -52,7 +52,7 @@ mod tests {
         session.reader().event_log(|run| {
             let number =
                 |focus: Focus, at: u64| focused_request(run, &focus, Time(at)).map(|a| a.op.number);
-            let third = run.asked.iter().flatten().nth(2).expect("a third").at.0;
+            let third = run.requests.iter().flatten().nth(2).expect("a third").at.0;
             assert_eq!(number(Focus::default(), third), Some(3));
             assert_eq!(number(Focus::default(), third - 1), Some(2));
             let slot = Focus {

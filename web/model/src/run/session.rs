@@ -288,7 +288,7 @@ impl Session {
     pub fn has_moving_messages(&self) -> bool {
         let mut has_moving_messages = false;
         let world = self.branch.world.borrow();
-        world.in_flight(&mut |flight| has_moving_messages |= flight.lands < Time::NEVER);
+        world.in_flight(&mut |flight| has_moving_messages |= flight.arrives_at < Time::NEVER);
         has_moving_messages
     }
 
@@ -371,7 +371,7 @@ impl Session {
         const BYTES_PER_MESSAGE: u64 = 80;
         let is_needed = !self.branch.complete && !self.branch.runs_code();
         let forecast = is_needed.then(|| forecast(&self.scenario()))?;
-        let bytes = forecast.under_way.saturating_mul(BYTES_PER_MESSAGE);
+        let bytes = forecast.in_flight.saturating_mul(BYTES_PER_MESSAGE);
         Some((forecast, bytes < self.budget.bytes() as u64))
     }
 

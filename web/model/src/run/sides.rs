@@ -13,7 +13,7 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
         return;
     };
     let is_cut = |a, b| {
-        (present.impairments.iter()).any(|it| it.ill == LinkFaultKind::Cut && it.joins(a, b))
+        (present.impairments.iter()).any(|it| it.kind == LinkFaultKind::Cut && it.joins(a, b))
     };
     let is_apart = |a, b| world.is_link_down(a, b) && !is_cut(a, b);
     // A client of a user's program is on the side of its server.

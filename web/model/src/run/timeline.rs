@@ -34,28 +34,28 @@ pub(crate) struct Lulls {
 impl Lulls {
     /// Indexes the next event.
     pub(crate) fn observe(&mut self, event: &Event) {
-        let is_news = match event.what {
+        let is_news = match event.kind {
             EventKind::Sent { label, .. } => {
                 self.sends.count(event, Label { view: 0, ..label }) < FRESH_SENDS
             }
             EventKind::Delivered(transit) if transit.sent <= self.last_news => {
                 return self.end_lull(event.at);
             }
-            EventKind::Ordered(_) | EventKind::Lifted(_) => {
+            EventKind::ActionStarted(_) | EventKind::ActionEnded(_) => {
                 self.sends = SendCounts::default();
                 true
             }
             // An election is news only through its messages.
             EventKind::Claimed(ref claim) => !matches!(
                 claim,
-                Claim::Entered { .. } | Claim::GaveUp { .. } | Claim::Voted { .. }
+                Claim::Entered { .. } | Claim::RoundChangeRequested { .. } | Claim::Voted { .. }
             ),
             EventKind::Delivered(_)
             | EventKind::Dropped(..)
             | EventKind::TimerSet { .. }
             | EventKind::TimerCancelled { .. }
             | EventKind::TimerFired { .. }
-            | EventKind::Because(..) => false,
+            | EventKind::RuleApplied(..) => false,
             _ => true,
         };
         if is_news {

@@ -73,7 +73,7 @@ const fn segment_start(segment: usize, count: usize) -> usize {
 
 /// Mixes an event into the hash.
 fn mix(hash: u64, event: &Event) -> u64 {
-    let tag = match &event.what {
+    let tag = match &event.kind {
         EventKind::Sent { kind, .. } => 1 << 8 | u64::from(*kind),
         EventKind::Delivered(transit) => 2 << 8 | u64::from(transit.kind),
         EventKind::Dropped(transit, _) => 3 << 8 | u64::from(transit.kind),

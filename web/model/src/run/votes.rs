@@ -61,7 +61,7 @@ pub(crate) fn stated<'a>(
     let mut count = VoteCount::default();
     for event in events {
         if let Some(values) = world.scenario().spec.extensions().values
-            && let EventKind::Sent { kind, label, .. } = event.what
+            && let EventKind::Sent { kind, label, .. } = event.kind
             && let Some(value) = (values.stated)(world.event_log(), kind, label)
         {
             count.add(event.node, value);

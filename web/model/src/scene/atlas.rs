@@ -102,7 +102,7 @@ impl Picture for Cartographer {
         let Some(regions) = present.board.regions.as_deref() else {
             return;
         };
-        let places = regions::coordinates(&regions.places);
+        let places = regions::coordinates(&regions.names);
         if places.is_none() && !layout.cards.is_empty() {
             let sites = card_sites(present, regions, layout);
             // Only a ring gives up its cards for the names.
@@ -114,7 +114,7 @@ impl Picture for Cartographer {
         let projection = places.as_ref().map(|it| Projection::fitting(it, area));
         let site = |(region, name): (usize, &String)| {
             let is_here = |node: &usize| regions.region_of(NodeId(*node as u16)) == region;
-            let (x, y) = on_circle(region as f32 / regions.places.len() as f32 - 0.25, 0.34);
+            let (x, y) = on_circle(region as f32 / regions.names.len() as f32 - 0.25, 0.34);
             Site {
                 region,
                 title: regions::title(name),
@@ -126,7 +126,7 @@ impl Picture for Cartographer {
                 ..Site::default()
             }
         };
-        let mut sites = Vec::from_iter(regions.places.iter().enumerate().map(site));
+        let mut sites = Vec::from_iter(regions.names.iter().enumerate().map(site));
         let map = projection.map(|it| (it, area));
         let has_crowns = present.spec.words.leads.is_some();
         let gathered = gather(&mut sites, (area, map.is_some()), has_crowns, layout);
@@ -215,5 +215,5 @@ pub fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
 /// Whether a run is shown on the world map, and so needs the land.
 #[must_use]
 pub fn needs_land(present: &Present) -> bool {
-    shown_regions(present).is_some_and(|it| regions::coordinates(&it.places).is_some())
+    shown_regions(present).is_some_and(|it| regions::coordinates(&it.names).is_some())
 }

@@ -197,7 +197,7 @@ fn legend(scene: &mut Scene, keys: &[Key], frame: Frame) {
             scene,
             (anchor.x + 2.0, anchor.y - 5.0),
             (10.0, 10.0),
-            key.look,
+            key.style,
         );
         legend_label(scene, anchor, t(key.name));
     }

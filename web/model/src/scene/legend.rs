@@ -161,7 +161,7 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         all.push((description, |it| it.status.leads = true));
     }
     if !spec.behaviours.is_empty() {
-        let description = match spec.no_lies {
+        let description = match spec.why_no_false_messages {
             "" => t!("a Byzantine {one}: it may behave arbitrarily", one),
             _ => t!("a faulty {one}: it misbehaves, but forges nothing", one),
         };
@@ -248,7 +248,7 @@ const LINK_FAULTS: [(LinkFaultKind, &str); 5] = [
     ),
     (LinkFaultKind::Slow, text!("a slow link")),
     (
-        LinkFaultKind::Doubled,
+        LinkFaultKind::Duplicated,
         text!("a link that duplicates messages"),
     ),
 ];
@@ -266,13 +266,16 @@ const MESSAGE_STATES: [(&str, MessageSetup); 6] = [
     (
         text!("a false message from a Byzantine node"),
         |present, mut flight| {
-            flight.transit.lie = true;
+            flight.transit.forged = true;
             present.flights.push(flight);
         },
     ),
     (text!("a message that is held back"), |present, flight| {
-        let lands = Time::NEVER;
-        present.flights.push(InFlight { lands, ..flight });
+        let arrives_at = Time::NEVER;
+        present.flights.push(InFlight {
+            arrives_at,
+            ..flight
+        });
     }),
     (
         text!("a message that waits in a receive buffer"),
@@ -327,14 +330,14 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
         kind: 1,
         label: Label::default(),
         sent: Time::ZERO,
-        lie: false,
+        forged: false,
     };
-    let lands = now + half;
+    let arrives_at = now + half;
     setup(
         &mut present,
         InFlight {
             transit,
-            lands,
+            arrives_at,
             waits: false,
             lost: None,
         },
@@ -362,10 +365,10 @@ pub fn markers(spec: &Spec) -> Vec<Entry> {
             .map(|round| (Kind::Entered(round), t!("a new {round}", round))),
         Some((Kind::Timeout, t!("a timer expired").into())),
         Some((
-            Kind::Order,
+            Kind::Action,
             t!("a fault or other action; hollow where it ends").into(),
         )),
-        Some((Kind::Broken, t!("a property was violated").into())),
+        Some((Kind::Violated, t!("a property was violated").into())),
     ];
     let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
     let draw = |(kind, description): (Kind, String)| {

@@ -198,7 +198,7 @@ fn cut_both_ways(present: &Present, a: NodeId, b: NodeId) -> bool {
         let rules = present.impairments.iter();
         rules
             .into_iter()
-            .any(|rule| rule.ill == LinkFaultKind::Cut && rule.joins(from, to))
+            .any(|rule| rule.kind == LinkFaultKind::Cut && rule.joins(from, to))
     };
     cut(a, b) && cut(b, a)
 }
@@ -253,9 +253,9 @@ fn link_faults(present: &Present) -> Vec<(NodeId, NodeId, LinkFaultKind)> {
                 }
                 let known = found.iter().position(|(a, b, _)| (*a, *b) == (from, to));
                 match known {
-                    Some(known) => found[known].2 = found[known].2.min(rule.ill),
+                    Some(known) => found[known].2 = found[known].2.min(rule.kind),
                     None if from != to && found.len() < MAX_FAULTS => {
-                        found.push((from, to, rule.ill));
+                        found.push((from, to, rule.kind));
                     }
                     None => {}
                 }
@@ -272,7 +272,7 @@ fn fault_look(fault: LinkFaultKind) -> (Ink, &'static str) {
         LinkFaultKind::Lossy => (Ink::Warn, t!("lossy")),
         LinkFaultKind::Garbled => (Ink::Warn, t!("corrupts")),
         LinkFaultKind::Slow => (Ink::Warn, t!("slow")),
-        LinkFaultKind::Doubled => (Ink::Warn, t!("duplicates")),
+        LinkFaultKind::Duplicated => (Ink::Warn, t!("duplicates")),
     }
 }
 

@@ -275,7 +275,7 @@ impl Grid {
             width: f64::from((size.0 - left).max(1.0)),
             top: f64::from(HEADER) + gap / 2.0,
             gap,
-            cast: membership,
+            membership,
         };
         Self {
             lanes,

@@ -147,7 +147,7 @@ fn draw_trails(
 fn spread(tokens: &mut [Token<'_>], radius: f32, taken: &[Rect]) {
     let mut taken = taken.to_vec();
     // The place of a message that is lost or held says where that happens.
-    let is_moving = |flight: &InFlight| flight.lost.is_none() && flight.lands != Time::NEVER;
+    let is_moving = |flight: &InFlight| flight.lost.is_none() && flight.arrives_at != Time::NEVER;
     for token in tokens.iter_mut().filter(|token| token.label.is_none()) {
         let side = if token.faint { 9.0 } else { 1.8 * radius };
         let area = |fraction| Rect::from_center(token.lane.at(fraction), (side, side));
@@ -291,8 +291,8 @@ impl<'a> Token<'a> {
                 false => Ink::Kind(self.hue),
             },
             is_faint: self.faint,
-            is_lie: transit.lie && view.viewpoint.is_none(),
-            is_held: self.flight.lands == Time::NEVER,
+            is_lie: transit.forged && view.viewpoint.is_none(),
+            is_held: self.flight.arrives_at == Time::NEVER,
         };
         let fraction = self.lane.inset(self.fraction, 4.0);
         crowd.add(self.lane, fraction, style, look == Some(Look::First))
@@ -359,7 +359,7 @@ impl<'a> Token<'a> {
         let fraction = if still { 1.0 } else { self.fraction };
         let trail = scene.path(self.lane.up_to(fraction), None, Some((ink, width)));
         trail.faded(alpha);
-        if self.flight.lands == Time::NEVER {
+        if self.flight.arrives_at == Time::NEVER {
             trail.dashed();
         }
         if still {
@@ -379,7 +379,7 @@ impl<'a> Token<'a> {
     fn draw(&self, scene: &mut Scene, present: &Present, view: &StageView<'_>, radius: f32) {
         let (transit, ink) = (self.flight.transit, Ink::Kind(self.hue));
         let target = Target::Message(transit.message, transit.to);
-        let lie = transit.lie && view.viewpoint.is_none();
+        let lie = transit.forged && view.viewpoint.is_none();
         let halo = match () {
             () if view.focus.is_copy(&transit) => Some((Ink::Accent, 3.0)),
             () if view.focus.is_related(&transit) => Some((Ink::Accent, 1.5)),

@@ -40,7 +40,7 @@ pub(super) fn progress(
     (lane, stage): (&Lane, Stage<'_>),
     view: &StageView<'_>,
 ) -> f32 {
-    let is_blocked = flight.lost == Some(DropReason::Partition) || flight.lands == Time::NEVER;
+    let is_blocked = flight.lost == Some(DropReason::Partition) || flight.arrives_at == Time::NEVER;
     let wall = is_blocked.then(|| wall(lane, stage, view)).flatten();
     let fraction = wall.map_or_else(
         || unhindered(flight, flight.lost.map_or(1.0, drop_progress), view),
@@ -55,7 +55,14 @@ pub(super) fn progress(
 /// Whether a traitor has sent another message on the same lane with the same times, as when it votes
 /// twice. This one then runs ahead, so that both are seen.
 fn is_covered(flight: &InFlight, present: &Present) -> bool {
-    let course = |it: &InFlight| (it.transit.from, it.transit.to, it.transit.sent, it.lands);
+    let course = |it: &InFlight| {
+        (
+            it.transit.from,
+            it.transit.to,
+            it.transit.sent,
+            it.arrives_at,
+        )
+    };
     let sender = present.actors.get(flight.transit.from.index());
     sender.is_some_and(|actor| !actor.status.honest)
         && flight.lost.is_none()
@@ -69,8 +76,8 @@ fn is_covered(flight: &InFlight, present: &Present) -> bool {
 fn simultaneous<'a>(flight: &InFlight, present: &'a Present) -> &'a [InFlight] {
     let later = &present.flights[present
         .flights
-        .partition_point(|other| other.lands < flight.lands)..];
-    &later[..later.partition_point(|other| other.lands == flight.lands)]
+        .partition_point(|other| other.arrives_at < flight.arrives_at)..];
+    &later[..later.partition_point(|other| other.arrives_at == flight.arrives_at)]
 }
 
 /// What a stage shows, and where.
@@ -84,7 +91,7 @@ fn wall(lane: &Lane, (present, layout): Stage<'_>, view: &StageView<'_>) -> Opti
 
 fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32 {
     let stagger = (flight.transit.message.0 % 5) as f32;
-    if flight.lands == Time::NEVER {
+    if flight.arrives_at == Time::NEVER {
         // What waits for a paused node has arrived. A partition holds a message on its way.
         return match flight.waits {
             true => max_progress.min(1.0) - 0.04 * stagger,
@@ -97,7 +104,7 @@ fn unhindered(flight: &InFlight, max_progress: f32, view: &StageView<'_>) -> f32
     if view.reduced_motion && !view.is_resting {
         return 0.2 + 0.05 * stagger;
     }
-    let duration = flight.lands.since(flight.transit.sent).0.max(1) as f32;
+    let duration = flight.arrives_at.since(flight.transit.sent).0.max(1) as f32;
     let elapsed = view.now.since(flight.transit.sent).0 as f32;
     let time = match view.is_resting {
         // Clear of both ends, and still in their order.
@@ -243,6 +250,6 @@ fn manual_drop_progress(present: &Present, at: Time, transit: &Transit) -> Optio
         (ghost.transit.message, ghost.transit.to) == (transit.message, transit.to)
     };
     let ghost = present.ghosts.iter().find(same)?;
-    let duration = ghost.lands.since(transit.sent).0.max(1) as f32;
+    let duration = ghost.arrives_at.since(transit.sent).0.max(1) as f32;
     Some(travelled(at.since(transit.sent).0 as f32 / duration).min(1.0))
 }

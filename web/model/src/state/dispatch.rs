@@ -279,7 +279,7 @@ impl State {
         (self.edits.injected_at, self.ui.selection.sign) = (None, None);
         self.ui.bottom.reason = ReasonMode::Automatic;
         notes::load_notes(self);
-        self.ui.viewport.fit(&self.track.scenario.cast);
+        self.ui.viewport.fit(&self.track.scenario.membership);
         follow(self, Cue::Unasked);
         self.signal(Signal::RunChanged);
     }

@@ -210,7 +210,7 @@ pub(crate) fn hover(state: &mut State, picture: Picture, position: Option<(f32, 
 /// Applies a pan or pinch to the diagram.
 fn pan_or_zoom(state: &mut State, gesture: Gesture) {
     let width = state.pictures.diagram_width;
-    let membership = state.track.scenario.cast;
+    let membership = state.track.scenario.membership;
     let fraction = |dx: f32| {
         Window::fraction(0.0, width, &membership) - Window::fraction(dx, width, &membership)
     };
@@ -239,7 +239,10 @@ pub(super) fn window(state: &State) -> Window {
 /// Scales the diagram's window, around a horizontal position or the current instant.
 pub(crate) fn zoom(state: &mut State, factor: f64, around: Option<f32>) {
     let current = window(state);
-    let (width, membership) = (state.pictures.diagram_width, &state.track.scenario.cast);
+    let (width, membership) = (
+        state.pictures.diagram_width,
+        &state.track.scenario.membership,
+    );
     let anchor =
         around.map(|x| Window::fraction(x / state.ui.viewport.text_scale, width, membership));
     state.ui.bottom.window = Window {
@@ -265,7 +268,7 @@ pub(crate) fn on_resize(state: &mut State, (w, h): (f32, f32), text: f32, narrow
     state.ui.viewport.narrow = narrow;
     state.ui.viewport.scale = text;
     state.ui.viewport.stage = (w / text, h / text);
-    state.ui.viewport.fit(&state.track.scenario.cast);
+    state.ui.viewport.fit(&state.track.scenario.membership);
 }
 
 /// Selects a clicked target or, if a fault's form is open, applies that fault to the target.
@@ -335,7 +338,7 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
     set_menu(state, None);
     let last = state.ui.selection.current;
     let Some(target) = state.pictures.target_at(Picture::Diagram, x, y, last) else {
-        let membership = state.track.scenario.cast;
+        let membership = state.track.scenario.membership;
         let fraction = Window::fraction(x, state.pictures.diagram_width, &membership);
         // A figure's diagram has an axis of its own, and stays at its rest.
         if fraction < 0.0 || state.ui.mode.is_figure() {

@@ -155,7 +155,7 @@ impl Screenplay {
             ..RequestedRun::default()
         };
         let mut state = State::new(Startup::of(options, Ok(run), &*environment), environment);
-        let (_, viewpoint) = shown.focus(scenario.cast.services().end);
+        let (_, viewpoint) = shown.focus(scenario.membership.services().end);
         state.ui.selection.focus_on((None, viewpoint));
         state.install(0, &Telling);
         state.install(1, &Captions);

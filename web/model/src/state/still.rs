@@ -86,7 +86,7 @@ pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults:
         session.precompute(&mut slice());
     }
     let mut state = State::new(startup, Rc::new(Headless::default()));
-    let nodes = state.track.scenario.cast.services().end;
+    let nodes = state.track.scenario.membership.services().end;
     state.ui.selection.focus_on(shown.focus(nodes));
     state.install(0, &Explaining);
     state.track.update_if_changed(Span::ZERO);

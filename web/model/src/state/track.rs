@@ -137,7 +137,7 @@ impl Track {
             let mut both = world.scenario().script.iter().zip(&self.scenario.script);
             both.any(|(run, known)| run.is_bound() != known.is_bound())
                 || world.kinds().len() != self.scenario.spec.kinds.len()
-                || world.nodes() != usize::from(self.scenario.cast.services().end)
+                || world.nodes() != usize::from(self.scenario.membership.services().end)
         });
         if behind && self.session.scenario() == *self.scenario {
             self.scenario = Rc::new(self.session.scenario());

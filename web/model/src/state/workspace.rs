@@ -226,7 +226,7 @@ pub(super) fn resume(state: &mut State, workspace: Workspace) {
     ui.side.latencies = workspace.latencies;
     ui.side.original = workspace.original;
     ui.side.scenario_chosen = workspace.scenario_chosen;
-    ui.viewport.fit(&state.track.scenario.cast);
+    ui.viewport.fit(&state.track.scenario.membership);
     notes::load_notes(state);
     state.signal(Signal::RunChanged);
 }

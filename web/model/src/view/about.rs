@@ -156,7 +156,7 @@ impl View {
         &self,
         scenario: &quorumscope_core::engine::scenario::Scenario,
     ) -> String {
-        let parts = scenario.cast.role_ranges();
+        let parts = scenario.membership.role_ranges();
         let serving = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());
         let mut all: Vec<String> = serving
             .map(|(role, nodes)| role.counted(nodes.len() as u16))
@@ -184,7 +184,7 @@ impl View {
         let scenario = &self.scenario;
         let mut phrases = vec![self.title()];
         let titled = self.preset.is_some() || self.given_title().is_some();
-        for (role, nodes) in scenario.cast.role_ranges() {
+        for (role, nodes) in scenario.membership.role_ranges() {
             if titled || !role.serves {
                 phrases.push(role.counted(nodes.len() as u16));
             }

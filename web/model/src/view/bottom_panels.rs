@@ -32,7 +32,7 @@ impl View {
             }
         }
         let has_paths =
-            self.scenario.cast.clients() > 0 && shown(Part::Path) && ui.allows(Fact::Faults);
+            self.scenario.membership.clients() > 0 && shown(Part::Path) && ui.allows(Fact::Faults);
         if has_paths || chosen == BottomPanel::Path {
             all.insert(
                 all.len() - 1,

@@ -204,7 +204,7 @@ fn opening(view: &View) -> String {
     let requests = scenario.workload.number(REQUESTS.name).unwrap_or(0) > 0
         || actions.any(|name| matches!(name, names::REQUEST | names::READ | names::WRITE));
     let mut roles = view.present.membership.role_ranges();
-    let client = roles.find(|(role, nodes)| requests && role.asks && !nodes.is_empty());
+    let client = roles.find(|(role, nodes)| requests && role.issues_requests && !nodes.is_empty());
     client.map_or_else(
         || t!("Press play.").into(),
         |(role, _)| {

@@ -60,9 +60,9 @@ fn live_bound(world: &dyn World) -> Option<Bound> {
     let roles = scenario.spec.roles;
     let role = roles.iter().position(|role| role.plural == whole.setting)?;
     let healthy = Struck::of(world).healthy(role);
-    let out = Some(scenario.cast.count(role) - healthy).filter(|out| *out > 0)?;
+    let out = Some(scenario.membership.count(role) - healthy).filter(|out| *out > 0)?;
     let live = bound_of(&Scenario {
-        cast: scenario.cast.with(role, healthy),
+        membership: scenario.membership.with(role, healthy),
         ..scenario.clone()
     })?;
     Some(Bound {

@@ -23,7 +23,7 @@ impl View {
             ),
             (BottomPanel::Chart(_), Some(plot)) => {
                 let chart = self.chart().map_or(t!("Chart"), |chart| t(chart.title));
-                format!("{chart}: {}", plot.says)
+                format!("{chart}: {}", plot.caption)
             }
             _ if present.board.is_vote_table() => describe(present, None),
             _ => {

@@ -178,7 +178,7 @@ impl View {
             .reader
             .event_log(|log| focused_request(log, &focus, now))?;
         if !self.ui.allows(Fact::Future) {
-            request.answered.take_if(|(at, _)| *at > now);
+            request.response.take_if(|(at, _)| *at > now);
             request.failed.take_if(|(at, _)| *at > now);
         }
         Some(request)

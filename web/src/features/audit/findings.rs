@@ -95,12 +95,12 @@ fn message(
 }
 
 fn fork(evidence: &Evidence, fork: &Fork) -> Html {
-    let (cast, overlap) = (&evidence.cast, fork.overlap());
+    let (membership, overlap) = (&evidence.cast, fork.overlap());
     let voters = fork.0[0].signers | fork.0[1].signers;
     let row = |quorum: &Quorum| {
         let signature = |node| {
             let has_signed = quorum.signers.contains(node);
-            html! { <span class={classes!(has_signed.then_some("signature"), overlap.contains(node).then_some("lit"))}>{ has_signed.then(|| cast.short(node)) }{ " " }</span> }
+            html! { <span class={classes!(has_signed.then_some("signature"), overlap.contains(node).then_some("lit"))}>{ has_signed.then(|| membership.short(node)) }{ " " }</span> }
         };
         html! {
             <div class="quorum">
@@ -111,7 +111,10 @@ fn fork(evidence: &Evidence, fork: &Fork) -> Html {
     };
     let upshot = match overlap.is_empty() {
         true => t!("The two quorums do not overlap, so nobody had to sign both.").into(),
-        false => t!("In both quorums: {nodes}.", nodes = names(cast, overlap)),
+        false => t!(
+            "In both quorums: {nodes}.",
+            nodes = names(membership, overlap)
+        ),
     };
     html! {
         <section class="fork">

@@ -31,8 +31,11 @@ impl Picking<'_> {
 
 /// The witnesses' timeouts, and the table. If it `is_lit`, the cells that a proof cites stand out.
 pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_>>) -> Html {
-    let (cast, tables) = (&evidence.cast, &evidence.tables);
-    let (columns, is_narrow) = (cast.servers(), cast.servers() > MAX_WIDE_COLUMNS);
+    let (membership, tables) = (&evidence.cast, &evidence.tables);
+    let (columns, is_narrow) = (
+        membership.servers(),
+        membership.servers() > MAX_WIDE_COLUMNS,
+    );
     let cell = |chips: &Vec<Chip>| {
         let class = (is_lit && chips.iter().any(|it| it.is_cited)).then_some("lit");
         html! {
@@ -44,16 +47,16 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
         }
     };
     let row = |(holder, cells): &(NodeId, Vec<Vec<Chip>>)| {
-        html! { <tr><th scope="row">{ t!("at {node}", node = cast.short(*holder)) }</th>{ for cells.iter().map(cell) }</tr> }
+        html! { <tr><th scope="row">{ t!("at {node}", node = membership.short(*holder)) }</th>{ for cells.iter().map(cell) }</tr> }
     };
     let topic = |table: &Table| {
         html! { <tbody><tr class="topic"><th scope="rowgroup" colspan={(columns + 1).to_string()}><span>{ &table.heading }</span></th></tr>{ for table.rows.iter().map(row) }</tbody> }
     };
     let suspicion = |(node, by): &(NodeId, Servers)| {
-        let (node, nodes) = (cast.name(*node), names(cast, *by));
+        let (node, nodes) = (membership.name(*node), names(membership, *by));
         html! { <p class="suspicion">{ mark(Standing::Suspected) }<span>{ t!("At {nodes}, a timer expired while waiting for {node}.", nodes, node) }</span></p> }
     };
-    let sender = |node| html! { <th scope="col">{ cast.short(NodeId(node)) }</th> };
+    let sender = |node| html! { <th scope="col">{ membership.short(NodeId(node)) }</th> };
     let corner = if evidence.is_signed {
         t!("signed by")
     } else {

@@ -60,17 +60,17 @@ pub(super) fn AuditPanel(context: &PageContext) -> Html {
 
 /// A button for each server's log, and one for all.
 fn choice(context: &PageContext, chosen: Servers) -> Html {
-    let (cast, bits) = (
-        &context.view.scenario.cast,
+    let (membership, bits) = (
+        &context.view.scenario.membership,
         context.view.ui.selection.witnesses,
     );
-    let servers = cast.servers().clamp(1, MAX_SERVERS);
+    let servers = membership.servers().clamp(1, MAX_SERVERS);
     let button = |label: String, is_on: bool, bits: u64| {
         html! { <button type="button" class="button" aria-pressed={is_on.to_string()} onclick={context.on(UiAction::Witnesses(bits))}>{ label }</button> }
     };
     let log = |node| {
         button(
-            cast.short(NodeId(node)),
+            membership.short(NodeId(node)),
             chosen.contains(NodeId(node)),
             bits ^ 1 << node,
         )

@@ -172,11 +172,11 @@ fn answer(step: &Step, result: &StepResult) -> Option<String> {
         .into(),
         Task::Accusation(_) => {
             let ruling = result.given.as_ref()?.ruling.as_ref()?;
-            let cast = step.runs.first()?.scenario().ok()?.cast;
+            let membership = step.runs.first()?.scenario().ok()?.membership;
             t!(
                 "Students read the logs of {from}. Correct answer: {node}",
-                from = accused_text(&ruling.witnesses, &cast),
-                node = accused_text(&ruling.culprits, &cast)
+                from = accused_text(&ruling.witnesses, &membership),
+                node = accused_text(&ruling.culprits, &membership)
             )
         }
         Task::OwnWords => t!("Students answer in their own words.").into(),

@@ -21,7 +21,7 @@ pub(super) fn fields(context: &PageContext) -> Html {
                 Control::Number(props) => html! {
                     <>
                         <Stepper id={format!("map-{}", parameter.name)} ..props />
-                        if parameter.takes == ParameterType::Votes {
+                        if parameter.value_type == ParameterType::Votes {
                             <p>{ quorum_rule(scenario.settings.number(parameter.name), scenario.servers()) }</p>
                         }
                     </>
@@ -29,7 +29,7 @@ pub(super) fn fields(context: &PageContext) -> Html {
             },
         )
     };
-    let parameters = scenario.spec.knobs.iter();
+    let parameters = scenario.spec.parameters.iter();
     let parameters =
         parameters.filter(|it| means(scenario.spec.name, it.name, Meaning::MovesBound));
     html! { <div class="map-settings">{ for parameters.filter_map(field) }</div> }

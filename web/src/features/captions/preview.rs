@@ -44,7 +44,7 @@ fn around(view: &View, at: Time) -> (String, String) {
         let transit = events
             .back_from(at)
             .take(DEPTH)
-            .find_map(|event| match event.what {
+            .find_map(|event| match event.kind {
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
                 _ => None,
             });

@@ -62,12 +62,12 @@ fn chart_text(context: &PageContext) -> Html {
     // When a lesson compares two runs, the caption names this chart's run.
     let study = context.view.ui.place.study.as_ref();
     let study = study.filter(|_| context.view.comparison.is_some());
-    let caption = study.map_or(t(chart.asks), |study| &study.runs.labels[0]);
+    let caption = study.map_or(t(chart.question), |study| &study.runs.labels[0]);
     html! {
         <>
             <p class="asks">
                 <b>{ caption.to_owned() }</b>{ " " }
-                <span hidden={reading.is_some()}>{ plot.says.as_str() }</span>
+                <span hidden={reading.is_some()}>{ plot.caption.as_str() }</span>
                 <output aria-live="polite">{ reading }</output>
             </p>
             { reveal_toggle(context, chart) }
@@ -91,20 +91,20 @@ fn reveal_toggle(context: &PageContext, chart: &Chart) -> Html {
 fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
     let scenario = &context.view.scenario;
     let control = match chart.plot {
-        Source::Sweep(sweep) if !context.view.ui.mode.locked => sweep.turn,
+        Source::Sweep(sweep) if !context.view.ui.mode.locked => sweep.adjustable,
         _ => None,
     };
     let Some(control) = control else {
         return Html::default();
     };
-    let mut parameters = scenario.spec.knobs.iter();
-    let label = parameters.find(|parameter| parameter.name == control.knob);
-    let label = t(label.map_or(control.knob, |parameter| parameter.title));
-    let [min, reach] = (control.reach)(scenario).map(|span| span.ms().floor());
+    let mut parameters = scenario.spec.parameters.iter();
+    let label = parameters.find(|parameter| parameter.name == control.parameter);
+    let label = t(label.map_or(control.parameter, |parameter| parameter.title));
+    let [min, reach] = (control.range)(scenario).map(|span| span.ms().floor());
     let change = context.act.reform(move |ms: f64| {
         let change = move |scenario: &Scenario| {
             let span = Value::Span(Span((ms * 1000.0).round() as u64));
-            let settings = (scenario.spec).with(&scenario.settings, control.knob, Some(span));
+            let settings = (scenario.spec).with(&scenario.settings, control.parameter, Some(span));
             Scenario {
                 settings,
                 ..scenario.clone()
@@ -114,7 +114,7 @@ fn parameter_field(context: &PageContext, chart: &Chart) -> Html {
     });
     let value = scenario
         .settings
-        .span(control.knob)
+        .span(control.parameter)
         .unwrap_or_default()
         .ms();
     html! {
@@ -212,12 +212,12 @@ fn table(table: &Table) -> Html {
 fn charts(context: &PageContext) -> Html {
     let (view, [first, second]) = (&context.view, painter::canvases());
     let is_open = matches!(view.ui.bottom.panel, BottomPanel::Chart(_));
-    let description = view.plot.as_ref().map(|plot| plot.says.clone());
+    let description = view.plot.as_ref().map(|plot| plot.caption.clone());
     let second = view.comparison.as_ref().and_then(|run| {
         Some(second_run::picture(
             run,
             second,
-            run.plot.as_ref()?.says.clone(),
+            run.plot.as_ref()?.caption.clone(),
         ))
     });
     let first = html! {

@@ -147,12 +147,12 @@ fn tabs(context: &PageContext, chosen: Chosen, choose: UseStateSetter<Option<Cho
 /// shows the property to violate, and a start button.
 fn challenge_intro(context: &PageContext, rule: &'static RemovableRule) -> Html {
     let spec = context.view.scenario.spec;
-    let property = spec.promises.iter().find(|it| it.name == rule.property);
+    let property = spec.properties.iter().find(|it| it.name == rule.property);
     html! {
         <>
             <div class="finder-report" tabindex="0">
                 <p class="finder-status">{ t!("Goal: violate {some}", some = spec.property_title(rule.property)) }</p>
-                <p>{ property.map(|it| t(it.says)) }</p>
+                <p>{ property.map(|it| t(it.description)) }</p>
                 <p>{ t!("Inject faults, and play the run. It counts only if the correct protocol survives the same faults.") }</p>
                 <div>{ sources(rule) }</div>
             </div>

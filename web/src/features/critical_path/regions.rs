@@ -40,7 +40,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
     };
     let regions = || placement.regions.iter();
     let moves = placement.leader.map(|(leader, home)| {
-        let node = context.view.scenario.cast.short(leader);
+        let node = context.view.scenario.membership.short(leader);
         let cells = regions().enumerate().map(|(index, it)| {
             let label = |time| {
                 t!(
@@ -59,7 +59,7 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
         html! { <tr><th scope="row">{ title }</th>{ for cells }</tr> }
     });
     let time = figure(placement.measured, None);
-    let current = match context.view.scenario.cast.clients() {
+    let current = match context.view.scenario.membership.clients() {
         1 => t!("Mean: {time}", time),
         _ => t!("Slowest client's mean: {time}", time),
     };

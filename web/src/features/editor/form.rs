@@ -129,7 +129,7 @@ impl Fields<'_> {
 
     fn names(&self) -> Html {
         let form = &self.editor.draft.form;
-        let (membership, total) = (&form.base.cast, form.names.len());
+        let (membership, total) = (&form.base.membership, form.names.len());
         let pages = total.div_ceil(NAMES_PER_PAGE);
         let page = self.editor.names_page.min(pages.saturating_sub(1));
         let nodes = |page: usize| page * NAMES_PER_PAGE..total.min((page + 1) * NAMES_PER_PAGE);

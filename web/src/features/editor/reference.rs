@@ -14,7 +14,7 @@ pub(super) fn reference(spec: &Spec) -> Html {
             <div tabindex="0" role="group" aria-label={t!("Actions and settings of this system")}>
                 <h3><code>{ "script" }</code></h3>
                 <dl>{ for offered.map(action) }</dl>
-                { parameters("settings", spec.knobs) }
+                { parameters("settings", spec.parameters) }
                 { parameters("workload", spec.workload) }
             </div>
         </details>
@@ -23,19 +23,19 @@ pub(super) fn reference(spec: &Spec) -> Html {
 
 fn action(fault: &Fault) -> Html {
     let mut fields = vec!["at_ms"];
-    fields.extend(fault.knobs.iter().map(|parameter| parameter.name));
-    fields.extend(fault.lasts.then_some("until_ms"));
+    fields.extend(fault.parameters.iter().map(|parameter| parameter.name));
+    fields.extend(fault.has_duration.then_some("until_ms"));
     html! {
         <>
             <dt><code>{ format!("do: {}", fault.name) }</code></dt>
-            <dd>{ t(fault.says) }{ " " }<code>{ fields.join(", ") }</code></dd>
+            <dd>{ t(fault.description) }{ " " }<code>{ fields.join(", ") }</code></dd>
         </>
     }
 }
 
 fn parameters(group: &'static str, parameters: &[Parameter]) -> Option<Html> {
     let entry = |parameter: &Parameter| {
-        html! { <><dt><code>{ parameter.name }</code></dt><dd>{ t(parameter.says) }</dd></> }
+        html! { <><dt><code>{ parameter.name }</code></dt><dd>{ t(parameter.description) }</dd></> }
     };
     (!parameters.is_empty()).then(
         || html! { <><h3><code>{ group }</code></h3><dl>{ for parameters.iter().map(entry) }</dl></> },

@@ -180,8 +180,9 @@ fn filters(view: &View, filter: &UseStateHandle<LogFilter>) -> Html {
 /// The search placeholder: an example node and message kind.
 fn example(view: &View) -> String {
     let node = NodeId(view.scenario.servers().min(3).saturating_sub(1));
-    let is_notable =
-        |kind: &&Kind| !kind.news.is_empty() && view.present.spec.path.contains(&kind.name);
+    let is_notable = |kind: &&Kind| {
+        !kind.narration.is_empty() && view.present.spec.normal_path.contains(&kind.name)
+    };
     let kind = view.present.kinds.iter().rfind(is_notable);
     let node = view.short_name(node);
     match kind {
@@ -214,11 +215,11 @@ fn change<E: 'static>(
 
 /// The past lines that match the filter and, while paused, the future ones.
 fn visible_lines(view: &View, filter: &LogFilter) -> VisibleLines {
-    let search = Search::new(&filter.query, view.scenario.cast);
+    let search = Search::new(&filter.query, view.scenario.membership);
     let wanted = |event: &Event| {
         filter
             .category
-            .is_none_or(|category| Category::of(&event.what) == category)
+            .is_none_or(|category| Category::of(&event.kind) == category)
             && filter.node.is_none_or(|node| involves(event, node))
     };
     let limit = LINES * (1 + filter.earlier);

@@ -224,7 +224,7 @@ fn instant(ms: f64) -> Time {
 /// The name and time range of the selected request, or else of the latest.
 fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))> {
     let request = context.view.focused_request()?;
-    let answered = request.answered.map(|(at, _)| at);
+    let answered = request.response.map(|(at, _)| at);
     let done = answered.or(request.failed.map(|(at, _)| at));
     let to = done.map_or(end, Time::ms);
     Some((request.op.to_string(), (request.at.ms(), to)))

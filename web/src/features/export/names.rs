@@ -29,7 +29,10 @@ pub(super) fn of(view: &View, kind: &str, range: Stretch) -> String {
 
 /// The node counts by role, always in English so that file names do not depend on the language.
 fn membership(scenario: &Scenario) -> String {
-    let serving = scenario.cast.role_ranges().filter(|(role, _)| role.serves);
+    let serving = scenario
+        .membership
+        .role_ranges()
+        .filter(|(role, _)| role.serves);
     let mut all: Vec<(usize, &str, &str)> = serving
         .map(|(role, nodes)| (nodes.len(), role.name, role.plural))
         .collect();

@@ -352,7 +352,7 @@ fn open_chart(view: &View) -> Result<String, String> {
         font: svg::FONT,
         size: CHART,
         title: &format!("{}: {}", view.title_alone(), t(chart.title)),
-        caption: &plot.says,
+        caption: &plot.caption,
     };
     let scene = chart::chart(plot, CHART, None);
     Ok(svg(&scene, &style))

@@ -49,7 +49,7 @@ pub(super) fn options_for(
         return Some(Options { all, selected });
     }
     let mut all: Vec<(String, String)> = Vec::new();
-    if parameter.takes != ParameterType::Flag {
+    if parameter.value_type != ParameterType::Flag {
         all.push((String::new(), labels::placeholder(parameter, spec)));
     }
     all.extend(names(view, fault, parameter, draft)?);
@@ -73,7 +73,7 @@ fn names(
 ) -> Option<Vec<(String, String)>> {
     let spec = view.scenario.spec;
     let some = |among: NodeFilter| {
-        let membership = &view.scenario.cast;
+        let membership = &view.scenario.membership;
         let is_able =
             |node: &_| parameter.name != "node" || view.scenario.lets_perform(fault, *node);
         let nodes = membership.matching(among).filter(is_able).take(MAX_OPTIONS);
@@ -82,10 +82,10 @@ fn names(
             .collect::<Vec<_>>()
     };
     let own = |(key, title): (&str, &str)| (key.to_string(), title.to_string());
-    Some(match parameter.takes {
+    Some(match parameter.value_type {
         ParameterType::Node(among) => some(among),
         ParameterType::NodeOrAll => some(NodeFilter::Any),
-        ParameterType::Choice([_, ..]) | ParameterType::Disk | ParameterType::Answer => {
+        ParameterType::Choice([_, ..]) | ParameterType::Disk | ParameterType::ByzantineChoice => {
             match held(view, fault, draft) {
                 // A message that a Byzantine node holds back has its own list of possible contents.
                 Some(held) => {
@@ -97,9 +97,12 @@ fn names(
             }
         }
         ParameterType::Behaviour => {
-            let (membership, node) = (&view.scenario.cast, draft.get("node").parse().map(NodeId));
+            let (membership, node) = (
+                &view.scenario.membership,
+                draft.get("node").parse().map(NodeId),
+            );
             let able = |by: NodeFilter| {
-                node.as_ref().map_or(by != NodeFilter::Asking, |node| {
+                node.as_ref().map_or(by != NodeFilter::Requesting, |node| {
                     membership.allows(*node, by)
                 })
             };
@@ -144,9 +147,9 @@ fn messages(view: &View, fault: &Fault) -> Vec<SelectOption> {
     flights
         .map(|flight| {
             let label = view.message_label(&flight.transit);
-            let at = decimal(flight.lands.ms(), 1);
+            let at = decimal(flight.arrives_at.ms(), 1);
             let title = match flight.waits {
-                _ if flight.lands == Time::NEVER => t!("{letter}, held back", letter = label),
+                _ if flight.arrives_at == Time::NEVER => t!("{letter}, held back", letter = label),
                 true => t!("{letter}, delivered {at} ms", letter = label, at),
                 false => t!("{letter}, arrives {at} ms", letter = label, at),
             };

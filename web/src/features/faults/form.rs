@@ -80,7 +80,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
         Some((at, message)) if *at == name => message.clone(),
         _ => String::new(),
     };
-    let lasts: &'static [Parameter] = if fault.lasts { &DURATION } else { &[] };
+    let lasts: &'static [Parameter] = if fault.has_duration { &DURATION } else { &[] };
     let fields = parameters(fault, &draft, view.scenario.spec)
         .into_iter()
         .chain(lasts);
@@ -97,7 +97,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
     html! {
         <form class="theory" {onsubmit}>
             <h2>{ t(fault.title) }</h2>
-            <p class="lead">{ t(fault.says) }{ " " }{ how }</p>
+            <p class="lead">{ t(fault.description) }{ " " }{ how }</p>
             { for fields.map(field) }
             <p key="whole" class="error" role="alert" hidden={!field_error.as_ref().is_some_and(|(at, _)| at.is_empty())}>{ error("") }</p>
             <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
@@ -153,7 +153,7 @@ fn node_list(
             <span class="label">{ labels::label(parameter) }</span>
             <div class="who">{ for candidates.into_iter().map(button) }</div>
             <span class="error" role="alert" hidden={error.is_empty()}>{ error.to_string() }</span>
-            <span class="hint">{ t(parameter.says) }</span>
+            <span class="hint">{ t(parameter.description) }</span>
         </div>
     })
 }
@@ -240,7 +240,7 @@ fn field(
             <label for={id}>{ labels::label(parameter) }</label>
             { input }
             <span class="error" id={error_id} role="alert" hidden={error.is_empty()}>{ error.to_string() }</span>
-            <span class="hint" id={hint_id}>{ t(parameter.says) }</span>
+            <span class="hint" id={hint_id}>{ t(parameter.description) }</span>
         </div>
     }
 }
@@ -273,7 +273,7 @@ fn list(
 /// The placeholder of a text field.
 fn example(parameter: &Parameter, spec: &Spec) -> String {
     let letter = labels::prefix(spec);
-    let nodes = match parameter.takes {
+    let nodes = match parameter.value_type {
         ParameterType::Groups if !parameter.is_required() => {
             format!("{letter}0, {letter}1 | {letter}2")
         }

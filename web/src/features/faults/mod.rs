@@ -52,7 +52,7 @@ fn faults(context: &PageContext) -> Html {
         let open = view.ui.tools.fault == Some(fault.name);
         let action = Action::Ui(UiAction::ChooseFault((!open).then_some(fault.name)));
         html! {
-            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.says)} onclick={context.on(action)}>{ t(fault.title) }</button>
+            <button key={fault.name} type="button" class="button" data-fault={fault.name} aria-pressed={open.to_string()} title={t(fault.description)} onclick={context.on(action)}>{ t(fault.title) }</button>
         }
     };
     let group = |(title, faults): (&'static str, Vec<&'static Fault>)| {

@@ -41,7 +41,7 @@ pub(super) fn Controls(
             </div>
         };
     }
-    let cast = &file.run.scenario.cast;
+    let membership = &file.run.scenario.membership;
     let accused: Servers = picked.iter().map(|it| it.signer).collect();
     let give = |accused: Servers| {
         let (file, record, unproved) = (
@@ -63,7 +63,7 @@ pub(super) fn Controls(
     };
     let accusation = match accused.is_empty() {
         true => t!("Pick a proof").into(),
-        false => t!("Accuse {nodes}", nodes = names(cast, accused)),
+        false => t!("Accuse {nodes}", nodes = names(membership, accused)),
     };
     html! {
         <div class="case-foot" key="before">

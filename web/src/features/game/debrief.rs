@@ -24,7 +24,7 @@ pub(super) fn debrief(context: &PageContext, file: &File, answer: Answer) -> Htm
 }
 
 fn ruling(file: &File, answer: Answer) -> Html {
-    let named = |nodes| names(&file.run.scenario.cast, nodes);
+    let named = |nodes| names(&file.run.scenario.membership, nodes);
     let reason = match answer.ruling {
         Ruling::Solved if !answer.is_solved() => t!(
             "The logs convict {nodes}, but not by the messages that you picked.",
@@ -58,13 +58,13 @@ fn two_runs(context: &PageContext, file: &File, other: &Run, differing: Servers)
         true => t!("Each of these two runs leaves exactly the same logs.").into(),
         false => t!(
             "{nodes} could have added the telling lines to its own log, so nobody else can tell these two runs apart.",
-            nodes = names(&other.scenario.cast, differing)
+            nodes = names(&other.scenario.membership, differing)
         ),
     };
     // A run that differs from the logs is possible only if its witnesses have forged theirs.
     let forgers = |run: &Run| {
         (std::ptr::eq(run, other) && !differing.is_empty())
-            .then(|| names(&run.scenario.cast, differing))
+            .then(|| names(&run.scenario.membership, differing))
     };
     let card = |run: &Run| {
         let title =
@@ -95,7 +95,7 @@ fn truth(context: &PageContext, file: &File, answer: Answer) -> Html {
 }
 
 fn culprits(run: &Run) -> String {
-    let nodes = names(&run.scenario.cast, run.traitors);
+    let nodes = names(&run.scenario.membership, run.traitors);
     match run.traitors.len() {
         0 => t!("There is no traitor.").into(),
         1 => t!("The traitor is {nodes}.", nodes),

@@ -48,7 +48,7 @@ pub(crate) fn next(context: &PageContext) -> Html {
     let (button, onclick) = step.map(|(title, it)| (title, change(context, it))).unzip();
     let text = match view.preset {
         Some(preset) => t(preset.watch),
-        None if view.scenario.script.is_empty() => t(view.scenario.spec.says),
+        None if view.scenario.script.is_empty() => t(view.scenario.spec.description),
         None => t!("This is your own scenario."),
     };
     let story = view

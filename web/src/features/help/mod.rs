@@ -117,14 +117,14 @@ fn about(context: &PageContext) -> Html {
     let spec = context.view.scenario.spec;
     let (path, others): (Vec<_>, Vec<_>) = (0u8..)
         .zip(spec.kinds)
-        .partition(|(_, kind)| spec.path.contains(&kind.name));
+        .partition(|(_, kind)| spec.normal_path.contains(&kind.name));
     html! {
         <>
             <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
                 URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
             { manual(spec) }
             <h3>{ t(spec.title) }</h3>
-            <p>{ glossed(t(spec.says)) }{ " " }<cite>{ t(spec.source) }</cite></p>
+            <p>{ glossed(t(spec.description)) }{ " " }<cite>{ t(spec.source) }</cite></p>
             <p>{ t!("The main message types:") }</p>
             { kinds(spec, &path) }
             <details hidden={others.is_empty()}><summary>{ t!("Other messages") }</summary>{ kinds(spec, &others) }</details>
@@ -152,7 +152,7 @@ fn manual(spec: &Spec) -> Option<Html> {
 
 fn kinds(spec: &Spec, kinds: &[(u8, &Kind)]) -> Html {
     let one = |(index, kind): &(u8, &Kind)| {
-        html! { <><dt>{ message_icon(spec, *index, kind.letter) }{ t(kind.title) }</dt><dd>{ t(kind.story) }</dd></> }
+        html! { <><dt>{ message_icon(spec, *index, kind.letter) }{ t(kind.title) }</dt><dd>{ t(kind.description) }</dd></> }
     };
     html! { <dl class="kinds">{ for kinds.iter().map(one) }</dl> }
 }

@@ -61,12 +61,12 @@ fn state(view: &View, from: NodeId, to: NodeId) -> Option<String> {
     }
     for rule in &view.present.impairments {
         if rule.joins(from, to) {
-            faults.push(match rule.ill {
+            faults.push(match rule.kind {
                 LinkFaultKind::Cut => continue,
                 LinkFaultKind::Lossy => t!("loses messages"),
                 LinkFaultKind::Garbled => t!("corrupts messages"),
                 LinkFaultKind::Slow => t!("slow"),
-                LinkFaultKind::Doubled => t!("duplicates messages"),
+                LinkFaultKind::Duplicated => t!("duplicates messages"),
             });
         }
     }
@@ -85,7 +85,7 @@ fn last(context: &PageContext, a: NodeId, b: NodeId) -> Vec<Transit> {
     context.view.events(|events| {
         events
             .recent(MAX_SCANNED_EVENTS)
-            .filter_map(|event| match event.what {
+            .filter_map(|event| match event.kind {
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => Some(transit),
                 _ => None,
             })

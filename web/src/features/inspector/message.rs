@@ -50,7 +50,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let kind = view.present.kinds.get(usize::from(transit.kind));
     let mut reasons = systems::reasons_of(view.scenario.spec.name).iter();
     let purpose = reasons.find(|it| kind.is_some_and(|kind| kind.name == it.kind));
-    let purpose = purpose.map(|it| (it.says)(&view.scenario));
+    let purpose = purpose.map(|it| (it.explanation)(&view.scenario));
     let read_only = !view.ui.mode.offers_editors();
     let in_flight = details.arrival.is_none() && transit.sent <= view.present.now;
     html! {
@@ -141,7 +141,7 @@ fn delivery_status(context: &PageContext, details: &MessageDetails) -> String {
     let flight = flights.find(|flight| {
         (flight.transit.message, flight.transit.to) == (transit.message, transit.to)
     });
-    match flight.map(|flight| (flight.lands, flight.waits)) {
+    match flight.map(|flight| (flight.arrives_at, flight.waits)) {
         Some((Time::NEVER, true)) => t!(
             "Sent at {sent}; it has arrived, and waits until {to} resumes.",
             sent,

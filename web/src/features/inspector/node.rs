@@ -126,7 +126,7 @@ fn facts(
     details: &NodeDetails,
 ) -> Vec<(&'static str, String)> {
     let view = &context.view;
-    let summary = details.sketch;
+    let summary = details.summary;
     let words = view.present.spec.words;
     let log = Terms::of(view.present.spec).has_log();
     let votes =
@@ -189,15 +189,19 @@ fn facts(
 
 /// Explains the kind of vote that the node is collecting.
 fn vote_hint(context: &PageContext, details: &NodeDetails) -> Option<String> {
-    let votes = details.sketch.votes?;
+    let votes = details.summary.votes?;
     let mut kinds = context.view.present.kinds.iter();
     let kind = kinds.find(|kind| kind.name == votes.kind)?;
-    Some(t!("{One} {story}.", one = kind.one, story = kind.story))
+    Some(t!(
+        "{One} {story}.",
+        one = kind.one,
+        story = kind.description
+    ))
 }
 
 /// The senders of the node's matching votes, according to its log.
 fn voters(context: &PageContext, details: &NodeDetails) -> String {
-    let summary = details.sketch;
+    let summary = details.summary;
     let cell = details.log.iter().find(|cell| cell.slot == summary.slot);
     let Some((cell, counted)) = cell.zip(summary.votes) else {
         return String::new();
@@ -252,7 +256,7 @@ fn node_status(context: &PageContext, node: NodeId) -> String {
         (!condition.up, t!("crashed")),
         (condition.up, t!("up")),
         (!condition.honest, t!("Byzantine")),
-        (condition.faces > 1, t!("equivocating")),
+        (condition.twins > 1, t!("equivocating")),
         (actor.is_paused, t!("paused")),
         (condition.silent, t!("silenced: cannot send")),
         (condition.stale, t!("restarted with stale state")),

@@ -17,7 +17,7 @@ const MAX_LINES: usize = 200;
 pub(super) fn Console(context: &PageContext) -> Html {
     let (view, chosen) = (&context.view, use_state(|| None::<NodeId>));
     let (servers, viewpoint) = (
-        view.scenario.cast.servers(),
+        view.scenario.membership.servers(),
         view.ui.visibility().viewpoint(),
     );
     let only = viewpoint.or(chosen.filter(|it| it.0 < servers));

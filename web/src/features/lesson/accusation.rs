@@ -93,7 +93,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         html! {
             <label class={classes!("answer", checked.then_some("chosen"), right.then_some("right"))}>
                 <input type="checkbox" {checked} disabled={study.phase != Phase::Open} {onchange} />
-                <span>{ node.map_or_else(|| accused_text(&[], &given.cast), |it| given.cast.short(it)) }</span>
+                <span>{ node.map_or_else(|| accused_text(&[], &given.membership), |it| given.membership.short(it)) }</span>
                 if right {
                     { icon("check") }<i class="visually-hidden">{ t!("This is the correct answer.") }</i>
                 } else if is_revealed && checked {
@@ -104,7 +104,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     };
     let servers = (0..given.servers()).map(|node| Some(NodeId(node)));
     let first = study.progress.typed(&step.name).and_then(Accusation::read);
-    let first = first.map(|it| accused_text(&it, &given.cast).into());
+    let first = first.map(|it| accused_text(&it, &given.membership).into());
     let action = accused.as_ref().map_or(CourseAction::Reveal, |it| {
         CourseAction::Accuse(Accusation::written(it).into())
     });
@@ -124,26 +124,27 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
 /// Whether the answer is right, if one was given, and the sentences that compare it with the logs.
 pub(super) fn judgement(page: &Page<'_>, answer: Answer) -> Option<(Option<bool>, Html)> {
     let runs = &page.study.runs;
-    let (ruling, cast) = (
+    let (ruling, membership) = (
         runs.outcome.as_ref()?.ruling.as_ref()?,
-        &runs.given.as_ref()?.cast,
+        &runs.given.as_ref()?.membership,
     );
     let accused = Accusation::read(&runs.typed).unwrap_or_default();
     let finding = match ruling.culprits.as_slice() {
         [] => t!("These logs prove nobody faulty.").into(),
         all => t!(
             "These logs hold a proof against {node}.",
-            node = accused_text(all, cast)
+            node = accused_text(all, membership)
         ),
     };
     let unproved = accused.iter().filter(|it| !ruling.culprits.contains(it));
-    let unproved = unproved.map(|it| html! { <>{ " " }{ why_unproved(*it, ruling, cast) }</> });
+    let unproved =
+        unproved.map(|it| html! { <>{ " " }{ why_unproved(*it, ruling, membership) }</> });
     let right = (answer == Answer::Accusation).then(|| ruling.accepts(&runs.typed));
     Some((right, html! { <p>{ finding }{ for unproved }</p> }))
 }
 
-fn why_unproved(accused: NodeId, ruling: &Ruling, cast: &Membership) -> String {
-    let node = cast.short(accused);
+fn why_unproved(accused: NodeId, ruling: &Ruling, membership: &Membership) -> String {
+    let node = membership.short(accused);
     match ruling.byzantine.contains(&accused) {
         true => t!(
             "{node} is Byzantine, but without a proof that was a lucky guess.",

@@ -169,7 +169,7 @@ fn stage_class(cell: &TableCell, stages: &[Stage]) -> &'static str {
     };
     match stages.iter().position(|known| known == stage) {
         Some(at) if at + 1 == stages.len() => "finished",
-        _ if stage.firm => "firm",
+        _ if stage.is_final => "firm",
         Some(0) => "",
         _ => "open",
     }

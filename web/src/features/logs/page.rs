@@ -71,7 +71,7 @@ pub(super) struct TableCell {
 impl TableCell {
     /// Whether the node has decided the value.
     pub(super) fn is_decided(&self) -> bool {
-        self.stage.is_some_and(|stage| stage.firm)
+        self.stage.is_some_and(|stage| stage.is_final)
     }
 }
 

@@ -22,7 +22,7 @@ pub(super) fn table(view: &View, table: &VoteTable) -> Html {
     };
     let heading = |(index, column): (usize, &Column)| {
         let note = column.note();
-        let title = column.title(&view.scenario.cast);
+        let title = column.title(&view.scenario.membership);
         html! { <th scope="col" class={frame(index)}><span class={classes!("voter", column.is_traitor.then_some("traitor"))}>{ title }{ " " }<small>{ note }</small></span></th> }
     };
     let row = |(number, row): (usize, &VoteRow)| {

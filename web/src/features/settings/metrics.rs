@@ -25,7 +25,7 @@ fn row(context: &PageContext, metric: &'static Metric) -> Html {
         throughput_caveat(&context.view.scenario).filter(|_| metric.name == THROUGHPUT.name);
     html! {
         <tr key={metric.name}>
-            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.says) }{ for caveat.map(|it| format!(" {it}")) }</span></th>
+            <th scope="row">{ t(metric.title) }<span class="means">{ t(metric.description) }{ for caveat.map(|it| format!(" {it}")) }</span></th>
             <td>{ value(context, metric) }</td>
         </tr>
     }

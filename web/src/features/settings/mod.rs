@@ -97,11 +97,14 @@ fn field(context: &PageContext, field: Field, leading: bool) -> Html {
             leading,
         ),
         Field::System(index) if field.name(spec) == removable::SETTING => {
-            removed_rule::field(context, &spec.knobs[index])
+            removed_rule::field(context, &spec.parameters[index])
         }
-        Field::System(index) => {
-            parameters::field(context, ParameterGroup::System, &spec.knobs[index], leading)
-        }
+        Field::System(index) => parameters::field(
+            context,
+            ParameterGroup::System,
+            &spec.parameters[index],
+            leading,
+        ),
         Field::Latency => latency::latency_fields(context),
         Field::Loss => html! { <NumberField ..loss_field(context) /> },
         Field::Fifo => html! { <Choice ..links::fifo(context) /> },
@@ -128,6 +131,6 @@ fn system(context: &PageContext) -> Html {
         act.emit(Action::Change(Change::System(name.into())));
     });
     html! {
-        <Choice id="system" stack=true wraps=true label={t!("System")} {options} value={spec.name} hint={t(spec.says)} {change} leave={context.on(UiAction::LeaveField)} />
+        <Choice id="system" stack=true wraps=true label={t!("System")} {options} value={spec.name} hint={t(spec.description)} {change} leave={context.on(UiAction::LeaveField)} />
     }
 }

@@ -120,7 +120,7 @@ pub(super) fn overlap(context: &PageContext) -> Html {
 #[component]
 fn Overlap(props: &OverlapProps) -> Html {
     let other = use_state(|| false);
-    let names = props.context.view.scenario.cast.serving();
+    let names = props.context.view.scenario.membership.serving();
     let run = QuorumPair::of(props.votes, &props.context.view.scenario);
     use_effect_with(props.votes, {
         let other = other.clone();

@@ -22,7 +22,7 @@ pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
     };
     let scenario = &context.view.scenario;
     let options: Rc<[(AttrValue, AttrValue)]> = regions
-        .places
+        .names
         .iter()
         .enumerate()
         .map(|(at, name)| (at.to_string().into(), title(name).into()))
@@ -32,7 +32,7 @@ pub(super) fn region_fields(context: &PageContext, latency: &Latency) -> Html {
         .chain(scenario.servers()..last.min(scenario.servers() + 4));
     let more = (scenario.servers() > MAX_ROWS)
         .then(|| t!("{Nodes} from {first} on are placed as the scenario file says, or else round robin across \
-            these regions.", nodes = scenario.cast.serving().1, first = MAX_ROWS));
+            these regions.", nodes = scenario.membership.serving().1, first = MAX_ROWS));
     let each = html! {
         <>
             { for rows.map(|node| row(context, regions, NodeId(node), &options)) }
@@ -52,7 +52,7 @@ fn row(
     let change = edit(context, &id, move |scenario, region: &String| {
         moved(scenario, node, region.parse().unwrap_or(usize::MAX))
     });
-    let membership = &context.view.scenario.cast;
+    let membership = &context.view.scenario.membership;
     let delay = numeral(&regions.one_way_latency(NodeId(0), node).ms().to_string());
     let hint = if node.0 == 0 {
         AttrValue::from(t!("latencies are measured from here"))

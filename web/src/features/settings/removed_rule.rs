@@ -40,7 +40,7 @@ pub(super) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
             <div class="field stack">
                 <label for={SETTING}>{ t(parameter.title) }</label>
                 { wrapping(&rules::title(spec, chosen), select) }
-                <span class="hint" id="broken-hint" hidden={rule.is_some()}>{ t(parameter.says) }</span>
+                <span class="hint" id="broken-hint" hidden={rule.is_some()}>{ t(parameter.description) }</span>
             </div>
             if let Some(rule) = rule {
                 <div class="warning bad">

@@ -82,7 +82,7 @@ fn row(view: &View, state: &PropertyStatus, Verdict { status, given }: Verdict) 
     };
     html! {
         <tr key={property.name}>
-            <th scope="row">{ with_tooltip(property.name, view.scenario.spec.property_title(property.name).into(), t(property.says).into()) }</th>
+            <th scope="row">{ with_tooltip(property.name, view.scenario.spec.property_title(property.name).into(), t(property.description).into()) }</th>
             <td>{ given }</td>
             <td>{ unless_local_view(view, shown) }</td>
         </tr>

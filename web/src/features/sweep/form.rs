@@ -54,7 +54,7 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
         .map(|it| (it.name.into(), t(it.title).into()));
     let options: Rc<[(AttrValue, AttrValue)]> = metrics.collect();
     let (value, hint) = match plan {
-        Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.says)),
+        Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.description)),
         Err(_) => (written(&request.document["metrics"][0]), ""),
     };
     let metric = edit(props, |it, name: String| it["metrics"] = json!([name]));

@@ -90,7 +90,7 @@ fn win_status(context: &PageContext) -> Html {
     let moved = script.any(|action| action.fault.name == names::DICTATE);
     let in_lesson = context.view.ui.place.study.is_some();
     let known = context.view.choice_outcomes.filter(|_| !won && !in_lesson);
-    let live = if known.is_some_and(|known| known.over) {
+    let live = if known.is_some_and(|known| known.finished) {
         "polite"
     } else {
         "off"

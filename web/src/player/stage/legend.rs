@@ -102,13 +102,17 @@ fn kinds(view: &View, present: &Present, drawn: Kinds, second: bool) -> Vec<Entr
         // A program declares no normal path, so its most frequent types stand for one.
         let is_frequent =
             sent > 0 && sent * present.kinds.len() as u64 >= present.stats.sent.iter().sum();
-        let on_normal_path =
-            present.spec.path.contains(&kind.name) || present.spec.is_programmable() && is_frequent;
+        let on_normal_path = present.spec.normal_path.contains(&kind.name)
+            || present.spec.is_programmable() && is_frequent;
         let is_listed = sent > 0 || in_phase && on_normal_path;
         if !seen.map_or(is_listed, |seen| (seen >> index) & 1 == 1) {
             continue;
         }
-        let (name, story, count) = (kind.title, kind.story, present.in_flight_by_kind[index]);
+        let (name, story, count) = (
+            kind.title,
+            kind.description,
+            present.in_flight_by_kind[index],
+        );
         let description = match seen {
             None => t!(
                 "{name}: {story}. In flight: {count}; sent so far: {sent}.",

@@ -42,7 +42,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
     let kinds = state.kinds(&view.present);
     let stories: Vec<String> = kinds
         .clone()
-        .map(|(_, it)| t!("{name}: {story}.", name = it.title, story = it.story))
+        .map(|(_, it)| t!("{name}: {story}.", name = it.title, story = it.description))
         .collect();
     let onclick = state.start.map(|start| {
         // Seek a little past the phase's start, so that its messages are visibly in flight.

@@ -85,7 +85,7 @@ fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
     });
     html! {
         <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |it| it.name)}
-            hint={chosen.map_or("", |it| t(it.says))} stack=true {change} />
+            hint={chosen.map_or("", |it| t(it.description))} stack=true {change} />
     }
 }
 

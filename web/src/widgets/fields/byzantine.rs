@@ -19,7 +19,7 @@ const MAX_NAMED: usize = 128;
 /// The Byzantine fields, if the system has such behaviours.
 pub(crate) fn byzantine_fields(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
-    let corruptible: Vec<NodeId> = scenario.cast.matching(NodeFilter::Serving).collect();
+    let corruptible: Vec<NodeId> = scenario.membership.matching(NodeFilter::Serving).collect();
     if scenario.spec.behaviours.is_empty() || corruptible.is_empty() {
         return Html::default();
     }
@@ -107,12 +107,12 @@ pub(crate) fn behaviour(context: &PageContext, found: &[(NodeId, &'static str)])
         .and_then(|name| scenario.spec.behaviour(name))
         .map_or_else(
             || {
-                let one = scenario.cast.serving().0;
+                let one = scenario.membership.serving().0;
                 t!("Choose a behaviour to make one {one} Byzantine.", one)
             },
             |behaviour| match occasion(scenario) {
-                Some(occasion) => format!("{} {occasion}", t(behaviour.says)),
-                None => t(behaviour.says).into(),
+                Some(occasion) => format!("{} {occasion}", t(behaviour.description)),
+                None => t(behaviour.description).into(),
             },
         );
     let choose = moving(context, "behaviour", Move::Behaviour);

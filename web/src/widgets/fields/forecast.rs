@@ -16,7 +16,7 @@ pub(crate) fn size_warning(context: &PageContext) -> Html {
     if forecast.events < LARGE && fits {
         return Html::default();
     }
-    let (events, messages) = (rounded(forecast.events), rounded(forecast.under_way));
+    let (events, messages) = (rounded(forecast.events), rounded(forecast.in_flight));
     let then = match fits {
         true => text!("It takes a while to compute, and the event log keeps only the latest part."),
         false => text!("That is more than this page has memory for: the run will stop early."),

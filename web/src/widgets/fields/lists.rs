@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Html {
     let name = parameter.name;
     let value = context.view.scenario.settings.0.get(name).map(written);
-    let example = match parameter.takes {
+    let example = match parameter.value_type {
         ParameterType::Paths => "0, 1 | 1, 2 | 2, 0",
         _ => "1, 8, 14",
     };
@@ -27,7 +27,7 @@ pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let text = input.value();
-        let value = parse(parameter.takes, &text);
+        let value = parse(parameter.value_type, &text);
         if value.is_some() || text.trim().is_empty() {
             input.set_custom_validity("");
             change.emit(value);
@@ -48,7 +48,7 @@ pub(crate) fn field(context: &PageContext, parameter: &'static Parameter) -> Htm
         <div key={name} class="field stack">
             <label for={name}>{ t(parameter.title) }</label>
             <Committed value={value.unwrap_or_default()} {field} />
-            <span class="hint" id={format!("{name}-hint")}>{ t(parameter.says) }</span>
+            <span class="hint" id={format!("{name}-hint")}>{ t(parameter.description) }</span>
         </div>
     }
 }

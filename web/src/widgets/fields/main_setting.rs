@@ -99,7 +99,12 @@ fn control_of(context: &PageContext, field: Field) -> Option<Control> {
             );
         }
         Field::System(index) => {
-            return control(context, ParameterGroup::System, &spec.knobs[index], true);
+            return control(
+                context,
+                ParameterGroup::System,
+                &spec.parameters[index],
+                true,
+            );
         }
         Field::Processing => links::processing(context),
         // A stepper always has a slider.

@@ -171,7 +171,7 @@ fn sweep(context: &PageContext, path: String) -> Option<Callback<MouseEvent>> {
 /// The title of the collapsed section, listing the kinds of fields in it.
 pub(crate) fn names(spec: &Spec, fields: &[Field]) -> String {
     let takes = |these: fn(ParameterType) -> bool| {
-        let fits = |field| matches!(field, Field::System(index) if these(spec.knobs[index].takes));
+        let fits = |field| matches!(field, Field::System(index) if these(spec.parameters[index].value_type));
         fields.iter().copied().any(fits)
     };
     let names = [
@@ -312,13 +312,20 @@ pub(crate) fn field(
     parameter: &'static Parameter,
     leading: bool,
 ) -> Html {
-    match (control(context, of, parameter, leading), parameter.takes) {
+    match (
+        control(context, of, parameter, leading),
+        parameter.value_type,
+    ) {
         (Some(Control::Number(props)), _) => html! { <NumberField ..props /> },
         (Some(Control::Choice(props)), _) => html! { <Choice ..props /> },
         (None, ParameterType::Nodes) => nodes(context, of, parameter),
-        (None, ParameterType::TEXT) => {
-            free_text(context, of, parameter, parameter.name, t(parameter.says))
-        }
+        (None, ParameterType::TEXT) => free_text(
+            context,
+            of,
+            parameter,
+            parameter.name,
+            t(parameter.description),
+        ),
         (None, ParameterType::Numbers { .. } | ParameterType::Paths) => {
             lists::field(context, parameter)
         }
@@ -355,7 +362,7 @@ pub(crate) fn control(
         of.set(&mut changed, name, Some(value));
         can_run(changed, name)
     };
-    Some(match parameter.takes {
+    Some(match parameter.value_type {
         ParameterType::Number { min, max } if name == RATE.name && (applies || leading) => number(
             rate(number_setting(scenario, of, parameter, (min, max)), applies),
         ),
@@ -438,13 +445,16 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
     let is_valid = |node: &NodeId| {
         let mut alone = Scenario::clone(scenario);
         of.set(&mut alone, name, Some(Value::Nodes(vec![*node])));
-        (alone.spec.check)(&alone.settings, &alone.cast).is_ok()
+        (alone.spec.check)(&alone.settings, &alone.membership).is_ok()
     };
-    let all = scenario.cast.matching(NodeFilter::Any).filter(is_valid);
+    let all = scenario
+        .membership
+        .matching(NodeFilter::Any)
+        .filter(is_valid);
     let all: Vec<NodeId> = all.collect();
     let toggle = Rc::new(move |scenario: &Scenario, node: NodeId| {
         let (now, mut changed) = (chosen(scenario), scenario.clone());
-        let others = scenario.cast.matching(NodeFilter::Any);
+        let others = scenario.membership.matching(NodeFilter::Any);
         let next: Vec<NodeId> = others
             .filter(|it| now.contains(it) != (*it == node))
             .collect();
@@ -462,7 +472,7 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
         <div class="field" id={name} tabindex="-1">
             <span class="label">{ t(parameter.title) }</span>
             { switches(context, t(parameter.title), &all, &chosen(scenario), toggle) }
-            <span class="hint">{ t(parameter.says) }</span>
+            <span class="hint">{ t(parameter.description) }</span>
         </div>
     }
 }
@@ -471,7 +481,7 @@ fn nodes(context: &PageContext, of: ParameterGroup, parameter: &'static Paramete
 fn effective_value(scenario: &Scenario, of: ParameterGroup, name: &str) -> Option<Value> {
     let args = of.args(scenario);
     let set = args.0.get(name).cloned();
-    set.or_else(|| (scenario.spec.meant)(name, args, &scenario.cast))
+    set.or_else(|| (scenario.spec.derived_default)(name, args, &scenario.membership))
 }
 
 /// A setting that is a number.
@@ -488,7 +498,8 @@ fn number_setting(
         Some(Value::Number(number)) => number as f64 / parts,
         _ => f64::NAN,
     };
-    let follows = (scenario.spec.meant)(name, of.args(scenario), &scenario.cast).is_some();
+    let follows =
+        (scenario.spec.derived_default)(name, of.args(scenario), &scenario.membership).is_some();
     let reach = match max {
         1001.. if !name.ends_with("per_mille") => 50.0,
         max if follows && !name.ends_with("percent") => max.min(scenario.servers().into()) as f64,
@@ -505,7 +516,7 @@ fn number_setting(
         bounds: (min, max, reach, 1.0 / parts),
         ..setting
     };
-    setting.at(of.path(name)).hint(t(parameter.says))
+    setting.at(of.path(name)).hint(t(parameter.description))
 }
 
 /// A setting that is a length of time.
@@ -515,7 +526,7 @@ fn duration_setting(
     parameter: &'static Parameter,
 ) -> Setting {
     let name = parameter.name;
-    let min = if parameter.takes == ParameterType::Period {
+    let min = if parameter.value_type == ParameterType::Period {
         0.001
     } else {
         0.0
@@ -528,7 +539,7 @@ fn duration_setting(
     let setting = Setting::span(name, t(parameter.title), value, bounds, move |s, v| {
         of.set(s, name, Some(Value::Span(ms(v))));
     });
-    setting.at(of.path(name)).hint(t(parameter.says))
+    setting.at(of.path(name)).hint(t(parameter.description))
 }
 
 fn choice(
@@ -543,7 +554,7 @@ fn choice(
         label: t(parameter.title),
         options,
         value,
-        hint: t(parameter.says),
+        hint: t(parameter.description),
         change,
         leave: context.on(UiAction::LeaveField)
     }))
@@ -554,9 +565,9 @@ fn quorum_setting(scenario: &Scenario, parameter: &'static Parameter) -> Option<
     let spec = scenario.spec;
     let count = spec.quorums?;
     let defaults = spec.with(&scenario.settings, parameter.name, None);
-    let theory = count(&defaults, &scenario.cast).quorum;
+    let theory = count(&defaults, &scenario.membership).quorum;
     let all = f64::from(scenario.servers());
-    let value = f64::from(count(&scenario.settings, &scenario.cast).quorum);
+    let value = f64::from(count(&scenario.settings, &scenario.membership).quorum);
     let change = move |s: &mut Scenario, v: f64| {
         let other = v as u32 != theory;
         ParameterGroup::System.set(s, parameter.name, other.then_some(Value::Number(v as i64)));

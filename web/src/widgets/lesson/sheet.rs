@@ -213,7 +213,7 @@ fn accusation(printed: &WorksheetStep, solved: bool) -> Option<Html> {
         let mark = if solved && is_right { '☒' } else { '☐' };
         format!(
             "{mark}\u{a0}{}\u{2003}",
-            accused_text(accused, &scenario.cast)
+            accused_text(accused, &scenario.membership)
         )
     };
     let servers = (0..scenario.servers()).map(|node| option(&[NodeId(node)]));

@@ -6,7 +6,7 @@ use quorumscope_engine::trace::{Event, EventId, EventKind};
 /// Whether a node's code has emitted an event, other than by naming a rule.
 const fn is_effect(event: &Event) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Sent { .. }
             | EventKind::Claimed(_)
             | EventKind::TimerSet { .. }
@@ -24,7 +24,7 @@ pub(super) fn equivalents(log: &EventLog, id: EventId) -> Vec<EventId> {
         log.event(id)
             .filter(|it| (it.at, it.node) == (event.at, event.node))
     };
-    let is_rule = |it: &&Event| matches!(it.what, EventKind::Because(..));
+    let is_rule = |it: &&Event| matches!(it.kind, EventKind::RuleApplied(..));
     if is_rule(&event) {
         let later = (id + 1..).map_while(in_step).take_while(|it| is_effect(it));
         return later.map(|it| it.id).collect();

@@ -69,19 +69,19 @@ const FIELDS: [&str; 24] = [
 ];
 
 fn is_of_type(event: &Event, name: &str) -> bool {
-    let own = match &event.what {
+    let own = match &event.kind {
         EventKind::Sent { .. } => "sent",
         EventKind::Delivered(_) => "delivered",
         EventKind::Dropped(..) => "lost",
         EventKind::TimerFired { .. } => "timer",
         EventKind::WorkDone { .. } => "work",
-        EventKind::Happened => "local",
-        EventKind::Because(..) => "rule",
-        EventKind::Ordered(_) => "fault",
-        EventKind::Lifted(_) => "healed",
-        EventKind::WornOut => "random_crash",
+        EventKind::Scripted => "local",
+        EventKind::RuleApplied(..) => "rule",
+        EventKind::ActionStarted(_) => "fault",
+        EventKind::ActionEnded(_) => "healed",
+        EventKind::RandomCrash => "random_crash",
         EventKind::Repaired => "repaired",
-        EventKind::Asked { .. } => "request",
+        EventKind::Requested { .. } => "request",
         EventKind::Claimed(claim) => match claim {
             Claim::Answered { .. } => "response",
             Claim::Failed { .. } => "failure",
@@ -92,13 +92,13 @@ fn is_of_type(event: &Event, name: &str) -> bool {
             }
             Claim::Entered { .. } => "entered",
             Claim::Voted { .. } => "voted",
-            Claim::GaveUp { .. } => "gave_up",
+            Claim::RoundChangeRequested { .. } => "gave_up",
             Claim::Suspects { on: true, .. } => "suspected",
             Claim::Suspects { on: false, .. } => "trusted",
             Claim::SetClock { .. } => "clock_set",
-            Claim::TookOver { .. } => "state_transfer",
+            Claim::StateTransferred { .. } => "state_transfer",
             Claim::RolledBack { .. } => "rolled_back",
-            Claim::Erased { .. } => "erased",
+            Claim::Truncated { .. } => "erased",
             Claim::Worked { .. } => "",
         },
         _ => "",
@@ -200,18 +200,18 @@ pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'
             .map(|it| it.name)
             .into()
     };
-    match (name, &event.what) {
+    match (name, &event.kind) {
         ("time_ms", _) => event.at.ms().into(),
         ("id", _) => (event.id as f64).into(),
         ("node", _) | ("from", EventKind::Sent { .. }) => node(event.node),
-        ("role", _) if event.node.0 < scenario.cast.services().end => {
-            scenario.cast.role(event.node).name.into()
+        ("role", _) if event.node.0 < scenario.membership.services().end => {
+            scenario.membership.role(event.node).name.into()
         }
         ("name", EventKind::TimerFired { timer: name } | EventKind::WorkDone { piece: name }) => {
             (*name).into()
         }
-        ("name", EventKind::Because(rule, _)) => rule.name.into(),
-        ("name", EventKind::Ordered(index) | EventKind::Lifted(index)) => scenario
+        ("name", EventKind::RuleApplied(rule, _)) => rule.name.into(),
+        ("name", EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => scenario
             .script
             .get(*index as usize)
             .map(|it| it.fault.name)
@@ -220,16 +220,18 @@ pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'
         ("kind", EventKind::Sent { kind: index, .. }) => kind(index),
         ("copies", EventKind::Sent { to, .. }) => (to.copies() as f64).into(),
         ("reason", EventKind::Dropped(_, reason)) => reason.name().into(),
-        ("number", EventKind::Asked { number }) => f64::from(*number).into(),
+        ("number", EventKind::Requested { number }) => f64::from(*number).into(),
         (_, EventKind::Delivered(transit) | EventKind::Dropped(transit, _)) => match name {
             "from" => node(transit.from),
             "to" => node(transit.to),
             "kind" => kind(&transit.kind),
-            "lie" => Value::Flag(transit.lie),
+            "lie" => Value::Flag(transit.forged),
             "latency_ms" => event.at.since(transit.sent).ms().into(),
             _ => of_label(&transit.label, name),
         },
-        (_, EventKind::Sent { label, .. } | EventKind::Because(_, label)) => of_label(label, name),
+        (_, EventKind::Sent { label, .. } | EventKind::RuleApplied(_, label)) => {
+            of_label(label, name)
+        }
         (_, EventKind::Claimed(claim)) => of_claim(world, event, claim, name),
         _ => Value::Missing,
     }
@@ -245,7 +247,7 @@ fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> 
         | ("replies", Claim::Answered { by: count, .. })
         | (
             "round",
-            Claim::GaveUp { round: count, .. }
+            Claim::RoundChangeRequested { round: count, .. }
             | Claim::Entered { round: count, .. }
             | Claim::Voted { round: count, .. },
         ) => f64::from(*count).into(),
@@ -269,8 +271,8 @@ fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> 
             _,
             Claim::Reached { label, .. }
             | Claim::Applied { label, .. }
-            | Claim::TookOver { label }
-            | Claim::Erased { label },
+            | Claim::StateTransferred { label }
+            | Claim::Truncated { label },
         ) => of_label(label, name),
         _ => Value::Missing,
     }
@@ -282,7 +284,7 @@ fn of_operation<'a>(world: &dyn World, event: &Event, op: &Op, name: &str) -> Va
         "key" => f64::from(op.key).into(),
         "number" => f64::from(op.number).into(),
         "latency_ms" => {
-            let requests = world.event_log().asked.get(usize::from(op.client.0));
+            let requests = world.event_log().requests.get(usize::from(op.client.0));
             let request = requests.and_then(|requests| {
                 let index = requests.binary_search_by_key(&op.number, |it| it.op.number);
                 requests.get(index.ok()?)

@@ -84,7 +84,7 @@ pub(super) const ALL: &[Function] = &[
         let world = call.world()?;
         let now = world.now();
         let waits = issued_requests(world).map(|asked| {
-            let answered = asked.answered.map_or(now, |(at, _)| at.min(now));
+            let answered = asked.response.map_or(now, |(at, _)| at.min(now));
             answered.since(asked.at).ms()
         });
         Ok(waits.fold(0.0, f64::max).into())
@@ -125,8 +125,8 @@ fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let (named, world) = (properties(call)?, call.world()?);
     let fails = |status: &PropertyStatus| named.contains(&status.promise.name) && !status.holds();
     let events = finding::events(world);
-    let violations = events.iter().filter(|event| match event.what {
-        EventKind::Broken { promise, .. } => fails(&world.properties()[usize::from(promise)]),
+    let violations = events.iter().filter(|event| match event.kind {
+        EventKind::Violated { property, .. } => fails(&world.properties()[usize::from(property)]),
         _ => false,
     });
     let mut violations: Vec<_> = violations.collect();
@@ -161,8 +161,8 @@ fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>)
         .iter()
         .filter(|it| nodes.contains(&it.node.0))
     {
-        let next = match event.what {
-            EventKind::WornOut => up.saturating_sub(1),
+        let next = match event.kind {
+            EventKind::RandomCrash => up.saturating_sub(1),
             EventKind::Repaired => up + 1,
             _ => continue,
         };

@@ -98,9 +98,9 @@ impl Timeline {
 
     /// Processes the next record of the trace.
     pub fn read(&mut self, record: &Event, scenario: &Scenario) {
-        match &record.what {
-            EventKind::Ordered(index) => self.action = *index as usize,
-            EventKind::Happened => {
+        match &record.kind {
+            EventKind::ActionStarted(index) => self.action = *index as usize,
+            EventKind::Scripted => {
                 let action = scenario.script.get(self.action);
                 self.add(record, action.map(|action| ScriptedEvent::of(&action.args)));
             }
@@ -112,7 +112,7 @@ impl Timeline {
                     Recipients::One(node) => vec![*node],
                     Recipients::These(nodes) => nodes.to_vec(),
                     Recipients::Role { role, .. } => {
-                        let all = scenario.cast.nodes_of((*role).into()).map(NodeId);
+                        let all = scenario.membership.nodes_of((*role).into()).map(NodeId);
                         all.filter(|node| *node != record.node).collect()
                     }
                 };
@@ -167,7 +167,7 @@ impl Timeline {
             vector: vec![0; self.latest.len()],
             scripted,
         };
-        let send = match &record.what {
+        let send = match &record.kind {
             EventKind::Delivered(transit) => self.send_of(transit.message),
             _ => None,
         };

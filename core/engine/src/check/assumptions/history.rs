@@ -74,7 +74,7 @@ impl FaultAssumptions {
     pub fn may_have_crashed(&self, test: impl Fn(NodeId) -> bool) -> bool {
         match &self.history.crashed {
             Some(crashed) => crashed.iter().any(|node| test(*node)),
-            None => self.gone > 0,
+            None => self.down > 0,
         }
     }
 
@@ -82,10 +82,10 @@ impl FaultAssumptions {
     #[must_use]
     pub fn ever_crashed(&self) -> u32 {
         let Some(crashed) = &self.history.crashed else {
-            return self.gone;
+            return self.down;
         };
         let has_crashed = |node: &u16| crashed.contains(&NodeId(*node));
-        (0..self.cast.total()).filter(has_crashed).count() as u32
+        (0..self.membership.total()).filter(has_crashed).count() as u32
     }
 
     /// How many nodes that pass `test` may be down.
@@ -93,7 +93,7 @@ impl FaultAssumptions {
     pub fn down_among(&self, test: impl Fn(NodeId) -> bool) -> u32 {
         match &self.history.down {
             Some(down) => down.iter().filter(|node| test(**node)).count() as u32,
-            None => self.gone,
+            None => self.down,
         }
     }
 
@@ -117,7 +117,7 @@ impl FaultAssumptions {
 
     /// A property's guarantee, for which overload counts as a timing fault that does not end.
     pub(super) fn allowing_for_overload(&self, property: &Property) -> Guarantee {
-        let guarantee = (property.given)(self);
+        let guarantee = (property.guarantee)(self);
         if guarantee.is_guaranteed()
             && self.history.effects.is_some()
             && self.may_have(FaultEffect::Overload)
@@ -128,7 +128,7 @@ impl FaultAssumptions {
             };
             delayed.add_effect(FaultEffect::Delay);
             delayed.add_effect(FaultEffect::Ongoing);
-            if !(property.given)(&delayed).is_guaranteed() {
+            if !(property.guarantee)(&delayed).is_guaranteed() {
                 let why =
                     t!("Messages have queued at an overloaded node, so their delay has no bound.");
                 return Guarantee::NotNow(why.into());
@@ -141,7 +141,7 @@ impl FaultAssumptions {
     /// Returns whether there is one. For systems whose properties bind only correct nodes.
     #[doc(hidden)]
     pub fn count_silence_as_crash(&mut self, world: &dyn World) -> bool {
-        let servers = (0..self.cast.servers()).map(NodeId);
+        let servers = (0..self.membership.servers()).map(NodeId);
         let silent = Vec::from_iter(servers.filter(|node| world.node_status(*node).silent));
         if silent.is_empty() {
             return false;
@@ -151,7 +151,7 @@ impl FaultAssumptions {
         others.retain(|it| it.has_acted);
         self.disturbed = others.iter().any(|it| super::disturbs(it.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));
-        self.gone += statuses.filter(Condition::runs_program).count() as u32;
+        self.down += statuses.filter(Condition::runs_program).count() as u32;
         *self = self.clone().with_history(world, &others, &silent);
         true
     }
@@ -196,7 +196,9 @@ impl FaultAssumptions {
             if effect == Some(FaultEffect::Loss) && !(loses_at_sending && crashes_explain_losses) {
                 effects.push(FaultEffect::LossWithoutCrash);
             }
-            effects.extend((action.fault.lasts && ended.is_none()).then_some(FaultEffect::Ongoing));
+            effects.extend(
+                (action.fault.has_duration && ended.is_none()).then_some(FaultEffect::Ongoing),
+            );
             actors.extend((action.args.node("node")).filter(|_| scenario.spec.owns(action.fault)));
         }
         effects.extend(world.queueing().1.then_some(FaultEffect::Overload));

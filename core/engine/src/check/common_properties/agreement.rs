@@ -11,12 +11,12 @@ use std::rc::Rc;
 /// Agreement, the central safety property.
 pub const AGREEMENT: Property = Property {
     name: text!("agreement"),
-    says: "No two correct nodes execute different values at the same log position.",
+    description: "No two correct nodes execute different values at the same log position.",
     source: "Lamport, Time, clocks, and the ordering of events, CACM 1978 (state machines)",
-    gravity: 9,
-    given: FaultAssumptions::agreement,
-    hears: &[ClaimFilter::Applied],
-    judge: |_| Box::new(Agreement),
+    severity: 9,
+    guarantee: FaultAssumptions::agreement,
+    claims: &[ClaimFilter::Applied],
+    checker: |_| Box::new(Agreement),
 };
 
 /// Stateless: the event log holds the first execution of each sequence number.
@@ -39,7 +39,7 @@ impl Checker for Agreement {
 fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
     let (now, node) = (context.now, context.node);
     // Fast path: most executions are of the newest log position, and agree.
-    let newest = context.chronicle.decided.last();
+    let newest = context.event_log.decided.last();
     let newest = newest.filter(|(sequence, _)| **sequence == label.sequence);
     if newest.is_some_and(|(_, first)| first.at <= now && first.digest == label.digest) {
         return;
@@ -50,7 +50,7 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         at: now,
         ops: ops.clone(),
     };
-    let decided = &mut context.chronicle.decided;
+    let decided = &mut context.event_log.decided;
     let Some((sequence, mine)) = decided.try_append(label.sequence, mine) else {
         return;
     };
@@ -66,7 +66,7 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
     if !context.honest[first.node.index()] {
         // That node has since turned Byzantine, but others may have executed the same value.
         let Some(rival) =
-            correct_rival(&context.chronicle.executed, context.honest, sequence, &mine)
+            correct_rival(&context.event_log.executed, context.honest, sequence, &mine)
         else {
             *first = mine;
             return;
@@ -74,7 +74,7 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         *first = rival;
     }
     let values = vec![value_name(&first.ops), value_name(ops)];
-    let fields = Fields::new(&context.cast)
+    let fields = Fields::new(&context.membership)
         .node("first", first.node)
         .text("one", describe_value(&first.ops))
         .number("slot", label.sequence)

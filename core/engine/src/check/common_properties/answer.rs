@@ -18,13 +18,13 @@ use litemap::LiteMap;
 /// Correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
     name: text!("answer"),
-    says: "A client accepts only a result that a correct node computed. Reads that bypass the log are \
+    description: "A client accepts only a result that a correct node computed. Reads that bypass the log are \
         exempt.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
-    gravity: 8,
-    given: FaultAssumptions::reply_guarantee,
-    hears: &[ClaimFilter::Applied, ClaimFilter::Answered],
-    judge: |_| Box::new(CorrectReplies::default()),
+    severity: 8,
+    guarantee: FaultAssumptions::reply_guarantee,
+    claims: &[ClaimFilter::Applied, ClaimFilter::Answered],
+    checker: |_| Box::new(CorrectReplies::default()),
 };
 
 /// How many of the latest accepted results can wait for a correct node.
@@ -106,10 +106,10 @@ impl Checker for CorrectReplies {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.has_claim && !self.has_evicted && !self.awaits_execution(),
-            breaks: Vec::new(),
+            checked: self.has_claim && !self.has_evicted && !self.awaits_execution(),
+            violations: Vec::new(),
         })
     }
 
@@ -198,7 +198,7 @@ impl CorrectReplies {
 fn report(op: Op, result: u64, correct: Option<u64>, context: &mut CheckContext<'_>) {
     let hex = |result: u64| format!("{result:016x}");
     let honest = correct.map(hex);
-    let fields = Fields::new(&context.cast)
+    let fields = Fields::new(&context.membership)
         .node("who", op.client)
         .text("op", op.to_string())
         .text("result", hex(result))

@@ -12,12 +12,12 @@ use std::rc::Rc;
 /// At-most-once execution.
 pub const EXACTLY_ONCE: Property = Property {
     name: text!("exactly-once"),
-    says: "No correct node executes the same operation twice.",
+    description: "No correct node executes the same operation twice.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
-    gravity: 7,
-    given: always,
-    hears: &[ClaimFilter::Applied, ClaimFilter::RolledBack],
-    judge: |scenario| {
+    severity: 7,
+    guarantee: always,
+    claims: &[ClaimFilter::Applied, ClaimFilter::RolledBack],
+    checker: |scenario| {
         Box::new(ExactlyOnce {
             last: (0..scenario.servers()).map(|_| Rc::default()).collect(),
             sessions: usize::from(scenario.clients()) * usize::from(scenario.concurrency()),
@@ -46,7 +46,7 @@ impl Checker for ExactlyOnce {
             Claim::RolledBack { .. } => {
                 last.clear();
                 // Newest first, until each session's last request is found.
-                for entry in context.standing.iter().rev() {
+                for entry in context.executed.iter().rev() {
                     for op in entry.ops.iter().rev() {
                         if number_of(last, op) == 0 {
                             last.insert(op.session(), op.number);
@@ -78,7 +78,7 @@ impl Checker for ExactlyOnce {
 }
 
 fn executed_again(node: NodeId, op: Op, context: &CheckContext<'_>) -> String {
-    let fields = Fields::new(&context.cast).node("who", node);
+    let fields = Fields::new(&context.membership).node("who", node);
     let fields = fields.text("op", op.to_string());
     say("{who} executed {op} a second time", &fields).text
 }

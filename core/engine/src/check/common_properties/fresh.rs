@@ -15,12 +15,12 @@ use litemap::LiteMap;
 /// the longest duration of a read.
 pub const FRESH: Property = Property {
     name: text!("fresh"),
-    says: "No read returns a value that an acknowledged write had overwritten before the read began.",
+    description: "No read returns a value that an acknowledged write had overwritten before the read began.",
     source: "Lamport, On interprocess communication, Distributed Computing 1986 (regular registers)",
-    gravity: 8,
-    given: always,
-    hears: &[ClaimFilter::Answered],
-    judge: |_| Fresh::checker(Span::MAX),
+    severity: 8,
+    guarantee: always,
+    claims: &[ClaimFilter::Answered],
+    checker: |_| Fresh::checker(Span::MAX),
 };
 
 /// A write, identified by its client and request number.
@@ -38,9 +38,9 @@ pub fn times(
     (client, number): Write,
     now: Time,
 ) -> Option<(Time, Option<Time>)> {
-    let list = event_log.asked.get(client.index())?;
+    let list = event_log.requests.get(client.index())?;
     let asked = list.get((number as usize).checked_sub(1)?)?;
-    let answered = asked.answered.filter(|(at, _)| *at <= now);
+    let answered = asked.response.filter(|(at, _)| *at <= now);
     Some((asked.at, answered.map(|(at, _)| at)))
 }
 
@@ -50,7 +50,7 @@ pub(super) fn operation(
     (client, number): Write,
     now: Time,
 ) -> Option<Operation> {
-    let list = event_log.asked.get(client.index())?;
+    let list = event_log.requests.get(client.index())?;
     let asked = list.get((number as usize).checked_sub(1)?)?;
     (asked.at <= now).then(|| Operation::of(asked, now))
 }
@@ -65,7 +65,7 @@ pub(super) fn overwriter(
     value: Option<Write>,
     latest: Option<Write>,
 ) -> Option<Write> {
-    let find = |name| operation(context.chronicle, name, context.now);
+    let find = |name| operation(context.event_log, name, context.now);
     let read = find((read.client, read.number))?;
     let wrote = match value {
         Some(write) => Some(find(write)?),
@@ -144,9 +144,9 @@ impl Fresh {
         if before > 0 || instant + self.longest >= context.now {
             return Some(done[before.checked_sub(1)?].write);
         }
-        let all = context.chronicle.asked.iter().flatten();
+        let all = context.event_log.requests.iter().flatten();
         let writes = all.filter(|asked| asked.op.key == key && !asked.op.read);
-        let over = writes.filter(|asked| asked.answered.is_some_and(|(at, _)| at < instant));
+        let over = writes.filter(|asked| asked.response.is_some_and(|(at, _)| at < instant));
         let last = over.max_by_key(|asked| asked.at)?;
         Some((last.op.client, last.op.number))
     }
@@ -162,7 +162,7 @@ impl Checker for Fresh {
             return;
         };
         let now = context.now;
-        let own = times(context.chronicle, (op.client, op.number), now);
+        let own = times(context.event_log, (op.client, op.number), now);
         let began = own.map_or(now, |(began, _)| began);
         if !op.read {
             return self.record_write(*op, began, now);
@@ -171,7 +171,7 @@ impl Checker for Fresh {
         let Some(newer) = overwriter(context, *op, read, latest) else {
             return;
         };
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", op.client)
             .text("op", op.to_string())
             .maybe("old", read.is_some().then(|| describe_write(read)))

@@ -19,13 +19,13 @@ use std::rc::Rc;
 /// [`write_id`](crate::check::consistency::write_id). Each system supplies its own guarantee.
 pub const ATOMIC: Property = Property {
     name: text!("atomic"),
-    says: "Each read and write appears to take effect at one instant between its invocation and its \
+    description: "Each read and write appears to take effect at one instant between its invocation and its \
         response: once a read returns a new value, no later read returns the old one.",
     source: "Herlihy & Wing, Linearizability: a correctness condition for concurrent objects, TOPLAS 1990",
-    gravity: 6,
-    given: always,
-    hears: &[ClaimFilter::Answered],
-    judge: |_| Box::new(Linearizability::default()),
+    severity: 6,
+    guarantee: always,
+    claims: &[ClaimFilter::Answered],
+    checker: |_| Box::new(Linearizability::default()),
 };
 
 /// Older values are kept in pages of this size, which snapshots share.
@@ -139,7 +139,7 @@ impl Linearizability {
         value: Option<Write>,
         context: &CheckContext<'_>,
     ) -> Option<Violation> {
-        let find = |name| operation(context.chronicle, name, context.now);
+        let find = |name| operation(context.event_log, name, context.now);
         let one = find((op.client, op.number))?;
         let origin = value.and_then(find);
         let origin = origin.filter(|write| write.writes && write.key == op.key);
@@ -192,7 +192,7 @@ impl Checker for Linearizability {
         let Some((template, other)) = self.add(*op, value, context) else {
             return;
         };
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", op.client)
             .text("op", op.to_string())
             .text("value", describe_write(value))

@@ -9,16 +9,16 @@ use crate::text::template::{Fields, say};
 /// In-order execution.
 pub const ORDER: Property = Property {
     name: text!("order"),
-    says: "Correct nodes execute operations in log order, without gaps.",
+    description: "Correct nodes execute operations in log order, without gaps.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
-    gravity: 6,
-    given: always,
-    hears: &[
+    severity: 6,
+    guarantee: always,
+    claims: &[
         ClaimFilter::Applied,
-        ClaimFilter::TookOver,
+        ClaimFilter::StateTransferred,
         ClaimFilter::RolledBack,
     ],
-    judge: |scenario| {
+    checker: |scenario| {
         Box::new(Order {
             last: vec![0; scenario.servers().into()],
         })
@@ -42,7 +42,7 @@ impl Checker for Order {
             return;
         };
         let (label, ops) = match claim {
-            Claim::TookOver { label } => {
+            Claim::StateTransferred { label } => {
                 *last = label.sequence;
                 return;
             }
@@ -55,7 +55,7 @@ impl Checker for Order {
         };
         let before = std::mem::replace(last, label.sequence);
         if label.sequence != before + 1 {
-            let fields = Fields::new(&context.cast)
+            let fields = Fields::new(&context.membership)
                 .node("who", node)
                 .number("slot", label.sequence)
                 .number("before", before);

@@ -13,16 +13,16 @@ use crate::trace::event_log::RequestRecord;
 use crate::{t, text};
 
 /// Liveness. The time bound comes from
-/// [`Spec::answers_within`](crate::model::spec::Spec::answers_within).
+/// [`Spec::response_bound`](crate::model::spec::Spec::response_bound).
 pub const PROGRESS: Property = Property {
     name: text!("progress"),
-    says: "While a quorum of correct nodes and a client stay connected, each of its requests gets a \
+    description: "While a quorum of correct nodes and a client stay connected, each of its requests gets a \
         response within a bounded time.",
     source: "Dwork, Lynch & Stockmeyer, Consensus in the presence of partial synchrony, JACM 1988",
-    gravity: 3,
-    given: FaultAssumptions::liveness_guarantee,
-    hears: &[],
-    judge: |scenario| {
+    severity: 3,
+    guarantee: FaultAssumptions::liveness_guarantee,
+    claims: &[],
+    checker: |scenario| {
         Box::new(Progress {
             end: scenario.until,
             has_sessions: scenario.workload.0.contains_key(CONCURRENCY.name),
@@ -79,7 +79,7 @@ fn describe_wait(
     describe_wait: Span,
     context: &EvaluationContext<'_>,
 ) -> String {
-    let fields = Fields::new(&context.cast)
+    let fields = Fields::new(&context.membership)
         .node("who", node)
         .text("waited", describe_wait.to_string())
         .text("op", op.to_string());
@@ -106,7 +106,7 @@ struct Progress {
 /// Whether a client is waiting, and has had no response since the last fault or recovery.
 fn unserved(requests: &[RequestRecord], context: &EvaluationContext<'_>) -> bool {
     let answer = |asked: &RequestRecord| {
-        let at = asked.answered.map(|(at, _)| at);
+        let at = asked.response.map(|(at, _)| at);
         at.filter(|at| *at <= context.now)
     };
     let mut answers = requests.iter().map(answer);
@@ -122,16 +122,16 @@ impl Checker for Progress {
         self.status = *status;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let Some(bound) = context.bound else {
             return Some(Evaluation::default());
         };
         let quorate_since = self.status.quorate_since.unwrap_or(context.last_change);
-        let nodes = (0..).map(NodeId).zip(context.asked);
+        let nodes = (0..).map(NodeId).zip(context.request_counts);
         let late = nodes.filter_map(|(node, &asked)| {
-            let list = &context.chronicle.asked[node.index()][..asked as usize];
+            let list = &context.event_log.requests[node.index()][..asked as usize];
             let open =
-                |asked: &&RequestRecord| asked.answered.is_none_or(|(at, _)| at > context.now);
+                |asked: &&RequestRecord| asked.response.is_none_or(|(at, _)| at > context.now);
             let asked = list.iter().find(open)?;
             let sent = if self.has_sessions {
                 asked.sent_after(list)
@@ -148,13 +148,17 @@ impl Checker for Progress {
             })
         });
         let violations: Vec<Witness> = late.take(MAX_WITNESSES).collect();
-        let mut clients = context.chronicle.asked.iter().zip(context.asked);
+        let mut clients = context
+            .event_log
+            .requests
+            .iter()
+            .zip(context.request_counts);
         self.undecided = violations.is_empty()
             && context.now >= self.end
             && clients.any(|(all, &asked)| unserved(&all[..asked as usize], context));
         Some(Evaluation {
-            judged: !violations.is_empty() || !(self.undecided || self.status.is_client_cut_off),
-            breaks: violations,
+            checked: !violations.is_empty() || !(self.undecided || self.status.is_client_cut_off),
+            violations,
         })
     }
 

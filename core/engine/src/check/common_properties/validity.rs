@@ -10,12 +10,12 @@ use crate::text::template::{Fields, say};
 /// Validity.
 pub const VALIDITY: Property = Property {
     name: text!("validity"),
-    says: "Only operations that a client requested, or no-ops, are executed.",
+    description: "Only operations that a client requested, or no-ops, are executed.",
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
-    gravity: 8,
-    given: always,
-    hears: &[ClaimFilter::Asked, ClaimFilter::Applied],
-    judge: |scenario| {
+    severity: 8,
+    guarantee: always,
+    claims: &[ClaimFilter::Requested, ClaimFilter::Applied],
+    checker: |scenario| {
         Box::new(Validity {
             issued: vec![0; scenario.total_nodes().into()],
         })
@@ -33,7 +33,7 @@ impl Checker for Validity {
         Box::new(self.clone())
     }
 
-    fn asked(&mut self, op: Op, _: Time) {
+    fn on_request(&mut self, op: Op, _: Time) {
         if let Some(asked) = self.issued.get_mut(op.client.index()) {
             *asked = op.number;
         }
@@ -47,7 +47,7 @@ impl Checker for Validity {
             let asked = self.issued.get(op.client.index()).copied().unwrap_or(0);
             if op.number == 0 || op.number > asked {
                 let node = context.node;
-                let fields = Fields::new(&context.cast).node("who", node);
+                let fields = Fields::new(&context.membership).node("who", node);
                 let fields = fields.text("op", op.to_string());
                 let says = say("{who} executed {op}, which no client requested", &fields);
                 context.breaks.push(Witness {

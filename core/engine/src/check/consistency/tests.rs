@@ -94,7 +94,7 @@ fn verdict_matches_brute_force() {
     for seed in 0..4_000 {
         let history = random_history(seed);
         let pairs: [(Model, Precedes<'_>); 2] = [
-            (Model::Atomic, &|one, other| one.before(other)),
+            (Model::Linearizable, &|one, other| one.before(other)),
             (Model::Sequential, &program_order),
         ];
         for (which, (model, precedes)) in pairs.into_iter().enumerate() {
@@ -126,7 +126,7 @@ fn verdict_matches_brute_force() {
 fn a_stronger_model_implies_the_weaker_ones() {
     for seed in 0..4_000 {
         let history = random_history(seed);
-        if check(&history, Model::Atomic) == Conformance::Holds {
+        if check(&history, Model::Linearizable) == Conformance::Holds {
             assert_eq!(
                 check(&history, Model::Sequential),
                 Conformance::Holds,
@@ -149,7 +149,10 @@ fn verdicts_match_porcupine() {
         (1, false, 100, 25, 75),
         (2, false, 0, 30, 60),
     ];
-    assert_eq!(check(&history(&sound), Model::Atomic), Conformance::Holds);
+    assert_eq!(
+        check(&history(&sound), Model::Linearizable),
+        Conformance::Holds
+    );
     let broken = [
         (0, true, 200, 1, 100),
         (1, false, 200, 10, 30),
@@ -157,7 +160,7 @@ fn verdicts_match_porcupine() {
     ];
     let broken = history(&broken);
     assert_eq!(
-        check(&broken, Model::Atomic),
+        check(&broken, Model::Linearizable),
         Conformance::Fails(vec![0, 1, 2])
     );
     assert_eq!(check(&broken, Model::Regular), Conformance::Holds);
@@ -172,7 +175,7 @@ fn stale_read_is_reported_with_both_writes() {
         (1, true, 3, 2, 30),
         (2, false, 1, 11, 15),
     ]);
-    for model in [Model::Regular, Model::Atomic] {
+    for model in [Model::Regular, Model::Linearizable] {
         assert_eq!(check(&stale, model), Conformance::Fails(vec![0, 1, 3]));
     }
     assert_eq!(check(&stale, Model::Sequential), Conformance::Holds);
@@ -192,7 +195,10 @@ fn eventual_consistency_is_undecided_until_reads_converge() {
 fn keys_are_checked_independently() {
     let mut rows = history(&[(0, true, 1, 1, 5), (1, false, 0, 6, 8)]);
     rows[1].key = 7;
-    assert_eq!(check(&rows, Model::Atomic), Conformance::Holds);
+    assert_eq!(check(&rows, Model::Linearizable), Conformance::Holds);
     rows[1].key = 0;
-    assert_eq!(check(&rows, Model::Atomic), Conformance::Fails(vec![0, 1]));
+    assert_eq!(
+        check(&rows, Model::Linearizable),
+        Conformance::Fails(vec![0, 1])
+    );
 }

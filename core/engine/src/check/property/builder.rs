@@ -64,12 +64,12 @@ impl PropertyBuilder {
     pub const fn checker(self, checker: fn(&Scenario) -> Box<dyn Checker>) -> Property {
         Property {
             name: self.name,
-            says: self.description,
+            description: self.description,
             source: self.source,
-            gravity: self.severity,
-            given: self.guarantee,
-            hears: self.claims,
-            judge: checker,
+            severity: self.severity,
+            guarantee: self.guarantee,
+            claims: self.claims,
+            checker,
         }
     }
 }

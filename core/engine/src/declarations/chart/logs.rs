@@ -33,8 +33,7 @@ pub struct Record {
     /// Its label.
     pub name: String,
     /// Whether it is committed.
-    #[doc(alias = "committed")]
-    pub firm: bool,
+    pub committed: bool,
 }
 
 impl Logs {
@@ -44,7 +43,7 @@ impl Logs {
             return String::new();
         };
         let (of, round, name) = (self.of.1, record.round, &record.name);
-        match record.firm {
+        match record.committed {
             true => format!("{} {round}: {name}", t(of)),
             false => t!("{of} {round}: {name}, not committed", of, round, name),
         }

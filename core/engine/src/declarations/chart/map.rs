@@ -34,8 +34,7 @@ pub struct Line {
     /// Its state, if it has one.
     pub state: Option<u8>,
     /// Its label; may be empty.
-    #[doc(alias = "label")]
-    pub says: String,
+    pub label: String,
 }
 
 impl Map {

@@ -32,7 +32,7 @@ impl Curves {
         self.runs()?;
         let last = self.curves[1..].last()?;
         let is_at_mark = |(x, _): &(f64, f64)| x.total_cmp(&self.marks[0].0).is_eq();
-        (last.key.look == Look::Warn && last.points.iter().all(is_at_mark)).then_some(last)
+        (last.key.style == Look::Warn && last.points.iter().all(is_at_mark)).then_some(last)
     }
 
     /// The position of the one of those that is nearest to a fraction of the width.
@@ -94,7 +94,7 @@ impl Plot {
                 };
                 logs.read(place(y, logs.rows.len()), place(x, logs.count))
             }
-            Shape::Tree(tree) => tree.read((x, y)).map(|branch| branch.says.clone()),
+            Shape::Tree(tree) => tree.read((x, y)).map(|branch| branch.description.clone()),
             Shape::Map(map) => {
                 let spot = map.nearest((x, y))?;
                 let state = map.keys[usize::from(spot.state)].name;
@@ -209,15 +209,15 @@ mod tests {
         let curve = Curve {
             key: Key {
                 name: "asked",
-                look: Look::Main,
+                style: Look::Main,
             },
             stroke: Stroke::Steps,
             points: vec![(0.0, 5.0), (100.0, 7.0), (200.0, 7.0)],
         };
         let plot = Plot {
-            says: String::new(),
+            caption: String::new(),
             shape: Shape::Curves(Curves {
-                tenfold: false,
+                logarithmic: false,
                 x: axis("time", Unit::Ms),
                 y: axis("a second", Unit::PerSecond),
                 curves: vec![curve],

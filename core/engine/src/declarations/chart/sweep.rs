@@ -10,13 +10,11 @@ use std::fmt::{self, Debug};
 #[derive(Clone, Copy)]
 pub struct Sweep {
     /// The setting that the runs vary, if the user can adjust it beside the chart.
-    #[doc(alias = "adjustable")]
-    pub turn: Option<AdjustableSetting>,
+    pub adjustable: Option<AdjustableSetting>,
     /// Derives the scenarios to run from the base scenario.
     pub runs: fn(&Scenario) -> Vec<Scenario>,
     /// Whether a run in progress can stop early.
-    #[doc(alias = "can_stop")]
-    pub enough: fn(&dyn World) -> bool,
+    pub can_stop: fn(&dyn World) -> bool,
     /// The measurement taken from each run.
     pub measure: fn(&dyn World) -> f64,
     /// Builds the plot from the scenario, all runs, and the measurements so far in the same order.
@@ -27,11 +25,9 @@ pub struct Sweep {
 #[derive(Clone, Copy)]
 pub struct AdjustableSetting {
     /// The name of the parameter that is varied.
-    #[doc(alias = "parameter")]
-    pub knob: &'static str,
+    pub parameter: &'static str,
     /// The minimum and maximum that the chart covers.
-    #[doc(alias = "range")]
-    pub reach: fn(&Scenario) -> [Span; 2],
+    pub range: fn(&Scenario) -> [Span; 2],
 }
 
 impl Debug for Sweep {
@@ -42,5 +38,5 @@ impl Debug for Sweep {
 
 /// Keeps only the valid scenarios: another cluster size may conflict with the settings.
 pub fn valid(scenarios: impl Iterator<Item = Scenario>) -> impl Iterator<Item = Scenario> {
-    scenarios.filter(|run| (run.spec.check)(&run.settings, &run.cast).is_ok())
+    scenarios.filter(|run| (run.spec.check)(&run.settings, &run.membership).is_ok())
 }

@@ -179,7 +179,11 @@ fn of_tree(tree: &Tree) -> Table {
     let branches = tree.rows.iter().flatten().map(|branch| {
         let state = tree.keys.get(usize::from(branch.state));
         let state = state.map_or("", |state| t(state.name));
-        vec![branch.name.0.clone(), state.into(), branch.says.clone()]
+        vec![
+            branch.name.0.clone(),
+            state.into(),
+            branch.description.clone(),
+        ]
     });
     Table {
         head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),
@@ -194,7 +198,7 @@ fn of_map(map: &Map) -> Table {
         let state = map.keys[usize::from(spot.state)].name;
         [name.clone(), t(state).into(), t(note).into()]
     });
-    let lines = map.lines.iter().filter(|line| !line.says.is_empty());
+    let lines = map.lines.iter().filter(|line| !line.label.is_empty());
     let lines = lines.map(|line| {
         let name = |end: usize| map.spots[end].head.name.as_str();
         let ends = t!(
@@ -202,7 +206,7 @@ fn of_map(map: &Map) -> Table {
             one = name(line.ends.0),
             other = name(line.ends.1)
         );
-        [ends, String::new(), line.says.clone()]
+        [ends, String::new(), line.label.clone()]
     });
     Table {
         head: [t!("what"), t!("how"), t!("more")].map(String::from).into(),

@@ -35,8 +35,7 @@ pub struct Branch {
     /// Its full label, and a short one for narrow spaces.
     pub name: (String, String),
     /// Its description.
-    #[doc(alias = "description")]
-    pub says: String,
+    pub description: String,
 }
 
 impl Tree {

@@ -15,11 +15,11 @@ use crate::{t, text};
 pub const COST: Chart = Chart {
     name: "cost",
     title: "Message complexity",
-    asks: "How many messages does one decision take as the cluster grows?",
+    question: "How many messages does one decision take as the cluster grows?",
     plot: Source::Sweep(Sweep {
-        turn: None,
+        adjustable: None,
         runs,
-        enough: |_| false,
+        can_stop: |_| false,
         measure: |world| world.stats().total_sent() as f64,
         plot,
     }),
@@ -72,14 +72,14 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
     let mut curves: Vec<Curve> = Vec::new();
     let mut formulas = Vec::new();
-    for (spec, look) in compared_systems(scenario) {
+    for (spec, style) in compared_systems(scenario) {
         let Some(decision) = spec.decision else {
             continue;
         };
         let pairs = runs.chunks(2).zip(measurements.chunks(2));
         let own =
             pairs.filter(|(runs, measurements)| runs[0].spec == spec && measurements.len() == 2);
-        let nodes = |run: &Scenario| run.cast.peers().len() as u16;
+        let nodes = |run: &Scenario| run.membership.peers().len() as u16;
         let counted = own.map(|(runs, measurements)| {
             (nodes(&runs[0]).into(), measurements[0] - measurements[1])
         });
@@ -88,20 +88,20 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         let curve = |stroke, points| Curve {
             key: Key {
                 name: spec.name,
-                look,
+                style,
             },
             stroke,
             points,
         };
         // The caption takes its room from the chart, so it has one formula for each style.
-        if curves.iter().all(|it| it.key.look != look) {
+        if curves.iter().all(|it| it.key.style != style) {
             formulas.push(format!("{}: {}", spec.name, t(decision.formula)));
         }
         curves.push(curve(Stroke::Joined, counted.collect()));
         curves.push(curve(Stroke::Theory, theory.collect()));
     }
     Plot {
-        says: match measurements.len() == runs.len() {
+        caption: match measurements.len() == runs.len() {
             true => t!(
                 "Messages per decision with n nodes. {formulas}.",
                 formulas = formulas.join(". ")
@@ -110,7 +110,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         },
         shape: Shape::Curves(Curves {
             // A linear scale tells linear from quadratic growth, but has no room for more.
-            tenfold: family(scenario.spec.name).is_empty(),
+            logarithmic: family(scenario.spec.name).is_empty(),
             x: Axis {
                 title: "n",
                 unit: Unit::Count,
@@ -120,7 +120,10 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
                 unit: Unit::Count,
             },
             curves,
-            marks: vec![(scenario.cast.peers().len() as f64, t!("this run").into())],
+            marks: vec![(
+                scenario.membership.peers().len() as f64,
+                t!("this run").into(),
+            )],
         }),
     }
 }

@@ -16,12 +16,12 @@ use crate::{t, text};
 pub const HISTORY: Chart = Chart {
     name: "history",
     title: "Consistency",
-    asks: "Which consistency models does the history satisfy?",
+    question: "Which consistency models does the history satisfy?",
     plot: Source::Run(|world| plot(world, true)),
 };
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 const READS: u8 = 0;
@@ -50,7 +50,7 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
             .is_none_or(|(head, _)| head.node != Some(one.client))
         {
             let head = Head {
-                name: world.scenario().cast.short(one.client),
+                name: world.scenario().membership.short(one.client),
                 node: Some(one.client),
                 ..Head::default()
             };
@@ -65,7 +65,7 @@ pub fn plot(world: &dyn World, converged: bool) -> Plot {
         });
     }
     Plot {
-        says,
+        caption: says,
         shape: Shape::Lanes(Lanes {
             until: world.now(),
             states: STATES,
@@ -93,7 +93,7 @@ fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
         return op;
     }
     if one.returned.is_none() {
-        let requests = &world.event_log().asked[one.client.index()];
+        let requests = &world.event_log().requests[one.client.index()];
         let request = requests.get((one.number as usize).wrapping_sub(1));
         return match request.and_then(|it| it.failed) {
             Some((at, _)) if at <= world.now() => t!("{op}: no response", op),
@@ -117,7 +117,7 @@ fn response_times(world: &dyn World, one: &Operation) -> Vec<Time> {
     let until = one.returned.unwrap_or(world.now()).min(world.now());
     let from = recent.partition_point(|event| event.at < one.called);
     let during = recent[from..].iter().take_while(|event| event.at <= until);
-    let answer = |event: &Event| match &event.what {
+    let answer = |event: &Event| match &event.kind {
         EventKind::Delivered(transit) => {
             transit.to == one.client
                 && transit.label.sequence == u64::from(one.number)

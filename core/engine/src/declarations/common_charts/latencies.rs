@@ -16,7 +16,7 @@ const MAX_BINS: u64 = 40;
 pub const LATENCIES: Chart = Chart {
     name: "latencies",
     title: "Latency",
-    asks: "How long does a response take?",
+    question: "How long does a response take?",
     plot: Source::Run(|world| latencies(world, None)),
 };
 
@@ -35,7 +35,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     let mut curves = vec![Curve {
         key: Key {
             name: text!("answers"),
-            look: Look::Main,
+            style: Look::Main,
         },
         stroke: Stroke::Steps,
         points,
@@ -53,7 +53,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
         curves.push(Curve {
             key: Key {
                 name: text!("theory"),
-                look: Look::Second,
+                style: Look::Second,
             },
             stroke: Stroke::Theory,
             points: (0..shares.len()).map(share).collect(),
@@ -66,9 +66,9 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
         Some((span.ms(), name.to_owned()))
     });
     Plot {
-        says,
+        caption: says,
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: text!("latency"),
                 unit: Unit::Ms,

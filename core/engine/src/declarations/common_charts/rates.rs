@@ -24,7 +24,7 @@ const REQUESTS_PER_AVERAGE: usize = 30;
 pub const RATES: Chart = Chart {
     name: "rates",
     title: "Load",
-    asks: "Does throughput keep up with the load?",
+    question: "Does throughput keep up with the load?",
     plot: Source::Run(plot),
 };
 
@@ -55,12 +55,12 @@ fn averaged(world: &dyn World) -> Plot {
             curve.stroke = Stroke::Joined;
         }
     }
-    plot.says = caption(world, curves);
+    plot.caption = caption(world, curves);
     plot
 }
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 /// The end times of requests that got a fallback response (if `fallback`) or that failed (if not).
@@ -87,7 +87,7 @@ fn plot(world: &dyn World) -> Plot {
         let mut worked = world.worked().iter().copied();
         curves.push(line(key("work done", Look::Warn), &mut worked));
     }
-    let answered = &mut ends(|asked| Some(asked.answered?.0));
+    let answered = &mut ends(|asked| Some(asked.response?.0));
     curves.push(line(key(text!("goodput"), Look::Main), answered));
     for (fallback, key) in [
         (true, key(text!("fallbacks"), Look::Second)),
@@ -98,12 +98,12 @@ fn plot(world: &dyn World) -> Plot {
         }
     }
     Plot {
-        says: match throughput_caveat(world.scenario()) {
+        caption: match throughput_caveat(world.scenario()) {
             Some(caveat) => format!("{} {caveat}", caption(world, &curves)),
             None => caption(world, &curves),
         },
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: text!("time"),
                 unit: Unit::Ms,
@@ -130,9 +130,9 @@ impl LoadPeriod {
     #[must_use]
     pub fn is_over(world: &dyn World) -> bool {
         let (scenario, now) = (world.scenario(), world.now());
-        let mut clients = (scenario.cast.servers()..scenario.cast.total()).map(NodeId);
+        let mut clients = (scenario.membership.servers()..scenario.membership.total()).map(NodeId);
         world.ended()
-            || clients.all(|node| world.asked(node) >= planned(world, node))
+            || clients.all(|node| world.request_count(node) >= planned(world, node))
                 && scenario.script.iter().all(|action| action.at < now)
                 && issued_requests(world)
                     .all(|request| outcome(request).is_some_and(|at| at <= now))
@@ -174,7 +174,7 @@ impl LoadPeriod {
 
 /// When a request was answered or failed.
 fn outcome(request: &RequestRecord) -> Option<Time> {
-    let answered = request.answered.map(|it| it.0);
+    let answered = request.response.map(|it| it.0);
     answered.or(request.failed.map(|it| it.0))
 }
 
@@ -193,7 +193,7 @@ fn means(world: &dyn World) -> String {
         .worked()
         .partition_point(|at| *at <= period.last_outcome);
     let answered = issued_requests(world)
-        .filter(|it| it.answered.is_some())
+        .filter(|it| it.response.is_some())
         .count();
     let [fallbacks, failed] = [true, false].map(|fallback| unanswered(world, fallback).count());
     let means = [

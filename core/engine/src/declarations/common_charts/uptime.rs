@@ -13,7 +13,7 @@ use crate::{t, text};
 pub const UPTIME: Chart = Chart {
     name: "uptime",
     title: "Uptime",
-    asks: "Which nodes were up, and for how long?",
+    question: "Which nodes were up, and for how long?",
     plot: Source::Run(plot),
 };
 
@@ -22,19 +22,19 @@ const DOWN: u8 = 1;
 const STATES: &[Key] = &[
     Key {
         name: text!("up"),
-        look: Look::Good,
+        style: Look::Good,
     },
     Key {
         name: text!("down"),
-        look: Look::Bad,
+        style: Look::Bad,
     },
 ];
 
 fn plot(world: &dyn World) -> Plot {
-    let (membership, now) = (&world.scenario().cast, world.now());
+    let (membership, now) = (&world.scenario().membership, world.now());
     let mut lanes = vec![(Vec::new(), Time::ZERO, UP); membership.servers().into()];
     for past in world.history() {
-        let state = match past.deed {
+        let state = match past.annotation {
             Annotation::Down => DOWN,
             Annotation::Up => UP,
             _ => continue,
@@ -57,7 +57,7 @@ fn plot(world: &dyn World) -> Plot {
         (head, lane.0)
     });
     Plot {
-        says: caption(world),
+        caption: caption(world),
         shape: Shape::Lanes(Lanes {
             until: now,
             states: STATES,
@@ -86,7 +86,7 @@ fn transition((pieces, since, is): &mut Lane, at: Time, state: u8) {
 fn caption(world: &dyn World) -> String {
     /// At most this many nodes are listed by name.
     const MAX_NAMED: usize = 4;
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let serving = (0..membership.servers()).map(NodeId);
     let down: Vec<NodeId> = serving
         .filter(|node| !world.node_status(*node).up)
@@ -96,7 +96,7 @@ fn caption(world: &dyn World) -> String {
             let outages = world
                 .history()
                 .iter()
-                .filter(|it| it.deed == Annotation::Down && it.node.0 < membership.servers());
+                .filter(|it| it.annotation == Annotation::Down && it.node.0 < membership.servers());
             t!(
                 "Outages in the whole run: {count}.",
                 count = outages.count()

@@ -20,7 +20,7 @@ pub const NAME: &str = "gain";
 pub const CHART: Chart = Chart {
     name: NAME,
     title: "Effect of a setting",
-    asks: "What does this setting change?",
+    question: "What does this setting change?",
     plot: Source::Sweep(SWEEPS[0]),
 };
 
@@ -29,9 +29,9 @@ pub const SWEEPS: [Sweep; 4] = [sweep::<0>(), sweep::<1>(), sweep::<2>(), sweep:
 
 const fn sweep<const INDEX: usize>() -> Sweep {
     Sweep {
-        turn: None,
+        adjustable: None,
         runs: |scenario| slider(scenario, INDEX).runs(scenario),
-        enough: |_| false,
+        can_stop: |_| false,
         measure: |world| slider(world.scenario(), INDEX).gain(world),
         plot: |scenario, runs, gains| plot::of(slider(scenario, INDEX), scenario, runs, gains),
     }
@@ -72,7 +72,11 @@ impl Slider {
     }
 
     fn parameter(&self, scenario: &Scenario) -> Option<&'static Parameter> {
-        let mut all = scenario.spec.knobs.iter().chain(scenario.spec.workload);
+        let mut all = scenario
+            .spec
+            .parameters
+            .iter()
+            .chain(scenario.spec.workload);
         all.find(|parameter| parameter.name == self.name)
     }
 
@@ -89,13 +93,14 @@ impl Slider {
     #[must_use]
     pub fn value(&self, scenario: &Scenario) -> Option<f64> {
         if let Some(role) = self.role(scenario) {
-            return Some(scenario.cast.count(role).into());
+            return Some(scenario.membership.count(role).into());
         }
         if self.name == Self::LATENCY {
             return Some(scale::mean(&scenario.latency).ms());
         }
         let given = (scenario.settings.0.get(self.name)).or(scenario.workload.0.get(self.name));
-        let usual = || (scenario.spec.meant)(self.name, &scenario.settings, &scenario.cast);
+        let usual =
+            || (scenario.spec.derived_default)(self.name, &scenario.settings, &scenario.membership);
         match given.cloned().or_else(usual)? {
             Value::Number(number) => Some(number as f64 / f64::from(self.scale())),
             Value::Span(span) => Some(span.ms()),
@@ -108,7 +113,7 @@ impl Slider {
     #[must_use]
     pub fn with(&self, scenario: &Scenario, value: u16) -> Scenario {
         if let Some(role) = self.role(scenario) {
-            return resized(scenario, scenario.cast.with(role, value), &[]).0;
+            return resized(scenario, scenario.membership.with(role, value), &[]).0;
         }
         let (spec, mut changed) = (scenario.spec, scenario.clone());
         if self.name == Self::LATENCY {
@@ -117,7 +122,7 @@ impl Slider {
         }
         let value = self
             .parameter(scenario)
-            .map(|parameter| match parameter.takes {
+            .map(|parameter| match parameter.value_type {
                 ParameterType::Span | ParameterType::Period => {
                     Value::Span(Span::from_ms(value.into()))
                 }

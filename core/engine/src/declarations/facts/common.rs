@@ -40,7 +40,7 @@ fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
     let (node, slot) = (violation.node(0)?, violation.witness.sequence);
     let mut own = violation.claims().filter(|it| it.0.node == node);
     let before = own.find_map(|(_, claim)| match claim {
-        Claim::Applied { label, .. } | Claim::TookOver { label } => Some(label.sequence),
+        Claim::Applied { label, .. } | Claim::StateTransferred { label } => Some(label.sequence),
         Claim::RolledBack { to } => Some(*to),
         _ => None,
     });

@@ -79,7 +79,7 @@ impl Voting {
     /// The vote that the event's node casts.
     #[must_use]
     pub fn cast(&self, world: &dyn World, event: &Event) -> Option<Vote> {
-        match event.what {
+        match event.kind {
             EventKind::Delivered(_) => None,
             _ => self.held(world, event),
         }
@@ -88,7 +88,7 @@ impl Voting {
     /// The vote that the event's node casts or receives.
     #[must_use]
     pub fn held(&self, world: &dyn World, event: &Event) -> Option<Vote> {
-        let message = match event.what {
+        let message = match event.kind {
             EventKind::Sent { kind, label, .. } => Some((event.node, kind, label)),
             EventKind::Delivered(it) => Some((it.from, it.kind, it.label)),
             _ => None,

@@ -10,9 +10,9 @@ use crate::network::ByzantineAct;
 pub const DELAY: Behaviour = Behaviour {
     name: "delay",
     title: "Delay",
-    says: "Sends some of its messages late.",
+    description: "Sends some of its messages late.",
     by: NodeFilter::Corruptible,
-    knobs: &[
+    parameters: &[
         KINDS,
         TO,
         PER_MILLE,

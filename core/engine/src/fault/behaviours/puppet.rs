@@ -9,8 +9,8 @@ use crate::network::ByzantineAct;
 pub const PUPPET: Behaviour = Behaviour {
     name: "puppet",
     title: "You decide",
-    says: "Holds each message back until you decide what each recipient gets.",
+    description: "Holds each message back until you decide what each recipient gets.",
     by: NodeFilter::Corruptible,
-    knobs: &[KINDS, TO],
+    parameters: &[KINDS, TO],
     plan: |scope| rule(scope, ByzantineAct::Await),
 };

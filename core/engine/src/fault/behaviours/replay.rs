@@ -10,9 +10,9 @@ use crate::network::ByzantineAct;
 pub const REPLAY: Behaviour = Behaviour {
     name: "replay",
     title: "Replay",
-    says: "Sends its old messages a second time.",
+    description: "Sends its old messages a second time.",
     by: NodeFilter::Corruptible,
-    knobs: &[
+    parameters: &[
         KINDS,
         TO,
         PER_MILLE,

@@ -9,8 +9,8 @@ use crate::network::ByzantineAct;
 pub const SILENT: Behaviour = Behaviour {
     name: "silent",
     title: "Silent",
-    says: "Sends nothing at all.",
+    description: "Sends nothing at all.",
     by: NodeFilter::Corruptible,
-    knobs: &[],
+    parameters: &[],
     plan: |scope| rule(scope, ByzantineAct::Withhold),
 };

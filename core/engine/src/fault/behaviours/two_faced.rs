@@ -11,10 +11,10 @@ pub const SPLIT_CLIENTS: &str = "split_clients";
 pub const TWO_FACED: Behaviour = Behaviour {
     name: "two-faced",
     title: "Two-faced",
-    says: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
+    description: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
         Several two-faced nodes collude.",
     by: NodeFilter::Serving,
-    knobs: &[Parameter::optional(
+    parameters: &[Parameter::optional(
         "camps",
         ParameterType::Groups,
         "The groups that receive conflicting messages. Default: two halves.",
@@ -25,7 +25,7 @@ pub const TWO_FACED: Behaviour = Behaviour {
             request. It needs two clients.",
     ).titled("Conflicting real requests")],
     plan: |scope| ByzantinePlan {
-        camps: Some(scope.args.groups("camps").to_vec()),
+        groups: Some(scope.args.groups("camps").to_vec()),
         ..ByzantinePlan::default()
     },
 };

@@ -9,8 +9,8 @@ use crate::network::ByzantineAct;
 pub const WITHHOLD: Behaviour = Behaviour {
     name: "withhold",
     title: "Withhold",
-    says: "Omits some of the messages it should send.",
+    description: "Omits some of the messages it should send.",
     by: NodeFilter::Corruptible,
-    knobs: &[KINDS, TO, PER_MILLE],
+    parameters: &[KINDS, TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Withhold),
 };

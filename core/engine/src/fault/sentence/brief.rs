@@ -14,14 +14,14 @@ pub fn brief(
     over: bool,
     leader: Option<NodeId>,
 ) -> String {
-    let (args, subjects, cast) = (&action.args, action.subjects(), &scenario.cast);
+    let (args, subjects, membership) = (&action.args, action.subjects(), &scenario.membership);
     let mut fields = fields(action, scenario, None).nodes("who", &subjects);
     if let [node] = subjects[..]
         && leader == Some(node)
         && matches!(scenario.spec.words.leads, Some("leader" | "primary"))
     {
         let title = NodeReference::Leader.phrase(scenario.spec);
-        let name = format!("{title} ({})", cast.name(node));
+        let name = format!("{title} ({})", membership.name(node));
         for field in ["node", "from", "who"] {
             if field == "who" || args.node(field) == Some(node) {
                 fields = fields.without(field).text(field, &name);
@@ -35,7 +35,7 @@ pub fn brief(
         fields = fields.without("node").node("node", *node);
     }
     match short_template(action, scenario, over) {
-        Some(short) => say(short, &fields).counting(cast, 2),
+        Some(short) => say(short, &fields).counting(membership, 2),
         None => first_clause(&say(template(action, scenario.spec, over), &fields).text),
     }
 }

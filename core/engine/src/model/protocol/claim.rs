@@ -29,8 +29,7 @@ pub enum Claim {
         results: Results,
     },
     /// It installed the state at a slot by state transfer, instead of executing up to it.
-    #[doc(alias = "StateTransferred")]
-    TookOver {
+    StateTransferred {
         /// Last slot that the state contains, and the state's digest.
         label: Label,
     },
@@ -40,13 +39,11 @@ pub enum Claim {
         to: u64,
     },
     /// It abandoned its round and requested a later one, as in a view change.
-    #[doc(alias = "RoundChangeRequested")]
-    GaveUp {
+    RoundChangeRequested {
         /// The requested round.
         round: u32,
         /// Whether its own timer expired; otherwise it joined other nodes.
-        #[doc(alias = "timed_out")]
-        alone: bool,
+        timed_out: bool,
     },
     /// The node started a new round (view or term).
     Entered {
@@ -56,7 +53,6 @@ pub enum Claim {
         leader: Option<NodeId>,
     },
     /// It accepted the result of its own request.
-    #[doc(alias = "Completed")]
     Answered {
         /// The operation.
         op: Op,
@@ -65,7 +61,6 @@ pub enum Claim {
         /// The number of matching replies.
         by: u32,
         /// Whether the replies may be tentative: sent before the operation was committed.
-        #[doc(alias = "tentative")]
         early: bool,
     },
     /// The client ended its request without a response.
@@ -104,8 +99,7 @@ pub enum Claim {
         candidate: NodeId,
     },
     /// It truncated its log from a slot on.
-    #[doc(alias = "Truncated")]
-    Erased {
+    Truncated {
         /// Round, slot and digest of the first deleted entry.
         label: Label,
     },
@@ -118,8 +112,7 @@ pub type Results = SmallVec<[u64; 1]>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Transfer leadership to this node.
-    #[doc(alias = "TransferLeadership")]
-    HandOver(NodeId),
+    TransferLeadership(NodeId),
     /// Change the membership to these nodes.
     Members(Rc<[NodeId]>),
 }

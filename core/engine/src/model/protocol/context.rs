@@ -61,15 +61,13 @@ impl<T> Signed<T> {
 pub struct NodeContext<S> {
     id: NodeId,
     /// The cluster's membership.
-    #[doc(alias = "membership")]
-    pub cast: Membership,
+    pub membership: Membership,
     /// The quorum sizes.
     pub quorums: Quorums,
     /// The system's settings from the scenario.
     pub settings: S,
     /// The service time distribution, for subtasks whose times are drawn separately.
-    #[doc(alias = "service_time")]
-    pub effort: ServiceTime,
+    pub service_time: ServiceTime,
     concurrency: u16,
     /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
     regions: Option<Rc<Regions>>,
@@ -91,10 +89,10 @@ impl<S> NodeContext<S> {
     pub(crate) fn new(id: NodeId, scenario: &Scenario, settings: S) -> Self {
         Self {
             id,
-            cast: scenario.cast,
+            membership: scenario.membership,
             quorums: scenario.votes(),
             settings,
-            effort: ServiceTime::new(&scenario.workload),
+            service_time: ServiceTime::new(&scenario.workload),
             concurrency: scenario.concurrency(),
             regions: match &scenario.latency {
                 Latency::Regions(regions) => Some(Rc::clone(regions)),
@@ -114,7 +112,7 @@ impl<S> NodeContext<S> {
     pub fn among(id: u16, nodes: u16, settings: S) -> Self {
         let default = Scenario::default();
         let scenario = Scenario {
-            cast: default.cast.with(0, nodes),
+            membership: default.membership.with(0, nodes),
             ..default
         };
         Self::new(NodeId(id), &scenario, settings)
@@ -133,7 +131,7 @@ impl<S> NodeContext<S> {
     pub fn transmission_time(&self, bytes: u64) -> Span {
         Span(
             (bytes * 8000)
-                .checked_div(self.cast.bandwidth.into())
+                .checked_div(self.membership.bandwidth.into())
                 .unwrap_or(0),
         )
     }
@@ -142,7 +140,7 @@ impl<S> NodeContext<S> {
     #[doc(hidden)]
     #[must_use]
     pub const fn has_limited_bandwidth(&self) -> bool {
-        self.cast.bandwidth > 0
+        self.membership.bandwidth > 0
     }
 
     /// This node's ID.
@@ -202,6 +200,6 @@ impl<S> NodeContext<S> {
     /// Whether this node is a server, that is, not a pure client.
     #[must_use]
     pub const fn serves(&self) -> bool {
-        !self.cast.is_client(self.id)
+        !self.membership.is_client(self.id)
     }
 }

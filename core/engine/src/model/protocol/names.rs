@@ -16,8 +16,8 @@ pub struct Kind {
     /// The letter that stands for it on screen.
     pub letter: char,
     /// What it does, in a sentence that starts with a verb.
-    #[doc(alias = "description")]
-    pub story: &'static str,
+    #[serde(rename = "story")]
+    pub description: &'static str,
     /// How to interpret its label.
     pub about: About,
     /// The narration for beginners when it is sent; empty if it is not narrated.
@@ -25,8 +25,8 @@ pub struct Kind {
     /// A template for [`say`](crate::text::template::say): `{who}` are the senders and
     /// `{to}` the recipients, except in a broadcast; `{slot}` and `{round}` come from the label,
     /// and `{value}` is the value in that slot, if known.
-    #[doc(alias = "narration")]
-    pub news: &'static str,
+    #[serde(rename = "news")]
+    pub narration: &'static str,
 }
 
 impl Kind {
@@ -43,15 +43,18 @@ impl Kind {
             title: name,
             one: name,
             letter,
-            story: description,
+            description,
             about,
-            news: "",
+            narration: "",
         }
     }
 
     setters! {
+        narration: &'static str,
+    }
+
+    setters! {
         with_article => one: &'static str,
-        narration => news: &'static str,
     }
 
     /// Sets a display name, for a kind whose name in reports is not the standard term.
@@ -70,15 +73,15 @@ pub struct Rule {
     /// [`say`](crate::text::template::say). `{who}` is the node; `{slot}`, `{round}` and
     /// `{op}` come from the label. In a voting system, `{quorum}` is the quorum size, `{prepares}`
     /// one fewer, and `{weak}` is f + 1.
-    #[doc(alias = "description")]
-    pub says: &'static str,
+    #[serde(rename = "says")]
+    pub description: &'static str,
     /// Paper and section.
     pub source: &'static str,
     /// How to interpret its label.
     pub about: About,
     /// Whether it is narrated for beginners; `{who}` may then be several nodes.
-    #[doc(alias = "narrated")]
-    pub news: bool,
+    #[serde(rename = "news")]
+    pub narrated: bool,
 }
 
 impl Rule {
@@ -87,16 +90,16 @@ impl Rule {
     pub const fn new(name: &'static str, about: About) -> Self {
         Self {
             name,
-            says: "",
+            description: "",
             source: "",
             about,
-            news: false,
+            narrated: false,
         }
     }
 
     setters! {
-        description => says: &'static str,
-        source => source: &'static str,
-        narrated => news: bool,
+        description: &'static str,
+        source: &'static str,
+        narrated: bool,
     }
 }

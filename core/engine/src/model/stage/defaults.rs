@@ -25,7 +25,7 @@ impl dyn World {
     /// The system's title, how many requests were answered, and how many messages are in flight.
     #[must_use]
     pub fn default_headline(&self) -> Headline {
-        let membership = &self.scenario().cast;
+        let membership = &self.scenario().membership;
         let clients: Vec<NodeId> = (membership.servers()..membership.total())
             .map(NodeId)
             .collect();
@@ -44,12 +44,12 @@ impl dyn World {
     /// A node's phase, progress, round and votes; of a client, how many requests were answered.
     #[must_use]
     pub fn default_card(&self, node: NodeId) -> Card {
-        let (spec, membership) = (self.scenario().spec, &self.scenario().cast);
+        let (spec, membership) = (self.scenario().spec, &self.scenario().membership);
         let mut card = Card::of(membership, node);
         if membership.is_client(node) {
             return self.with_requests(card, &[node]);
         }
-        let summary = self.sketch(node);
+        let summary = self.summary(node);
         let leader = spec.words.leads.filter(|_| summary.leads);
         card.tag = t(leader.unwrap_or(spec.word(summary.phase))).into();
         card.central = summary.leads;
@@ -81,7 +81,7 @@ impl dyn World {
     #[must_use]
     pub fn shared_title(&self, nodes: &[NodeId]) -> Card {
         let first = nodes.first().copied().unwrap_or_default();
-        let (role, count) = (self.scenario().cast.role(first), nodes.len() as u16);
+        let (role, count) = (self.scenario().membership.role(first), nodes.len() as u16);
         let short = format!("{count} × {}", role.prefix());
         Card::titled(Text::from(role.counted(count)).or(short))
     }
@@ -89,7 +89,7 @@ impl dyn World {
     /// A node's votes out of those needed for its next step, in the colour of their message type.
     #[must_use]
     pub fn votes_row(&self, node: NodeId) -> Row {
-        let (summary, kinds) = (self.sketch(node), self.kinds());
+        let (summary, kinds) = (self.summary(node), self.kinds());
         let counted = summary.votes.filter(|_| summary.phase != "idle");
         let counted = counted.and_then(|votes| {
             let kind = kinds.iter().position(|kind| kind.name == votes.kind)?;
@@ -112,13 +112,13 @@ impl dyn World {
     }
 
     pub(super) fn timeout_left(&self, node: NodeId) -> Option<f32> {
-        let (since, due) = self.node_status(node).waits?;
+        let (since, due) = self.node_status(node).pending_timeout?;
         self.now().share_left(since, due)
     }
 
     fn answered(&self, clients: &[NodeId]) -> (u64, u64) {
-        let done = clients.iter().map(|node| self.sketch(*node).done);
-        let asked = clients.iter().map(|node| self.asked(*node) as u64);
+        let done = clients.iter().map(|node| self.summary(*node).done);
+        let asked = clients.iter().map(|node| self.request_count(*node) as u64);
         (done.sum(), asked.sum())
     }
 
@@ -136,7 +136,7 @@ impl dyn World {
 /// The default visualization, for a `World` whose typed node state is not accessible.
 impl Visuals for &dyn World {
     fn arrangement(&self) -> Arrangement {
-        Arrangement::of_roles(&self.scenario().cast)
+        Arrangement::of_roles(&self.scenario().membership)
     }
 
     fn headline(&self) -> Headline {

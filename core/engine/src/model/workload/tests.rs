@@ -36,8 +36,8 @@ fn operations_are_reproducible() {
     let (client, other) = (NodeId(4), NodeId(5));
     assert_eq!(busy.op(client, 9, None), busy.op(client, 9, None));
     assert_ne!(
-        busy.op(client, 9, None).ticket,
-        busy.op(other, 9, None).ticket
+        busy.op(client, 9, None).random_bits,
+        busy.op(other, 9, None).random_bits
     );
     let all: Vec<Op> = (1..=1000)
         .map(|number| busy.op(client, number, None))
@@ -110,9 +110,9 @@ fn ineffective_settings_are_rejected() {
     let mut args = Args::default();
     args.0.insert("rate_per_s", Value::Number(11));
     WORKING.iter().for_each(|parameter| args.fill(parameter));
-    assert_eq!(check(&args).unwrap_err().knob, "rate_per_s");
+    assert_eq!(check(&args).unwrap_err().parameter, "rate_per_s");
     args.0.insert("arrivals", Value::Name("even"));
     assert_eq!(check(&args), Ok(()));
     args.0.insert("slow_ms", Value::Span(Span::from_ms(7)));
-    assert_eq!(check(&args).unwrap_err().knob, "slow_ms");
+    assert_eq!(check(&args).unwrap_err().parameter, "slow_ms");
 }

@@ -104,13 +104,13 @@ fn default_pareto_max(min: Span) -> Span {
 
 fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
     from.only(&["model", "places", "of", "round_trip_ms", "jitter_ms"])?;
-    let places = read_region_names(from)?;
+    let names = read_region_names(from)?;
     let of = from.or("of", Vec::new(), |field| {
-        read_assignment(field, &places, nodes)
+        read_assignment(field, &names, nodes)
     })?;
     let round_trip = match from.get("round_trip_ms") {
-        Some(table) => read_table(table, places.len())?,
-        None => known_round_trips(&places).ok_or_else(|| {
+        Some(table) => read_table(table, names.len())?,
+        None => known_round_trips(&names).ok_or_else(|| {
             let known = KNOWN_REGIONS.join(", ");
             let message = t!("is missing: needed for regions other than {known}", known);
             Problem::new(from.path_to("round_trip_ms"), message)
@@ -118,7 +118,7 @@ fn read_regions(from: &Object<'_>, nodes: u16) -> Result<Latency, Problem> {
     };
     let jitter = from.or("jitter_ms", Span::ZERO, |field| field.span())?;
     Ok(Latency::Regions(Rc::new(Regions {
-        places,
+        names,
         of,
         round_trip,
         jitter,
@@ -221,11 +221,11 @@ pub(crate) fn write(latency: &Latency, brief: bool) -> Value {
 }
 
 fn write_regions(regions: &Regions, brief: bool) -> Value {
-    let known = known_round_trips(&regions.places).as_ref() == Some(&regions.round_trip);
+    let known = known_round_trips(&regions.names).as_ref() == Some(&regions.round_trip);
     let row = |row: &Vec<Span>| row.iter().map(|span| ms(*span)).collect::<Value>();
     let table: Value = regions.round_trip.iter().map(row).collect();
     let no_jitter = regions.jitter == Span::ZERO;
-    let mut document = json!({ "model": "regions", "places": regions.places });
+    let mut document = json!({ "model": "regions", "places": regions.names });
     put(
         &mut document,
         "of",

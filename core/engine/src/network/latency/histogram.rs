@@ -74,7 +74,7 @@ impl Latency {
     #[must_use]
     pub fn pair(&self, k: u64) -> (NodeId, NodeId) {
         let nodes = match self {
-            Self::Regions(regions) => regions.of.len().max(regions.places.len()).max(2) as u64,
+            Self::Regions(regions) => regions.of.len().max(regions.names.len()).max(2) as u64,
             _ => 2,
         };
         let from = k % nodes;

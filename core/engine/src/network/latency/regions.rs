@@ -8,8 +8,7 @@ use crate::model::protocol::NodeId;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Regions {
     /// The names of the regions.
-    #[doc(alias = "names")]
-    pub places: Vec<String>,
+    pub names: Vec<String>,
     /// The region of each node, replicas first; nodes beyond the list are assigned round robin.
     pub of: Vec<u16>,
     /// Round-trip times, from row to column.
@@ -22,14 +21,14 @@ impl Regions {
     /// The first `count` of [`KNOWN_REGIONS`], with nodes assigned round robin.
     #[must_use]
     pub fn known(count: usize, jitter: Span) -> Self {
-        let places: Vec<String> = KNOWN_REGIONS
+        let names: Vec<String> = KNOWN_REGIONS
             .iter()
             .take(count.max(1))
             .map(|&p| p.into())
             .collect();
         Self {
-            round_trip: known_round_trips(&places).unwrap_or_default(),
-            places,
+            round_trip: known_round_trips(&names).unwrap_or_default(),
+            names,
             of: Vec::new(),
             jitter,
         }
@@ -51,7 +50,7 @@ impl Regions {
 
     /// Moves one node to a region, leaving the others where they are.
     pub fn assign(&mut self, node: NodeId, place: u16) {
-        let places = self.places.len().max(1);
+        let places = self.names.len().max(1);
         let first = self.of.len();
         self.of
             .extend((first..=node.index()).map(|at| (at % places) as u16));
@@ -62,7 +61,7 @@ impl Regions {
     #[must_use]
     pub fn region_of(&self, node: NodeId) -> usize {
         let given = self.of.get(node.index()).map(|place| usize::from(*place));
-        given.unwrap_or(node.index() % self.places.len().max(1))
+        given.unwrap_or(node.index() % self.names.len().max(1))
     }
 
     /// Samples a latency from 64 random bits.
@@ -125,10 +124,10 @@ mod tests {
 
     #[test]
     fn unlisted_nodes_are_assigned_round_robin() {
-        let places: Vec<String> = ["tokyo", "oregon"].map(String::from).into();
+        let names: Vec<String> = ["tokyo", "oregon"].map(String::from).into();
         let regions = Regions {
-            round_trip: known_round_trips(&places).unwrap(),
-            places,
+            round_trip: known_round_trips(&names).unwrap(),
+            names,
             of: vec![1],
             jitter: Span::ZERO,
         };

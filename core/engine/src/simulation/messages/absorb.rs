@@ -30,7 +30,7 @@ impl State {
         let entries = &entries[..max.min(entries.len() as u64) as usize];
         let gates = &mut self.hot[..nodes.len()];
         let mut count = 0;
-        while let Some(absorb) = P::ABSORB
+        while let Some(absorb) = P::FAST_PATH
             && let Some(&(at, word)) = entries.get(count)
             && at <= limit
             && let Item::Arrive { envelope: body, to } = Item::of(word)

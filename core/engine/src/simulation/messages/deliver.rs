@@ -199,7 +199,7 @@ impl Run {
             arrival = self.pass_processor(nodes, (envelope.cause, to), arrival);
         }
         match arrival {
-            Arrival::Taken => true,
+            Arrival::Delivered => true,
             Arrival::Waits(until) => {
                 self.schedule(until, Item::LeaveBuffer { envelope: body, to });
                 false
@@ -336,7 +336,10 @@ impl Run {
     pub(crate) fn fire_early(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let state = &self.state.nodes[node.index()];
         let (up, twins) = (state.up, state.twins);
-        let every = state.byzantine.as_ref().and_then(|rules| rules.provoke);
+        let every = state
+            .byzantine
+            .as_ref()
+            .and_then(|rules| rules.disruption_period);
         let (Some(every), Some(timer)) = (every, nodes.early_timer()) else {
             return;
         };
@@ -416,19 +419,23 @@ impl Run {
             ..argument.map_or(drawn, |it| drawn.with_argument(it))
         };
         let at = self.state.now;
-        let known = self.event_log.asked[index].get(number as usize - 1);
+        let known = self.event_log.requests[index].get(number as usize - 1);
         let same = known.filter(|known| (known.op, known.at) == (op, at));
         let asked = RequestRecord {
             op,
             at,
-            answered: same.and_then(|known| known.answered),
+            response: same.and_then(|known| known.response),
             failed: same.and_then(|known| known.failed),
         };
-        set_or_push(&mut self.event_log.asked[index], number as usize - 1, asked);
+        set_or_push(
+            &mut self.event_log.requests[index],
+            number as usize - 1,
+            asked,
+        );
         let State { counters, now, .. } = &mut self.state;
         let event = counters.count(Tag::Requested, *now, client, number.into(), 0);
         if self.recording {
-            self.log_event(event, client, cause, EventKind::Asked { number });
+            self.log_event(event, client, cause, EventKind::Requested { number });
         }
         self.state.monitor.on_request(op, at);
         nodes.step(self, (client, 0), StepInput::Request(op), event);

@@ -34,7 +34,7 @@ impl Envelope {
             at,
             node: to,
             cause: self.cause,
-            what: EventKind::Delivered(self.transit(to)),
+            kind: EventKind::Delivered(self.transit(to)),
         }
     }
 
@@ -47,7 +47,7 @@ impl Envelope {
             kind: self.kind,
             label: self.label,
             sent: self.sent,
-            lie: self.forged,
+            forged: self.forged,
         }
     }
 }

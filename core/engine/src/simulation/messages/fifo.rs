@@ -74,7 +74,7 @@ impl Channels {
         let last = self.buffered.get(&to).copied().filter(|last| *last >= now);
         let until = match (arrival, last) {
             (Arrival::Waits(until), _) => until.max(last.unwrap_or(now)),
-            (Arrival::Taken, Some(last)) => last,
+            (Arrival::Delivered, Some(last)) => last,
             (other, _) => return other,
         };
         self.buffered.insert(to, until);

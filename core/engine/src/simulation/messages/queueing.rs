@@ -103,8 +103,8 @@ impl Queues {
         };
         Self {
             devices: [
-                stations(scenario.cast.processing),
-                stations(scenario.cast.bandwidth),
+                stations(scenario.membership.processing),
+                stations(scenario.membership.bandwidth),
             ],
             sizes: Sizes::of(scenario),
             last_size: (NO_CAUSE, 0),
@@ -191,7 +191,7 @@ impl Run {
             .1
             .saturating_mul(8000)
             .saturating_add(uplink.remainder);
-        let rate = u64::from(self.scenario.cast.bandwidth);
+        let rate = u64::from(self.scenario.membership.bandwidth);
         uplink.remainder = amount % rate;
         // What would be sent after the end of any run takes no further time.
         let service = Span(amount / rate).min(Span::MAX.times(2) - uplink.backlog.left(now));
@@ -211,7 +211,7 @@ impl Run {
     ) -> Arrival {
         let (now, was_overloaded) = (self.state.now, self.is_overloaded());
         let ready = match arrival {
-            Arrival::Taken => now,
+            Arrival::Delivered => now,
             Arrival::Waits(until) => until,
             Arrival::Lost(_) => return arrival,
         };

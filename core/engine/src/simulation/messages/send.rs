@@ -50,7 +50,7 @@ impl Run {
         if !fault_free && self.state.network.silent(sender.0) {
             return self.send_each(bodies, sender, &To::Role(role), body, cause);
         }
-        let range = self.scenario.cast.nodes_of(role.into());
+        let range = self.scenario.membership.nodes_of(role.into());
         let copies = others(sender.0, &range);
         let whom = Recipients::Role { role, copies };
         let envelope = self.wrap(bodies, sender, body, (&whom, 0), cause);
@@ -85,7 +85,7 @@ impl Run {
             To::One(to) => vec![*to],
             To::Role(role) => self
                 .scenario
-                .cast
+                .membership
                 .nodes_of((*role).into())
                 .map(NodeId)
                 .collect(),
@@ -461,14 +461,14 @@ impl Run {
             kind: body.kind,
             label: body.label,
             sent: self.state.now,
-            lie: false,
+            forged: false,
         };
         self.record_drop(transit, cause, why, sender.0);
     }
 
     /// Appends an event to the event log, unless it is there already.
     #[inline(never)]
-    pub(crate) fn log_event(&mut self, id: EventId, node: NodeId, cause: EventId, what: EventKind) {
+    pub(crate) fn log_event(&mut self, id: EventId, node: NodeId, cause: EventId, kind: EventKind) {
         debug_assert!(
             self.event_log
                 .event(id)
@@ -482,7 +482,7 @@ impl Run {
                 at,
                 node,
                 cause,
-                what,
+                kind,
             });
         }
     }

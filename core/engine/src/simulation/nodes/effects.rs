@@ -28,7 +28,7 @@ impl Run {
         let event = self.count(Tag::RuleApplied, node, a, b);
         self.state.counters.last_rule = event;
         if self.recording {
-            self.log_event(event, node, cause, EventKind::Because(rule, label));
+            self.log_event(event, node, cause, EventKind::RuleApplied(rule, label));
         }
         event
     }
@@ -124,10 +124,7 @@ impl Run {
                     event,
                     node,
                     cause,
-                    EventKind::Broken {
-                        promise: property,
-                        witness,
-                    },
+                    EventKind::Violated { property, witness },
                 );
             }
         }
@@ -154,7 +151,7 @@ impl Run {
             TimedAnnotation {
                 at,
                 node,
-                deed: annotation,
+                annotation,
             },
         );
         *index += 1;
@@ -195,7 +192,7 @@ impl Run {
             }
             Claim::Answered { op, result, .. } => {
                 let answer = (self.state.now, *result);
-                self.complete_request(node, *op, |asked| asked.answered = Some(answer));
+                self.complete_request(node, *op, |asked| asked.response = Some(answer));
             }
             Claim::Failed { op, degraded } => {
                 let failure = (self.state.now, *degraded);
@@ -214,10 +211,10 @@ impl Run {
     fn complete_request(&mut self, client: NodeId, op: Op, note: impl FnOnce(&mut RequestRecord)) {
         let index = client.index();
         let now = self.state.now;
-        if let Some(asked) = self.event_log.asked[index].get_mut(op.number as usize - 1) {
+        if let Some(asked) = self.event_log.requests[index].get_mut(op.number as usize - 1) {
             note(asked);
             if let Some(servers) = &mut self.state.servers {
-                servers.end_request(now, asked.answered.is_some_and(|it| it.0 == now));
+                servers.end_request(now, asked.response.is_some_and(|it| it.0 == now));
             }
         }
         let host = &mut self.state.nodes[client.index()];
@@ -238,14 +235,14 @@ fn hash_label(claim: &Claim) -> Label {
     };
     match claim {
         Claim::Reached { stage, label, .. } => rotated(label, u32::from(*stage).wrapping_sub(1)),
-        Claim::Applied { label, .. } | Claim::TookOver { label } => rotated(label, 2),
+        Claim::Applied { label, .. } | Claim::StateTransferred { label } => rotated(label, 2),
         Claim::RolledBack { to } => Label {
             sequence: *to,
             ..Label::default()
         },
-        Claim::GaveUp { round, alone } => Label {
+        Claim::RoundChangeRequested { round, timed_out } => Label {
             view: *round,
-            digest: u64::from(*alone),
+            digest: u64::from(*timed_out),
             ..Label::default()
         },
         Claim::Entered { round, .. } => Label {
@@ -282,6 +279,6 @@ fn hash_label(claim: &Claim) -> Label {
             sequence: candidate.0.into(),
             digest: 0,
         },
-        Claim::Erased { label } => rotated(label, 3),
+        Claim::Truncated { label } => rotated(label, 3),
     }
 }

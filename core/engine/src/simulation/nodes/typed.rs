@@ -64,7 +64,10 @@ impl<'a, P: Protocol> Observer<'a, P> {
 
 /// The settings that all nodes of a scenario start with.
 pub(crate) fn settings<P: Protocol>(scenario: &Scenario) -> P::Settings {
-    let mut settings = P::settings(&(P::EXTENSIONS.node_settings)(scenario), &scenario.cast);
+    let mut settings = P::settings(
+        &(P::EXTENSIONS.node_settings)(scenario),
+        &scenario.membership,
+    );
     P::read_workload(&mut settings, &scenario.workload);
     P::read_seed(&mut settings, scenario.seed);
     settings
@@ -216,7 +219,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
                 run.receive(self, body, to, false);
             }
             left -= 1;
-            if P::ABSORB.is_some() && self.states.len() >= MIN_NODES_FOR_BATCHING {
+            if P::FAST_PATH.is_some() && self.states.len() >= MIN_NODES_FOR_BATCHING {
                 let count =
                     run.state
                         .try_absorb(&mut self.states, &self.pending.bodies, limit, left);
@@ -273,7 +276,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
                 self.pending.stop(who, timer);
                 Input::Timer(timer)
             }
-            StepInput::EarlyTimer => match P::provocation() {
+            StepInput::EarlyTimer => match P::disruptive_timer() {
                 Some(timer) => Input::Timer(timer),
                 None => return,
             },
@@ -389,7 +392,10 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         };
         let mut bodies = Vec::new();
         let colluders = self.states_of(colluders);
-        for forged in self.twin_state(who).lie(lie, msg, to, bits, &colluders) {
+        for forged in self
+            .twin_state(who)
+            .false_messages(lie, msg, to, bits, &colluders)
+        {
             bodies.push(self.pending.store(forged));
         }
         bodies
@@ -422,11 +428,11 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn early_timer(&self) -> Option<&'static str> {
-        P::provocation().map(P::timer_name)
+        P::disruptive_timer().map(P::timer_name)
     }
 
     fn client_of(&self, body: u32) -> Option<NodeId> {
-        self.body(body)?.asker()
+        self.body(body)?.client()
     }
 
     fn contents(&self, body: u32) -> Option<Value> {
@@ -456,7 +462,7 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn details(&self, node: NodeId) -> NodeDetails {
-        self.states[node.index()].portrait()
+        self.states[node.index()].details()
     }
 
     fn facts(&self, node: NodeId) -> Facts {

@@ -132,7 +132,7 @@ impl Run {
     /// Whether the parser would accept these nodes if they were given by number.
     fn accepts(&self, action: &FaultInjection) -> bool {
         let spec = self.scenario.spec;
-        let membership = &self.scenario.cast;
+        let membership = &self.scenario.membership;
         let args = &action.args;
         let behaviour = args.name("behaviour");
         let behaviour = behaviour.and_then(|name| spec.behaviour(name));
@@ -141,9 +141,9 @@ impl Run {
             let mut nodes = groups.into_iter().flatten();
             nodes.all(|node| membership.allows(*node, among))
         };
-        let of_behaviour = behaviour.map_or(&[][..], |behaviour| behaviour.knobs);
-        let mut parameters = action.fault.knobs.iter().chain(of_behaviour);
-        let are_in_role = parameters.all(|parameter| match parameter.takes {
+        let of_behaviour = behaviour.map_or(&[][..], |behaviour| behaviour.parameters);
+        let mut parameters = action.fault.parameters.iter().chain(of_behaviour);
+        let are_in_role = parameters.all(|parameter| match parameter.value_type {
             ParameterType::Node(among) => is_allowed(parameter.name, among),
             ParameterType::Members => is_allowed(parameter.name, NodeFilter::Serving),
             _ => true,

@@ -21,10 +21,10 @@ impl Run {
     ) {
         let mut recipients = self.recipients(who.0, to);
         let plan = self.state.nodes[who.0.index()].byzantine.as_ref();
-        let is_two_faced = plan.is_some_and(|plan| plan.camps.is_some());
+        let is_two_faced = plan.is_some_and(|plan| plan.groups.is_some());
         if matches!(to, To::One(_))
             && !recipients.is_empty()
-            && plan.is_some_and(|plan| plan.spreads)
+            && plan.is_some_and(|plan| plan.broadcasts)
         {
             recipients = (0..self.scenario.servers()).map(NodeId).collect();
             if recipients.len() > 1 {
@@ -32,11 +32,11 @@ impl Run {
             }
         }
         if is_two_faced && self.state.deviations.is_watching(who.0) {
-            let cast = &self.scenario.cast;
+            let membership = &self.scenario.membership;
             let is_program = self.scenario.spec.is_programmable();
             // Nobody checks what a program's traitor tells a client.
             if !(is_program
-                && matches!(to, To::One(to) if (cast.servers()..cast.total()).contains(&to.0)))
+                && matches!(to, To::One(to) if (membership.servers()..membership.total()).contains(&to.0)))
             {
                 let reaches_all = recipients.iter().all(|it| self.twin_reaches(who.1, *it));
                 self.state
@@ -66,7 +66,7 @@ impl Run {
         let Some(byzantine) = self.state.nodes[who.0.index()].byzantine.clone() else {
             return;
         };
-        if byzantine.camps.is_some() && !self.twin_reaches(who.1, to) {
+        if byzantine.groups.is_some() && !self.twin_reaches(who.1, to) {
             return;
         }
         let mut rules = byzantine.rules.iter();

@@ -58,15 +58,17 @@ impl Deviations {
         if let Some(index) = self.index_of(node) {
             self.0[index].node = None;
         }
-        let passes_unchanged = plan.rules.is_empty() && plan.ignores.is_none() && !plan.spreads;
+        let passes_unchanged = plan.rules.is_empty() && plan.ignores.is_none() && !plan.broadcasts;
         self.0.push(Watched {
             action,
             node: Some(node),
-            warning: match plan.camps {
+            warning: match plan.groups {
                 Some(_) => ActionWarning::NoConflict,
                 None => ActionWarning::NoDeviation,
             },
-            is_strategy: passes_unchanged && plan.camps.is_none() && plan.provoke.is_none(),
+            is_strategy: passes_unchanged
+                && plan.groups.is_none()
+                && plan.disruption_period.is_none(),
             sent: Vec::new(),
         });
     }

@@ -53,7 +53,7 @@ impl Run {
         let is_calm = (honest || self.scenario.spec.is_programmable()) && !is_overloaded;
         let change = EnvironmentChange {
             now: *now,
-            quiet: is_calm && network.quiet(),
+            fault_free: is_calm && network.quiet(),
             down: &down.map(|(node, _)| node).collect::<Vec<_>>(),
             work: Span(work.map(|span| span.0).sum()),
         };
@@ -65,7 +65,7 @@ impl Run {
         let absent = Vec::from_iter(absent.map(|(node, _)| node));
         let mut excusing = change;
         if !self.scenario.has_former_fault_model() {
-            (excusing.quiet, excusing.down) =
+            (excusing.fault_free, excusing.down) =
                 (is_calm && network.is_quiet_but_for_silence(), &absent);
         }
         let uptimes = Uptimes {

@@ -33,7 +33,7 @@ impl Run {
         );
         let mut event = ScriptedEvent::of(args);
         if event.recipients.is_empty() && !event.arrivals.is_empty() {
-            let role = self.scenario.cast.role_index(node);
+            let role = self.scenario.membership.role_index(node);
             event.recipients = self.recipients(node, &To::Role(role as u8));
             let is_recipient = self.scenario.spec.extensions().is_recipient;
             event
@@ -57,7 +57,7 @@ impl Run {
         }
         let happened = self.count(Tag::Scripted, node, 0, 0);
         if self.recording {
-            self.log_event(happened, node, cause, EventKind::Happened);
+            self.log_event(happened, node, cause, EventKind::Scripted);
         }
         let event = Rc::new(ScriptedEvent::of(args));
         let first = self.state.counters.messages + 1;

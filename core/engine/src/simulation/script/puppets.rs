@@ -115,7 +115,7 @@ impl Run {
                 kind: body.kind,
                 label: body.label,
                 sent: held.since,
-                lie: false,
+                forged: false,
             },
             choices: names.filter(offered).collect(),
         }

@@ -37,7 +37,7 @@ impl Run {
         mttf: Span,
         mttr: Span,
     ) {
-        let membership = self.scenario.cast;
+        let membership = self.scenario.membership;
         let all = membership
             .matching(NodeFilter::Any)
             .filter(|node| !membership.is_client(*node));
@@ -75,7 +75,7 @@ impl Run {
         } else {
             process.mttf
         };
-        let rng = Rng::new(self.scenario.seed, Stream::Wear);
+        let rng = Rng::new(self.scenario.seed, Stream::RandomCrashes);
         let bits = rng.draw(process.action, process.node.0.into(), process.count.into());
         // At least a microsecond, so that time advances.
         Span(exponential(mean, bits).0.max(1))
@@ -106,7 +106,7 @@ impl Run {
             self.state.network.unused.remove(process.action);
             let event = self.count(Tag::RandomCrash, node, 0, 0);
             if self.recording {
-                self.log_event(event, node, NO_CAUSE, EventKind::WornOut);
+                self.log_event(event, node, NO_CAUSE, EventKind::RandomCrash);
             }
             self.crash(nodes, node, event);
         }

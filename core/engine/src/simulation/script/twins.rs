@@ -24,7 +24,7 @@ impl Run {
         // The twins of an earlier plan end here. Twin 0, the node itself, goes on.
         self.requeue_deferred(node);
         self.state.live -= self.state.timers.stop_all(node, 1);
-        let twins = match &plan.camps {
+        let twins = match &plan.groups {
             Some(wanted) => self.form_groups(node, wanted, args),
             None => 1,
         };
@@ -32,7 +32,7 @@ impl Run {
         for twin in 1..twins {
             self.copy_timers(nodes, node, twin);
         }
-        if let Some(disruption_period) = plan.provoke {
+        if let Some(disruption_period) = plan.disruption_period {
             self.schedule(self.state.now + disruption_period, Item::FireEarly(node));
         }
         self.state.change(node, |state| {

@@ -73,7 +73,7 @@ fn only_rendered_values_are_reported() {
         .number("slot", 3u64);
     let said = say("{Who} {who:is|are} here[ with {slot} of {peer}].", &fields);
     assert_eq!(said.text, "Replica 2 is here.");
-    assert_eq!(said.told, [("who", Arg::Nodes(ids([2])))]);
+    assert_eq!(said.values, [("who", Arg::Nodes(ids([2])))]);
 }
 
 #[test]

@@ -108,8 +108,8 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
 fn waits_at_clients(world: &dyn World) -> bool {
     let (mut waiting, mut sent) = (Span::ZERO, Span::ZERO);
     for request in issued_requests(world) {
-        if let Some((end, _)) = request.answered {
-            let start = request.sent_after(&world.event_log().asked[request.op.client.index()]);
+        if let Some((end, _)) = request.response {
+            let start = request.sent_after(&world.event_log().requests[request.op.client.index()]);
             (waiting, sent) = (waiting + start.since(request.at), sent + end.since(start));
         }
     }

@@ -270,7 +270,7 @@ impl Inquiry<'_> {
         both.any(|(new, old)| {
             let is_open = match self.finding {
                 Finding::Unguaranteed(Some(it)) => it.name == old.promise.name,
-                _ => !old.judged,
+                _ => !old.checked,
             };
             is_open
                 && new.is_satisfied()

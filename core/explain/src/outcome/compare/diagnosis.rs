@@ -148,7 +148,7 @@ async fn excused(
     let properties = replay.properties.iter().map(|status| status.promise);
     properties
         .filter(|property| hidden.contains(&property.name))
-        .max_by_key(|property| property.gravity)
+        .max_by_key(|property| property.severity)
 }
 
 async fn baseline(world: &dyn World) -> Option<Box<dyn World>> {
@@ -160,11 +160,11 @@ async fn is_unfelt(world: &dyn World, at: Time) -> bool {
     let Some(calm) = baseline(world).await else {
         return false;
     };
-    let latency = |it: &RequestRecord| Some(it.answered?.0.since(it.at).0);
+    let latency = |it: &RequestRecord| Some(it.response?.0.since(it.at).0);
     let mut open = issued_requests(world)
-        .filter(|it| it.at <= at && it.answered.is_none_or(|end| end.0 >= at));
+        .filter(|it| it.at <= at && it.response.is_none_or(|end| end.0 >= at));
     open.all(|request| {
-        let mut usual = calm.event_log().asked[request.op.client.index()].iter();
+        let mut usual = calm.event_log().requests[request.op.client.index()].iter();
         let usual = usual.find(|it| it.op.number == request.op.number);
         latency(request)
             .zip(usual.and_then(latency))
@@ -179,9 +179,9 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
     let mut ongoing = world.ongoing_faults().into_iter();
     let is_held =
         ongoing.any(|(_, action)| action.fault.name == names::PAUSE || action.args.flag("hold"));
-    let own = run.properties.iter().take(run.setup.spec.promises.len());
+    let own = run.properties.iter().take(run.setup.spec.properties.len());
     let mut open = own.enumerate().filter(|(_, it)| {
-        run.requests.asked == 0 && !it.judged && (is_held || it.promise.name != PROGRESS.name)
+        run.requests.asked == 0 && !it.checked && (is_held || it.promise.name != PROGRESS.name)
     });
     let (index, status) = if run.setup.spec.is_programmable() {
         // A high latency prevents a check, but the workload still asks for it.
@@ -203,7 +203,7 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
         );
         let has_failure = run.acted().any(|fault| fault.action.is_failure());
         open.find(|(index, _)| {
-            calm.properties()[*index].judged || has_failure && default.properties()[*index].judged
+            calm.properties()[*index].checked || has_failure && default.properties()[*index].checked
         })?
     };
     let why = verdicts(world)[index].status.reason()?.into();
@@ -239,7 +239,7 @@ async fn finished(
     {
         return Finding::TooLate;
     }
-    let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.judged);
+    let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.checked);
     let objection = unguaranteed(run, explainer, true).or_else(|| missed(world));
     objection.unwrap_or(if has_evidence && !run.voters.is_partial {
         Finding::Tolerated
@@ -255,7 +255,7 @@ fn missed(world: &dyn World) -> Option<Finding> {
         let is_fault = action.is_failure() && action.fault.name != names::RESTART;
         let has_missed = !action.is_resolved()
             || action.at > scenario.until
-            || world.event_log().idle.contains_key(&index);
+            || world.event_log().no_effect.contains_key(&index);
         let counts = action.must_act && is_fault && has_missed && !action.is_postponed();
         let warning = counts.then(|| no_effect::warning(world, index))??;
         Some(Finding::NotAttacked(index as usize, warning))
@@ -292,10 +292,10 @@ async fn is_done_before(
 fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option<Finding> {
     let spec = run.setup.spec;
     let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
-    let own = run.properties.iter().take(spec.promises.len()).rev();
-    let checked = own.filter(|it| it.holds() && (it.judged || explainer.is_consensus));
+    let own = run.properties.iter().take(spec.properties.len()).rev();
+    let checked = own.filter(|it| it.holds() && (it.checked || explainer.is_consensus));
     let ranked = checked.map(|it| (default.guarantee(it.promise).is_guaranteed(), it.promise));
-    let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.gravity))?;
+    let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.severity))?;
     let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();
     (is_void || run.exceeded_bound().is_some())
         .then_some(Finding::Unguaranteed(is_void.then_some(gravest)))

@@ -112,7 +112,7 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
         (None, _) if run.overload().is_some() => path == &format!("workload.{}", RATE.name),
         (_, Some(("settings", name))) if explainer(setup).task.contains(&name) => false,
         (Some(0), _) if run.exceeded_bound().is_some() => {
-            setup.cast.count(0) < setup.spec.roles[0].usual
+            setup.membership.count(0) < setup.spec.roles[0].default_count
         }
         // In a cluster of another size, the faults would strike elsewhere.
         (Some(_), _) if run.acted().count() > 0 => false,
@@ -182,7 +182,9 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
         .map(FaultInjection::unbound)
         .collect();
     for role in paths.iter().filter_map(|it| role_at(scenario, it)) {
-        let membership = changed.cast.with(role, scenario.spec.roles[role].usual);
+        let membership = changed
+            .membership
+            .with(role, scenario.spec.roles[role].default_count);
         let (default_size, lost) = resized(&changed, membership, &[]);
         changed = lost.is_empty().then_some(default_size)?;
     }

@@ -89,7 +89,7 @@ async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario
 
 async fn first_election(scenario: &Scenario, trials: &Trials) -> Option<Time> {
     let has_leader =
-        |it: &dyn World| (0..it.scenario().servers()).any(|node| it.sketch(NodeId(node)).leads);
+        |it: &dyn World| (0..it.scenario().servers()).any(|node| it.summary(NodeId(node)).leads);
     Some(trials.run_to_first(scenario, has_leader).await?.now())
 }
 
@@ -127,7 +127,7 @@ pub(super) async fn short_timeout(
         let is_timeout = means(scenario, setting.name, Meaning::Timeout);
         (is_timeout && span > Span::ZERO).then_some((setting.name, span))
     };
-    let all = Vec::from_iter(scenario.spec.knobs.iter().filter_map(timeout));
+    let all = Vec::from_iter(scenario.spec.parameters.iter().filter_map(timeout));
     let succeeds = async |kept: &str| {
         let mut patient = longer(scenario, AMPLE_TRIPS);
         for (name, span) in all.iter().filter(|(name, _)| *name != kept) {

@@ -14,8 +14,8 @@ const QUIET_DELAYS: u64 = 4;
 pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Option<Time> {
     let (scenario, trials) = (world.scenario(), Trials::of(world));
     let calm = trials.run(&without(scenario, faults)?).await?;
-    let notable = |event: &Event| match event.what {
-        EventKind::Because(rule, _) if rule.news && event.at >= since => Some(rule),
+    let notable = |event: &Event| match event.kind {
+        EventKind::RuleApplied(rule, _) if rule.narrated && event.at >= since => Some(rule),
         _ => None,
     };
     let (mut usual, mut found) = (Vec::new(), None::<Time>);

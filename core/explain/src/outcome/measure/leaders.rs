@@ -111,7 +111,7 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     let correct = servers.filter(|node| world.node_status(*node).honest);
     let last = match explainer.slots {
         Some(slots) => (slots.highest_round)(world),
-        None => correct.map(|node| world.sketch(node).round).max(),
+        None => correct.map(|node| world.summary(node).round).max(),
     };
     let (Some(first), Some(last)) = (explainer.first_round, last) else {
         return Leaders::default();
@@ -142,8 +142,8 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     replay(world, &mut |past, events| {
         if std::mem::take(&mut is_first_step) {
             let mut servers = (0..past.scenario().servers()).map(NodeId);
-            let leader = servers.find(|node| past.sketch(*node).leads);
-            reader.current = leader.map(|node| (past.sketch(node).round, node));
+            let leader = servers.find(|node| past.summary(*node).leads);
+            reader.current = leader.map(|node| (past.summary(node).round, node));
         }
         reader.read(past, events);
         let is_last = reader.current.is_some_and(|(round, _)| round >= last);
@@ -161,12 +161,12 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
 impl Reader<'_> {
     fn read(&mut self, past: &dyn World, events: &[Event]) {
         // A script action can make a timer expire at once.
-        let is_scripted = (events.iter()).any(|it| matches!(it.what, EventKind::Ordered(_)));
+        let is_scripted = (events.iter()).any(|it| matches!(it.kind, EventKind::ActionStarted(_)));
         for event in events {
             let timers = &mut self.timers[event.node.index()];
-            let is_alarm = |timer| past.scenario().spec.alarms.first() == Some(&timer);
+            let is_alarm = |timer| past.scenario().spec.timeouts.first() == Some(&timer);
             let deadline = &mut self.leaders.deadlines[event.node.index()];
-            match event.what {
+            match event.kind {
                 EventKind::TimerCancelled { timer } if is_alarm(timer) => *deadline = None,
                 // A deadline that only yields to a message of its instant is still the same timer.
                 EventKind::TimerSet { until, .. } if until == event.at => {}
@@ -201,8 +201,8 @@ impl Reader<'_> {
 
     /// A leader that is back when its successor takes over was still replaced for its absence.
     fn watch_leader(&mut self, past: &dyn World, event: &Event) {
-        match event.what {
-            EventKind::Ordered(index) => {
+        match event.kind {
+            EventKind::ActionStarted(index) => {
                 let action = &past.scenario().script[index as usize];
                 let leader = self.current.map(|it| it.1);
                 if action.fault.name == names::RESTART && action.args.node("node") == leader {
@@ -210,7 +210,7 @@ impl Reader<'_> {
                 }
                 self.note_absence(past);
             }
-            EventKind::Lifted(_) | EventKind::WornOut | EventKind::Repaired => {
+            EventKind::ActionEnded(_) | EventKind::RandomCrash | EventKind::Repaired => {
                 self.note_absence(past);
             }
             EventKind::Delivered(_)
@@ -219,12 +219,12 @@ impl Reader<'_> {
                 self.note_step_down(past, event);
             }
             // A leader that joins a view change has heard from more than one node.
-            EventKind::Claimed(Claim::GaveUp { .. } | Claim::Entered { .. }) => {
+            EventKind::Claimed(Claim::RoundChangeRequested { .. } | Claim::Entered { .. }) => {
                 (self.leaders.disturbance)
                     .take_if(|found| (found.leader, found.at) == (event.node, event.at));
             }
             EventKind::Claimed(Claim::Answered { op, .. }) => {
-                let mut requests = past.event_log().asked[op.client.index()].iter().rev();
+                let mut requests = past.event_log().requests[op.client.index()].iter().rev();
                 self.returned.take_if(|back| {
                     requests
                         .find(|it| it.op.number == op.number)
@@ -243,7 +243,7 @@ impl Reader<'_> {
         if self.is_deposed || self.strays.is_empty() {
             return;
         }
-        let round = past.sketch(leader).round;
+        let round = past.summary(leader).round;
         self.is_deposed = round > led;
         if let Some(&(_, stray)) = self.strays.iter().find(|(asked, _)| *asked == round)
             && self.explainer.slots.is_none()
@@ -324,7 +324,7 @@ impl Reader<'_> {
         }
         let mut late = Vec::new();
         past.in_flight(&mut |it| {
-            if it.lost.is_none() && it.lands < Time::NEVER && it.transit.sent < event.at {
+            if it.lost.is_none() && it.arrives_at < Time::NEVER && it.transit.sent < event.at {
                 late.push(it);
             }
         });
@@ -408,7 +408,7 @@ impl Reader<'_> {
 /// replaced for that fault, and not for a short timeout.
 fn loses_proposals(past: &dyn World, leader: NodeId) -> bool {
     let spec = past.scenario().spec;
-    let proposal = spec.mask_of(spec.path.get(1..2).unwrap_or_default());
+    let proposal = spec.mask_of(spec.normal_path.get(1..2).unwrap_or_default());
     past.impairments().iter().any(|rule| {
         rule.blocks && rule.from == Some(leader) && rule.to.is_none() && rule.kinds & proposal != 0
     })

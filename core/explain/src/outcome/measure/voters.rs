@@ -8,7 +8,7 @@ use quorumscope_engine::analysis::voters::{Roll, best_roll_by, is_lone_client};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::trace::EventKind::{Lifted, Ordered, Repaired, WornOut};
+use quorumscope_engine::trace::EventKind::{ActionEnded, ActionStarted, RandomCrash, Repaired};
 use quorumscope_engine::world::{World, issued_requests};
 
 /// How many voters answered in the course of a run.
@@ -177,9 +177,12 @@ pub(super) async fn history(
         if let Some((_, roll)) = before.take_if(|(at, _)| *at < to) {
             found.worst = found.worst.take().into_iter().chain(roll).min_by_key(spare);
         }
-        let has_changed = events
-            .iter()
-            .any(|it| matches!(it.what, Ordered(_) | Lifted(_) | WornOut | Repaired));
+        let has_changed = events.iter().any(|it| {
+            matches!(
+                it.kind,
+                ActionStarted(_) | ActionEnded(_) | RandomCrash | Repaired
+            )
+        });
         // Who waits is known only once the nodes have started.
         if has_changed || to == Time::ZERO {
             let waiting = (explainer.waiting)(past);
@@ -197,7 +200,7 @@ pub(super) async fn history(
                 let from = shortage.from;
                 // Another client may have reached a quorum meanwhile.
                 let has_waited = !waiting.is_empty()
-                    && !issued_requests(past).any(|it| it.at >= from && it.answered.is_some());
+                    && !issued_requests(past).any(|it| it.at >= from && it.response.is_some());
                 found.shortages.push((from, to));
                 let longest = found.outage.as_ref().map(|it| it.to.since(it.from));
                 if has_waited && to.since(from) > longest.unwrap_or_default() {

@@ -34,7 +34,7 @@ impl Corrections {
         };
         self.votes.resize(past.nodes(), Vec::new());
         let (node, votes) = (event.node, &mut self.votes[event.node.index()]);
-        match event.what {
+        match event.kind {
             EventKind::Sent { kind, label, .. }
                 if (values.stated)(past.event_log(), kind, label).is_some()
                     && votes.iter().all(|vote| vote.sequence != label.sequence) =>
@@ -141,7 +141,7 @@ impl Plot<'_> {
             return false;
         };
         let request = issued_requests(world).find(|request| request.op == *op);
-        let answered = request.and_then(|request| request.answered);
+        let answered = request.and_then(|request| request.response);
         answered.is_some_and(|(at, _)| at > correction.at)
     }
 }

@@ -79,7 +79,7 @@ fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
 
 /// The latency of a request without faults, or else that of the last one that is answered then.
 fn usual_latency(request: &RequestRecord, calm: &dyn World) -> Option<Span> {
-    let all = calm.event_log().asked.get(request.op.client.index())?;
+    let all = calm.event_log().requests.get(request.op.client.index())?;
     let mut earlier = all.iter().take(request.op.number as usize).rev();
     earlier.find_map(|usual| Some(usual.end()?.since(usual.at)))
 }
@@ -112,12 +112,12 @@ impl Plot<'_> {
         }
         let at = Time(self.next.0 - 1).min(self.run.world.now());
         advance(world, at).await;
-        let (world, cast) = (&*world, &self.scenario().cast);
+        let (world, membership) = (&*world, &self.scenario().membership);
         let waiting = (explainer.waiting)(world);
-        let mut clients = (cast.servers()..cast.total()).map(NodeId);
+        let mut clients = (membership.servers()..membership.total()).map(NodeId);
         let asker = (waiting.first().copied())
             .or(clients.find(|it| Condition::of(world, *it).is_correct()));
-        let nodes = (0..cast.total()).map(NodeId);
+        let nodes = (0..membership.total()).map(NodeId);
         State {
             at,
             roll: voters::roll_for(world, explainer, asker.as_slice()),
@@ -147,7 +147,7 @@ impl Plot<'_> {
 
     /// Whether a request has failed, and does not without faults.
     pub(super) fn has_failed(&self, request: &RequestRecord, now: Time) -> bool {
-        let all = &self.calm.world.event_log().asked[request.op.client.index()];
+        let all = &self.calm.world.event_log().requests[request.op.client.index()];
         let usual = all.get(request.op.number as usize - 1);
         self.whole.adds_failures
             && request.failed.is_some_and(|it| it.0 <= now)
@@ -188,7 +188,7 @@ impl Plot<'_> {
         if victim.is_some_and(|it| !self.is_repair() || it.failed.is_none()) {
             return victim;
         }
-        let answered = all.iter().filter_map(|it| Some((it.answered?.0, **it)));
+        let answered = all.iter().filter_map(|it| Some((it.response?.0, **it)));
         let answered = answered.filter(|it| it.0 <= state.at);
         // One that was under way may have passed the faulty node already.
         let witness = answered.min_by_key(|(end, it)| (it.at < self.onset.at, *end));
@@ -235,7 +235,7 @@ impl Plot<'_> {
             None
         };
         let later = issued_requests(&*self.run.world).filter(|it| it.at >= done);
-        let responses = later.filter_map(|it| Some(it.answered?.0));
+        let responses = later.filter_map(|it| Some(it.response?.0));
         Finale {
             served: match ending {
                 Some(Ending::Failed) => responses.min().unwrap_or(Time::NEVER),
@@ -291,7 +291,7 @@ impl Plot<'_> {
         {
             return None;
         }
-        let sign = Sign::Absent(scenario.cast.role_index(*self.subjects.first()?));
+        let sign = Sign::Absent(scenario.membership.role_index(*self.subjects.first()?));
         let mut cues = self.cues.iter();
         let cue = cues.find(|it| (it.sign, it.role) == (sign, role))?;
         Some(words::about(scenario, cue.says, &self.subjects))

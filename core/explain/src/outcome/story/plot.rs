@@ -208,7 +208,7 @@ impl<'a> Plot<'a> {
                 Role::Detection if *at > done => {
                     times == 0 && other.is_some_and(|it| self.subjects.contains(&it))
                 }
-                Role::Detection if has_recovered && self.scenario().cast.is_client(*node) => {
+                Role::Detection if has_recovered && self.scenario().membership.is_client(*node) => {
                     self.leads_to(index, done)
                 }
                 Role::Detection if times == 0 => !(cue.is_minor && has_detection),
@@ -265,7 +265,7 @@ impl<'a> Plot<'a> {
         }
         let usurper = self.run.succession.usurper(round);
         let mut later = self.waves[index..].iter().filter(|it| {
-            it.cue.role != Role::Setback && !self.scenario().cast.is_client(it.first.node)
+            it.cue.role != Role::Setback && !self.scenario().membership.is_client(it.first.node)
         });
         later.next().is_some_and(|next| {
             next.cue.role == Role::Detection && usurper.is_none_or(|turn| turn.at <= next.first.at)
@@ -446,7 +446,7 @@ impl<'a> Plot<'a> {
         if let Some(wait) = self.wait(wave) {
             beats.insert(wait);
         }
-        let is_retry = has_recovered && self.scenario().cast.is_client(wave.first.node);
+        let is_retry = has_recovered && self.scenario().membership.is_client(wave.first.node);
         let part = match wave.cue.role {
             Role::Detection if !is_retry => Part::Detection,
             Role::Setback => Part::NoRecovery,

@@ -40,12 +40,14 @@ impl Succession {
             round,
         };
         // A leader that joins a view change has heard from more than one node.
-        if let EventKind::Claimed(Claim::GaveUp { .. } | Claim::Entered { .. }) = event.what {
+        if let EventKind::Claimed(Claim::RoundChangeRequested { .. } | Claim::Entered { .. }) =
+            event.kind
+        {
             (self.step_downs).pop_if(|last| (last.node, last.at) == (event.node, event.at));
             // One that has moved on by itself has no office left to lose.
             self.latest.take_if(|leader| leader.node == event.node);
         }
-        match &event.what {
+        match &event.kind {
             EventKind::Claimed(Claim::Entered {
                 round,
                 leader: Some(leader),
@@ -65,7 +67,7 @@ impl Succession {
                 let round = transit.label.view;
                 let steps_down = |leader: &mut Turn| {
                     leader.node == event.node && leader.round < round && {
-                        let now = past.sketch(event.node);
+                        let now = past.summary(event.node);
                         now.round == round && !now.leads
                     }
                 };
@@ -89,7 +91,7 @@ impl Plot<'_> {
     pub(super) fn step_down(&self, told: &[Wave<'_>]) -> Option<Beat> {
         let is_timeout = |mark: &Mark| {
             self.cues[mark.cue].role == Role::Detection
-                && !self.scenario().cast.is_client(mark.node)
+                && !self.scenario().membership.is_client(mark.node)
         };
         let timeout = told.iter().rfind(|wave| is_timeout(wave.first))?;
         let mut all = self.run.succession.step_downs.iter();

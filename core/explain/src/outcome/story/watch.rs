@@ -167,7 +167,7 @@ fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let others = servers.filter(|other| *other != node);
     others
-        .map(|other| world.sketch(other).done)
+        .map(|other| world.summary(other).done)
         .max()
         .unwrap_or(0)
 }
@@ -176,7 +176,7 @@ fn foremost_other(world: &dyn World, node: NodeId) -> u64 {
 fn is_laggard(world: &dyn World, node: NodeId) -> bool {
     Condition::of(world, node).is_correct()
         && lags(world, node)
-        && world.sketch(node).done < foremost_other(world, node)
+        && world.summary(node).done < foremost_other(world, node)
 }
 
 fn is_unheard(world: &dyn World, node: NodeId) -> bool {
@@ -201,7 +201,7 @@ impl Watcher<'_> {
                 let place = timers.iter().position(|it| it.0 == timer)?;
                 Some(timers.swap_remove(place))
             };
-            match &event.what {
+            match &event.kind {
                 // A deadline that only yields to a message of its instant is still the same timer.
                 EventKind::TimerSet { timer, until } if *until == event.at => {
                     timers.extend(expired.filter(|(name, _)| name == timer));
@@ -221,16 +221,18 @@ impl Watcher<'_> {
                     let begun = begun.map_or(event.at, |it| it.at);
                     self.hold_up(node, self.busy_since(node, begun)..event.at);
                 }
-                EventKind::Ordered(_)
-                | EventKind::Lifted(_)
-                | EventKind::WornOut
+                EventKind::ActionStarted(_)
+                | EventKind::ActionEnded(_)
+                | EventKind::RandomCrash
                 | EventKind::Repaired => self.note_change(past, event),
                 EventKind::Claimed(claim) => self.note_progress(past, event, claim),
                 _ => {}
             }
-            let may_have_cue = match event.what {
-                EventKind::Because(..) | EventKind::Claimed(_) => true,
-                EventKind::Sent { .. } => expired.is_some() && past.scenario().cast.is_client(node),
+            let may_have_cue = match event.kind {
+                EventKind::RuleApplied(..) | EventKind::Claimed(_) => true,
+                EventKind::Sent { .. } => {
+                    expired.is_some() && past.scenario().membership.is_client(node)
+                }
                 EventKind::TimerFired { .. } => {
                     self.cues.iter().any(|cue| cue.sign == Sign::Misses)
                 }
@@ -267,15 +269,16 @@ impl Watcher<'_> {
     }
 
     fn note_change(&mut self, past: &dyn World, event: &Event) {
-        let (action, is_lifted) = match event.what {
-            EventKind::Ordered(index) => (Some(index as usize), false),
-            EventKind::Lifted(index) => (Some(index as usize), true),
+        let (action, is_lifted) = match event.kind {
+            EventKind::ActionStarted(index) => (Some(index as usize), false),
+            EventKind::ActionEnded(index) => (Some(index as usize), true),
             _ => (None, false),
         };
         let fault = action.map(|it| &past.scenario().script[it]);
         let is_idle = |index: usize| {
             let (log, index) = (past.event_log(), &(index as u32));
-            log.idle.contains_key(index) || log.warnings.get(index) == Some(&ActionWarning::NoWork)
+            log.no_effect.contains_key(index)
+                || log.warnings.get(index) == Some(&ActionWarning::NoWork)
         };
         if fault.is_some_and(|fault| {
             !fault.is_failure() || !fault.is_resolved() || fault.fault.name == names::WEAR
@@ -296,11 +299,11 @@ impl Watcher<'_> {
         if self.onsets.last().is_none_or(|it| it.at < event.at) {
             // A crash leaves a node's state as it was, and a deposed leader may not know it yet.
             let servers = (0..past.scenario().servers()).map(NodeId);
-            let leaders = servers.filter(|it| past.sketch(*it).leads);
+            let leaders = servers.filter(|it| past.summary(*it).leads);
             self.onsets.push(Onset {
                 at: event.at,
                 changes: Vec::new(),
-                leader: leaders.max_by_key(|it| past.sketch(*it).round),
+                leader: leaders.max_by_key(|it| past.summary(*it).round),
                 laggard: None,
             });
         }
@@ -337,7 +340,9 @@ impl Watcher<'_> {
         match claim {
             Claim::Reached { stage, label, .. }
                 if past.scenario().clients() == 0
-                    && stages.get(usize::from(*stage)).is_some_and(|it| it.firm)
+                    && stages
+                        .get(usize::from(*stage))
+                        .is_some_and(|it| it.is_final)
                     && self.decisions.len() < MAX_NOTES
                     && past.node_status(event.node).honest =>
             {
@@ -346,14 +351,14 @@ impl Watcher<'_> {
                     *sum = sum.wrapping_add(mix(mix(label.digest) ^ (u64::from(*stage) + 1)));
                 }
             }
-            Claim::Applied { .. } | Claim::TookOver { .. } => {
+            Claim::Applied { .. } | Claim::StateTransferred { .. } => {
                 let node = event.node;
                 if let Some(onset) = self.onsets.last_mut()
                     && onset.laggard == Some((node, None))
                     && !lags(past, node)
                 {
                     // A node that goes ahead of all has decided by itself, as a new leader does.
-                    let has_followed = past.sketch(node).done <= foremost_other(past, node);
+                    let has_followed = past.summary(node).done <= foremost_other(past, node);
                     onset.laggard = has_followed.then_some((node, Some(event.at)));
                 }
             }
@@ -363,8 +368,8 @@ impl Watcher<'_> {
 
     /// The sign of an event, its label, and the other node that it is about.
     fn sign(&mut self, past: &dyn World, event: &Event) -> Option<(Sign, Label, Option<NodeId>)> {
-        Some(match &event.what {
-            EventKind::Because(rule, label) => (Sign::Rule(rule.name), *label, None),
+        Some(match &event.kind {
+            EventKind::RuleApplied(rule, label) => (Sign::Rule(rule.name), *label, None),
             EventKind::Sent { label, .. } => (Sign::Retry, *label, None),
             EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
                 let stage = past.scenario().spec.stages.get(usize::from(*stage))?;
@@ -433,7 +438,7 @@ impl Watcher<'_> {
             if changes.any(|change| change.node == event.node && !change.is_lifted) {
                 return;
             }
-            self.seeks_leader |= !past.scenario().cast.is_client(event.node);
+            self.seeks_leader |= !past.scenario().membership.is_client(event.node);
             mark.timer = expired.map(|(timer, set)| (set, self.waiters(past, event, timer, set)));
         }
         let heard = |other: NodeId| self.heard.as_ref()?[event.node.index()].get(other.index());
@@ -451,7 +456,7 @@ impl Watcher<'_> {
         };
         // Followers of the old leader enter its round too, as after a restart.
         let is_new = leader == event.node || self.explainer.slots.is_some() || {
-            let own = past.sketch(leader);
+            let own = past.summary(leader);
             own.round < round || !own.leads
         };
         (is_new && Condition::of(past, leader).is_correct()).then_some(())?;
@@ -463,13 +468,16 @@ impl Watcher<'_> {
     /// The node of an event, and the servers of its role whose same timeout has run about as long.
     fn waiters(&self, past: &dyn World, event: &Event, timer: &str, set: Time) -> Vec<NodeId> {
         let (scenario, node) = (past.scenario(), event.node);
-        let is_shared = scenario.spec.alarms.contains(&timer) && !scenario.cast.is_client(node);
+        let is_shared =
+            scenario.spec.timeouts.contains(&timer) && !scenario.membership.is_client(node);
         // One mark of an instant is enough for that.
         let is_known = self.marks.last().is_some_and(|it| it.at == event.at);
         if !is_shared || is_known {
             return vec![node];
         }
-        let peers = scenario.cast.nodes_of(scenario.cast.role_index(node));
+        let peers = scenario
+            .membership
+            .nodes_of(scenario.membership.role_index(node));
         let latest = set + delay(scenario);
         let runs = |peer: &NodeId| {
             let mut timers = self.timers[peer.index()].iter();

@@ -21,7 +21,7 @@ use quorumscope_engine::world::{World, issued_requests};
 const MAX_NAMED: usize = 2;
 
 fn tell(scenario: &Scenario, template: &str, fields: &Fields<'_>) -> String {
-    say(template, fields).counting(&scenario.cast, MAX_NAMED)
+    say(template, fields).counting(&scenario.membership, MAX_NAMED)
 }
 
 /// The nodes that these changes are about. Of a partition, they are those of its smallest group.
@@ -230,8 +230,8 @@ pub(super) fn done(
 
 pub(super) fn no_quorum(scenario: &Scenario, roll: &Roll) -> String {
     let role = roll.members.first().map_or(NodeId(0), |it| it.0);
-    let fields = Fields::new(&scenario.cast)
-        .text("many", scenario.cast.role(role).nouns())
+    let fields = Fields::new(&scenario.membership)
+        .text("many", scenario.membership.role(role).nouns())
         .number("count", roll.answering() as u64)
         .number("n", roll.members.len() as u64)
         .number("quorum", roll.needed as u64);

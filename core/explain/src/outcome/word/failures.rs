@@ -133,7 +133,7 @@ fn more_time(run: &Record, sequel: Sequel) -> String {
 fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     let run = &evidence.run;
     let roll = run.roll.clone()?;
-    let template = match run.assumptions.liars {
+    let template = match run.assumptions.active_byzantine {
         _ if run.cut_off.is_some() && roll.count(Presence::Traitor) == 0 => {
             "{Asker} reaches {count} of {n} {many}, and a quorum is {quorum}."
         }

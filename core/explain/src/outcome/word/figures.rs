@@ -15,27 +15,31 @@ const MAX_BARS: usize = 5;
 
 /// The timer that expired, and the messages that were still on their way.
 pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
-    let (cast, (set, expired)) = (&run.setup.cast, suspicion.timer);
+    let (membership, (set, expired)) = (&run.setup.membership, suspicion.timer);
     let timeout = duration(expired.since(set));
     let mut bars = vec![Bar {
-        title: t!("timer of {node}", node = cast.short(suspicion.node)),
+        title: t!("timer of {node}", node = membership.short(suspicion.node)),
         from: set,
         to: expired,
     }];
     // The last message of each kind stands for the others; those of the normal case matter most.
-    let is_normal =
-        |kind: u8| (run.setup.spec.path).contains(&run.setup.spec.kinds[usize::from(kind)].name);
+    let is_normal = |kind: u8| {
+        (run.setup.spec.normal_path).contains(&run.setup.spec.kinds[usize::from(kind)].name)
+    };
     let has_normal = suspicion.late.iter().any(|it| is_normal(it.transit.kind));
     let kinds = (0u8..).zip(run.setup.spec.kinds);
     for (index, kind) in kinds.filter(|it| is_normal(it.0) || !has_normal) {
         let of_kind = suspicion.late.iter().filter(|it| it.transit.kind == index);
-        let last = of_kind.max_by_key(|it| (it.lands, it.transit.from, it.transit.to));
+        let last = of_kind.max_by_key(|it| (it.arrives_at, it.transit.from, it.transit.to));
         bars.extend(last.map(|it| {
-            let (from, to) = (cast.short(it.transit.from), cast.short(it.transit.to));
+            let (from, to) = (
+                membership.short(it.transit.from),
+                membership.short(it.transit.to),
+            );
             Bar {
                 title: format!("{} {from} → {to}", t(kind.title)),
                 from: it.transit.sent,
-                to: it.lands,
+                to: it.arrives_at,
             }
         }));
     }

@@ -255,7 +255,7 @@ fn possible_attack(run: &Record) -> Option<String> {
     run.exceeded_bound()
         .filter(|bound| bound.threshold.is_some())?;
     let sizes = run.setup.quorums().filter(|it| it.overlap() > 0)?;
-    let traitors = run.assumptions.traitors;
+    let traitors = run.assumptions.byzantine;
     let behaviours = run
         .faults
         .iter()

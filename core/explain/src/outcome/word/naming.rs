@@ -115,7 +115,7 @@ fn fault(
         .args
         .number("per_mille")
         .filter(|_| action.fault.name == names::OMIT);
-    let fields = (Fields::new(&scenario.cast).text("fault", action.fault.noun))
+    let fields = (Fields::new(&scenario.membership).text("fault", action.fault.noun))
         .maybe(
             "amount",
             action
@@ -169,7 +169,7 @@ fn with_times(action: &FaultInjection, some: String) -> String {
         Some(end) if end == time => t!("{some} at {time}", some, time),
         Some(end) => t!("{some} ({time} to {end})", some, time, end),
         None if action.at == Time::ZERO => some,
-        None if action.fault.lasts => t!("{some} since {time}", some, time),
+        None if action.fault.has_duration => t!("{some} since {time}", some, time),
         None => t!("{some} at {time}", some, time),
     }
 }
@@ -202,7 +202,7 @@ pub(super) fn setting(run: &Record, path: &str) -> String {
     let parameters = if section == "workload" {
         setup.spec.workload
     } else {
-        setup.spec.knobs
+        setup.spec.parameters
     };
     let title = parameters
         .iter()
@@ -235,7 +235,7 @@ pub(super) fn setting(run: &Record, path: &str) -> String {
 fn value(run: &Record, path: &str) -> Option<String> {
     let setup = &run.setup;
     if let Some(role) = role_at(setup, path) {
-        return Some(setup.cast.count(role).to_string());
+        return Some(setup.membership.count(role).to_string());
     }
     let flag = |is_on| String::from(if is_on { t!("on") } else { t!("off") });
     let Some((section, name)) = path.split_once('.') else {

@@ -37,7 +37,7 @@ impl Traffic {
                 kind,
                 to: Recipients::One(to),
                 ..
-            } = &event.what
+            } = &event.kind
             else {
                 continue;
             };
@@ -47,11 +47,11 @@ impl Traffic {
                 // A service is no target, and no client.
                 continue;
             }
-            if scenario.cast.is_client(event.node) {
+            if scenario.membership.is_client(event.node) {
                 if traffic.client_of(to.0).is_none() {
                     traffic.clients.push((to.0, from));
                 }
-            } else if !scenario.cast.is_client(*to) {
+            } else if !scenario.membership.is_client(*to) {
                 traffic.between_servers.push(Message { at_ms, from });
             } else if kind.is_some_and(|it| it.name.ends_with("_ok") && it.name != "read_ok") {
                 traffic.acknowledgements.push(Message { at_ms, from });

@@ -185,7 +185,7 @@ impl Axis {
                 width: right - left,
                 top: 0.0,
                 gap: 0.0,
-                cast: diagram.world.scenario().cast,
+                membership: diagram.world.scenario().membership,
             };
             if from < to {
                 ticks.extend(grid.ticks(50.0).1.map(|at| (at, grid.x(at))));

@@ -86,7 +86,7 @@ impl Label {
 /// The labels of all marks. Those of one node, instant and kind are joined, as on the page.
 pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Label> {
     let group = |mark: &Mark| match mark.kind {
-        MarkKind::Sign(Kind::Reached(_) | Kind::Firm(_)) => MarkKind::Sign(Kind::Noted),
+        MarkKind::Sign(Kind::Reached(_) | Kind::Final(_)) => MarkKind::Sign(Kind::Noted),
         kind => kind,
     };
     let mut joined: Vec<(&Mark, String)> = Vec::new();
@@ -105,7 +105,7 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
     }
     let label = |(mark, text): (&Mark, String)| {
         let font = match mark.kind {
-            MarkKind::Sign(Kind::Order | Kind::Broken) => Font::PLAIN.coloured(RED),
+            MarkKind::Sign(Kind::Action | Kind::Violated) => Font::PLAIN.coloured(RED),
             MarkKind::Sign(_) => Font::PLAIN,
             _ => Font::PLAIN.with_face(Face::Italic),
         };

@@ -72,7 +72,7 @@ impl Symbol {
         };
         Self::Mark(MarkKind::Sign(match sign {
             Kind::Reached(_) => Kind::Reached(""),
-            Kind::Firm(_) => Kind::Firm(""),
+            Kind::Final(_) => Kind::Final(""),
             Kind::Executed(_) => Kind::Executed(""),
             Kind::Entered(_) => Kind::Entered(""),
             other => other,
@@ -103,7 +103,7 @@ impl Symbol {
         };
         match kind {
             Kind::Reached(_) | Kind::Noted => hollow(Outline::Circle(2.8), INK),
-            Kind::Firm(_) => solid(Outline::Circle(3.0), INK),
+            Kind::Final(_) => solid(Outline::Circle(3.0), INK),
             Kind::Executed(_) => solid(polygon((4, 5.4, 0.125)), INK),
             Kind::Answered => stroke(vec![(-4.5, 0.0), (-1.5, 3.5), (5.0, -4.5)]),
             Kind::Entered(_) => stroke(vec![(0.0, -6.0), (0.0, 6.0)]),
@@ -111,12 +111,12 @@ impl Symbol {
                 let glass = vec![(-3.2, -4.5), (3.2, -4.5), (-3.2, 4.5), (3.2, 4.5)];
                 hollow(Outline::Polygon(glass), INK)
             }
-            Kind::Order => {
+            Kind::Action => {
                 let half = [(1.5, -7.0), (-4.5, 1.5), (-0.5, 1.5)];
                 let bolt = half.into_iter().chain(half.map(|(x, y): Point| (-x, -y)));
                 solid(Outline::Polygon(bolt.collect()), RED)
             }
-            Kind::Broken => cross(5.0, 3.0),
+            Kind::Violated => cross(5.0, 3.0),
         }
     }
 }

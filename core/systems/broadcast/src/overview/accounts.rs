@@ -32,7 +32,7 @@ const BURST: &[WrittenStep] = &[
     })
     .passage(SPEED),
     WrittenStep::showing(
-        Trigger::Where(|event, _| matches!(event.what, EventKind::Dropped(..))),
+        Trigger::Where(|event, _| matches!(event.kind, EventKind::Dropped(..))),
         |Moment { at, .. }| {
             let sentence = t!("The queue is full, so the router drops a message, and tells nobody.");
             Some(Step::new(at, sentence))

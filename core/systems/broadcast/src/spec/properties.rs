@@ -148,7 +148,7 @@ pub(super) fn strongest_promise(world: &dyn World) -> Focus {
         algorithm, relays, ..
     } = settings::read(&scenario.settings);
     // An order holds trivially until a node has delivered two messages.
-    let has_order = (0..scenario.total_nodes()).any(|node| world.sketch(NodeId(node)).done > 1);
+    let has_order = (0..scenario.total_nodes()).any(|node| world.summary(NodeId(node)).done > 1);
     Focus::Property(match algorithm {
         Algorithm::Sequencer | Algorithm::Lamport if has_order => TOTAL.name,
         Algorithm::Causal if has_order => CAUSAL.name,
@@ -191,7 +191,7 @@ fn valid(faults: &FaultAssumptions) -> Guarantee {
     if faults.may_have(FaultEffect::LossAmongCorrect) {
         lossy()
     } else if algorithm == Algorithm::Uniform
-        && 2 * faults.ever_crashed() >= faults.cast.total().into()
+        && 2 * faults.ever_crashed() >= faults.membership.total().into()
     {
         Guarantee::NotNow(
             t!("Uniform reliable broadcast needs a majority of nodes that never crash.").into(),
@@ -242,7 +242,7 @@ impl Checker for Unchecked {
         Box::new(Self)
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation::default())
     }
 

@@ -28,14 +28,14 @@ const AGES: &[quorumscope_engine::declarations::chart::Key] = &[
 ];
 
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
-    let newest = world.portrait(ORIGIN).log;
+    let membership = &world.scenario().membership;
+    let newest = world.details(ORIGIN).log;
     let version = |slot: u64| {
         let place = newest.binary_search_by_key(&slot, |cell| cell.slot);
         place.map_or(Some(0), |place| newest[place].digest)
     };
     let edges: Vec<NodeId> = membership.nodes_of(EDGES).map(NodeId).collect();
-    let logs: Vec<_> = edges.iter().map(|edge| world.portrait(*edge).log).collect();
+    let logs: Vec<_> = edges.iter().map(|edge| world.details(*edge).log).collect();
     let mut keys = ascending(logs.iter().flatten().map(|cell| cell.slot));
     keys.dedup();
     keys.truncate(MAX_KEYS);
@@ -77,7 +77,7 @@ fn plot(world: &dyn World) -> Plot {
         ..Head::default()
     };
     Plot {
-        says: match (entries, old) {
+        caption: match (entries, old) {
             (0, _) => t!("All edge caches are empty.").into(),
             (_, 0) => t!("No unexpired cache entry is stale.").into(),
             (all, old) => {

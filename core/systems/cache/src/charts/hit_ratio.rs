@@ -26,9 +26,9 @@ const MIN_SAMPLE: u32 = 30;
 /// The outcomes that get a curve.
 const OUTCOMES: [(How, &str, Look); 4] = [
     (How::Hit, text!("hit"), Look::Main),
-    (How::Waited, text!("coalesced"), Look::Second),
+    (How::Coalesced, text!("coalesced"), Look::Second),
     (How::Miss, text!("miss"), Look::Warn),
-    (How::Old, "expired entry", Look::Good),
+    (How::Expired, "expired entry", Look::Good),
 ];
 
 /// The completion time of each GET, and its result unless it failed.
@@ -37,7 +37,7 @@ fn completed_gets(world: &dyn World) -> impl Iterator<Item = (Time, Option<u64>)
         world.now(),
         issued_requests(world).filter(|asked| asked.op.read),
     );
-    let end = |one: &RequestRecord| match (one.answered, one.failed) {
+    let end = |one: &RequestRecord| match (one.response, one.failed) {
         (Some((at, result)), _) => Some((at, Some(result))),
         (None, Some((at, _))) => Some((at, None)),
         (None, None) => None,
@@ -64,9 +64,9 @@ fn plot(world: &dyn World) -> Plot {
             .flat_map(|theory| predicted_curves(theory, world.now())),
     );
     Plot {
-        says: caption(world, stale_reads.len(), expected.is_some()),
+        caption: caption(world, stale_reads.len(), expected.is_some()),
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: text!("time"),
                 unit: Unit::Ms,
@@ -159,7 +159,7 @@ fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
     if all == 0 {
         return t!("No response yet.").into();
     }
-    let [hits, expired] = [How::Hit, How::Old].map(|how| count(&|it| has_outcome(how, it)));
+    let [hits, expired] = [How::Hit, How::Expired].map(|how| count(&|it| has_outcome(how, it)));
     let share = |part| percentage(part, all);
     let sentences = [
         Some(t!(

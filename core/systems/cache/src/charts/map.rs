@@ -38,7 +38,7 @@ fn plot(world: &dyn World) -> Plot {
 fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span> {
     let (now, mut count, mut sum) = (world.now(), 0, 0);
     for one in issued_requests(world).filter(|one| is_local(one.op.client)) {
-        if let Some((at, _)) = one.answered.filter(|(at, _)| *at <= now) {
+        if let Some((at, _)) = one.response.filter(|(at, _)| *at <= now) {
             count += 1;
             sum += at.since(one.at).0;
         }
@@ -48,15 +48,15 @@ fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span>
 
 fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
     let home = regions.region_of(ORIGIN);
-    let others = (0..regions.places.len()).filter(|place| *place != home);
+    let others = (0..regions.names.len()).filter(|place| *place != home);
     let lines = others.map(|place| Line {
         ends: (home, place),
         state: None,
-        says: regions.round_trip[home][place].to_string(),
+        label: regions.round_trip[home][place].to_string(),
     });
-    let spots = places(&regions.places).into_iter().enumerate();
+    let spots = places(&regions.names).into_iter().enumerate();
     Plot {
-        says: caption(world),
+        caption: caption(world),
         shape: Shape::Map(Map {
             keys: KEYS,
             lines: lines.collect(),
@@ -69,7 +69,7 @@ fn regional_map(world: &dyn World, regions: &Regions) -> Plot {
 
 /// A region's marker, with its servers and its clients' mean latency.
 fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> Spot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let is_local = |node: NodeId| regions.region_of(node) == place;
     let servers = || {
         (0..membership.servers())
@@ -87,7 +87,7 @@ fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> S
             _ => DOWN,
         },
         head: Head {
-            name: regions.places[place].clone(),
+            name: regions.names[place].clone(),
             node: servers().next(),
             note: names.into_iter().chain(mean).collect::<Vec<_>>().join(", "),
             ..Head::default()
@@ -97,7 +97,7 @@ fn spot(world: &dyn World, regions: &Regions, place: usize, at: (f64, f64)) -> S
 
 /// The map without regions: all edge caches are equally far from the origin.
 fn uniform_map(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let count = usize::from(membership.count(EDGES));
     let spot = |node: NodeId, at| Spot {
         at,
@@ -118,10 +118,10 @@ fn uniform_map(world: &dyn World) -> Plot {
     let lines = (1..spots.len()).map(|edge| Line {
         ends: (0, edge),
         state: None,
-        says: String::new(),
+        label: String::new(),
     });
     Plot {
-        says: t!(
+        caption: t!(
             "{says} All sites are equally far apart. Set the latency by region to model distance.",
             says = caption(world)
         ),
@@ -140,7 +140,7 @@ fn caption(world: &dyn World) -> String {
         let answers = issued_requests(world)
             .filter(|one| one.op.read)
             .filter_map(|one| {
-                let (at, result) = one.answered.filter(|(at, _)| *at <= now)?;
+                let (at, result) = one.response.filter(|(at, _)| *at <= now)?;
                 how.iter()
                     .any(|how| how.is_outcome_of(result))
                     .then(|| at.since(one.at).0)

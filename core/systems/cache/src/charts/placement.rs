@@ -58,7 +58,7 @@ impl Owners<'_> {
 }
 
 fn plot(world: &dyn World) -> Plot {
-    let (membership, workload) = (&world.scenario().cast, &world.scenario().workload);
+    let (membership, workload) = (&world.scenario().membership, &world.scenario().workload);
     let edges: Vec<NodeId> = membership.nodes_of(EDGES).map(NodeId).collect();
     let down = edges
         .iter()
@@ -90,7 +90,7 @@ fn plot(world: &dyn World) -> Plot {
         map.lines.extend(edge.map(|edge| Line {
             ends: (map.spots.len(), edge),
             state: Some(state),
-            says: String::new(),
+            label: String::new(),
         }));
         let head = Head {
             name: key.to_string(),
@@ -104,7 +104,7 @@ fn plot(world: &dyn World) -> Plot {
     let (names, count) = (list(&names), owners.keys);
     let moved = || (0..count).filter(|key| owners.moves(*key)).count();
     Plot {
-        says: match (sharded, all_up) {
+        caption: match (sharded, all_up) {
             (false, _) => {
                 t!("Keys are not sharded: each edge cache holds what its own clients request.")
                     .into()
@@ -130,7 +130,7 @@ fn plot(world: &dyn World) -> Plot {
 fn edge_spots(world: &dyn World, edges: &[NodeId]) -> Vec<Spot> {
     let spot = |(turn, edge): (usize, &NodeId)| Spot {
         head: Head {
-            name: world.scenario().cast.short(*edge),
+            name: world.scenario().membership.short(*edge),
             node: Some(*edge),
             note: if world.node_status(*edge).up {
                 ""

@@ -17,7 +17,7 @@ use quorumscope_engine::scenario::Scenario;
 /// The formulas for the steady-state hit ratio and fraction of stale reads.
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     ClosedForm::new("hit", |scenario| predict(scenario)?.hit).written(|scenario| {
-        match settings(&scenario.settings, &scenario.cast).capacity {
+        match settings(&scenario.settings, &scenario.membership).capacity {
             Some(_) => "Σ pᵢ (1 − exp(−pᵢτ))",
             None => "Σ pᵢ λᵢ(T − RTT) / (1 + λᵢT)",
         }
@@ -44,7 +44,7 @@ fn popularity(keys: i64, power: f64) -> Vec<f64> {
 
 /// The prediction for a scenario, if it meets the assumptions.
 pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
-    let (args, membership) = (&scenario.workload, &scenario.cast);
+    let (args, membership) = (&scenario.workload, &scenario.membership);
     let settings = settings(&scenario.settings, membership);
     let near = settings.routing == Routing::Near && membership.count(EDGES) > 0;
     if args.name("arrivals") != Some("poisson") || !near || !scenario.script.is_empty() {
@@ -143,7 +143,7 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
 
 /// For each edge cache, the number of clients to which it is nearest.
 fn clients_by_edge(scenario: &Scenario) -> Vec<f64> {
-    let membership = &scenario.cast;
+    let membership = &scenario.membership;
     let first = membership.nodes_of(EDGES).start;
     let mut edges = vec![0.0; membership.count(EDGES).into()];
     for client in 0..membership.clients() {

@@ -81,7 +81,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
 }];
 
 fn has_cache(world: &dyn World) -> bool {
-    world.scenario().cast.count(EDGES) > 0
+    world.scenario().membership.count(EDGES) > 0
 }
 
 /// Whether the origin has had a fault by this time, so that a write may not reach it.
@@ -92,8 +92,8 @@ fn is_origin_struck_by(scenario: &Scenario, at: Time) -> bool {
 
 /// Gives each client a cache in its region, unless the run has a cache.
 fn three_caches(scenario: &Scenario) -> Option<Scenario> {
-    let has_none = scenario.cast.count(EDGES) == 0;
-    has_none.then(|| resized(scenario, scenario.cast.with(EDGES, 3), &[]).0)
+    let has_none = scenario.membership.count(EDGES) == 0;
+    has_none.then(|| resized(scenario, scenario.membership.with(EDGES, 3), &[]).0)
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
@@ -128,7 +128,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         return None;
     }
     let time = duration(Span(((LATENCY_MEAN.measure)(world)? * 1000.0) as u64));
-    Some(match world.scenario().cast.count(EDGES) {
+    Some(match world.scenario().membership.count(EDGES) {
         0 => t!(
             "The origin is far away: a request takes {time} on average",
             time
@@ -150,7 +150,8 @@ fn without_origin(world: &dyn World, requests: Requests) -> Option<String> {
         ..
     } = requests;
     let scenario = world.scenario();
-    let serves_expired = settings(&scenario.settings, &scenario.cast).stale_if_error > Span::ZERO;
+    let serves_expired =
+        settings(&scenario.settings, &scenario.membership).stale_if_error > Span::ZERO;
     if !has_cache(world) {
         (failed > 0).then(|| {
             t!(

@@ -30,7 +30,7 @@ pub(crate) const ALL: &[&Metric] = &[
 fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
     let (now, mut all, mut matching) = (world.now(), 0u64, 0u64);
     for asked in issued_requests(world).filter(|asked| asked.op.read) {
-        if let Some((_, result)) = asked.answered.filter(|(at, _)| *at <= now) {
+        if let Some((_, result)) = asked.response.filter(|(at, _)| *at <= now) {
             all += 1;
             matching += u64::from(outcomes.iter().any(|how| how.is_outcome_of(result)));
         }
@@ -48,9 +48,11 @@ const HIT: Metric = Metric::new("hit", Unit::Share, |world| share(world, &[How::
     .title("Hit ratio")
     .description("Share of completed GETs that an edge cache served from a valid entry.");
 
-const WAITED: Metric = Metric::new("waited", Unit::Share, |world| share(world, &[How::Waited]))
-    .title("Coalesced GETs")
-    .description("Share of completed GETs that waited for an origin fetch already in progress.");
+const WAITED: Metric = Metric::new("waited", Unit::Share, |world| {
+    share(world, &[How::Coalesced])
+})
+.title("Coalesced GETs")
+.description("Share of completed GETs that waited for an origin fetch already in progress.");
 
 const MISS: Metric = Metric::new("miss", Unit::Share, |world| {
     share(world, &[How::Miss, How::Origin])

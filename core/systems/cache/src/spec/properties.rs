@@ -24,8 +24,8 @@ pub(super) const ALL: &[&Property] = &[
 const FRESH: Property = common_properties::FRESH
     .source("Gray & Cheriton, Leases, SOSP 1989")
     .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.cast);
-        let no_caches = assumptions.cast.count(EDGES) == 0;
+        let settings = settings::read(&assumptions.settings, &assumptions.membership);
+        let no_caches = assumptions.membership.count(EDGES) == 0;
         match no_caches || settings.coherence == Coherence::Lease {
             true => base_guarantee(assumptions),
             false => Guarantee::Never(
@@ -39,17 +39,17 @@ const FRESH: Property = common_properties::FRESH
     })
     .checker(|scenario| {
         // A GET may time out on every edge cache in turn.
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         Fresh::checker(settings.timeout.times(u64::from(scenario.servers()) + 1))
     });
 
 /// Guaranteed unless a node is Byzantine, the origin has lost writes or a clock is wrong.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let why = if assumptions.liars > 0 {
+    let why = if assumptions.active_byzantine > 0 {
         "Edge caches and the origin trust each other: Byzantine faults are not tolerated."
-    } else if assumptions.forgot.contains(&ORIGIN) {
+    } else if assumptions.state_loss_nodes.contains(&ORIGIN) {
         "The origin has lost writes."
-    } else if assumptions.adrift > 0 {
+    } else if assumptions.faulty_clocks > 0 {
         "A clock is wrong, so cache entries expire too early or too late."
     } else {
         return Guarantee::Promised;

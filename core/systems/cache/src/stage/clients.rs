@@ -13,7 +13,7 @@ use quorumscope_engine::{t, text};
 
 /// When a request completed, if it has, and its result unless it failed.
 pub(super) fn completion(asked: &RequestRecord, now: Time) -> Option<(Time, Option<u64>)> {
-    let answered = asked.answered.map(|(at, result)| (at, Some(result)));
+    let answered = asked.response.map(|(at, result)| (at, Some(result)));
     let end = answered.or(asked.failed.map(|(at, _)| (at, None)));
     end.filter(|(at, _)| *at <= now)
 }
@@ -57,7 +57,7 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         }
         let (number, version) = client.last;
         let asked =
-            run.world.event_log().asked[node.index()].get((number as usize).wrapping_sub(1));
+            run.world.event_log().requests[node.index()].get((number as usize).wrapping_sub(1));
         if let Some(asked) = asked
             && let Some((at, result)) = completion(asked, run.now())
             && last.is_none_or(|(latest, ..)| latest <= at)
@@ -119,8 +119,8 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
     let ways = [
         (How::Hit, Tone::Good),
         (How::Miss, Tone::Warn),
-        (How::Waited, Tone::Warn),
-        (How::Old, Tone::Warn),
+        (How::Coalesced, Tone::Warn),
+        (How::Expired, Tone::Warn),
     ];
     let found = ways.into_iter().find(|(how, _)| how.is_outcome_of(result));
     let (how, tone) = found.unwrap_or((How::Origin, Tone::Plain));
@@ -130,7 +130,7 @@ fn verdict(op: Op, result: Option<u64>) -> (&'static str, Tone) {
 /// How its last request ended; it is empty while it waits for the next.
 pub(super) fn principal(run: &Run<'_>, node: NodeId, client: &Client) -> Principal {
     let asked =
-        run.world.event_log().asked[node.index()].get((client.last.0 as usize).wrapping_sub(1));
+        run.world.event_log().requests[node.index()].get((client.last.0 as usize).wrapping_sub(1));
     let Some((word, tone)) =
         asked.and_then(|it| Some(verdict(it.op, completion(it, run.now())?.1)))
     else {
@@ -141,7 +141,7 @@ pub(super) fn principal(run: &Run<'_>, node: NodeId, client: &Client) -> Princip
         Some(request) if request.op.read => super::hue(client.last.1),
         _ => Hue::SLATE,
     };
-    let short = if word == outcome(How::Waited) {
+    let short = if word == outcome(How::Coalesced) {
         outcome(How::Miss)
     } else {
         word

@@ -46,7 +46,7 @@ fn recent(run: &Run<'_>) -> Recent {
     };
     let searched = each.saturating_mul(SEARCHED);
     for node in (membership.servers()..membership.total()).map(NodeId) {
-        let asked = &run.world.event_log().asked[node.index()][..run.world.asked(node)];
+        let asked = &run.world.event_log().requests[node.index()][..run.world.request_count(node)];
         sum.unserved |= asked.len() < requests::planned(run.world, node);
         sum.partial |= asked.len() > searched;
         let mut left = each;

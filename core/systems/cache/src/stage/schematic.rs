@@ -39,7 +39,7 @@ pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
 
 fn read(run: &Run<'_>, client: NodeId, number: u32, version: u32) -> Option<Read> {
     let request =
-        run.world.event_log().asked[client.index()].get((number as usize).checked_sub(1)?)?;
+        run.world.event_log().requests[client.index()].get((number as usize).checked_sub(1)?)?;
     let (at, result) = completion(request, run.now())?;
     let mut read = Read::default();
     (read.client, read.at, read.latency) = (client, at, at.since(request.at));

@@ -150,6 +150,6 @@ fn a_put_does_not_wait_for_a_released_lease() {
         "settings": { "coherence": "lease" }, "until_ms": 30_000,
         "script": [request(0, 3, true), crash, request(9000, 4, true), request(9500, 4, false)]
     }));
-    let (at, _) = world.event_log().asked[4][1].answered.unwrap();
+    let (at, _) = world.event_log().requests[4][1].response.unwrap();
     assert_eq!(at.ms(), 10_030.0);
 }

@@ -8,7 +8,7 @@ use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metri
 /// The mean latency of the requests issued in a time range, in milliseconds.
 fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
     let within = issued_requests(world).filter(|asked| (from..to).contains(&asked.at.ms()));
-    let spans = within.filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()));
+    let spans = within.filter_map(|asked| Some(asked.response?.0.since(asked.at).ms()));
     let (count, sum) = spans.fold((0, 0.0), |(count, sum), span| (count + 1, sum + span));
     sum / f64::from(count.max(1))
 }

@@ -28,7 +28,7 @@ fn entries(world: &dyn World, node: u16) -> Vec<Cell> {
 
 /// The version of a key in a node's details.
 fn version(world: &dyn World, node: u16, key: u64) -> Option<u64> {
-    let log = world.portrait(NodeId(node)).log;
+    let log = world.details(NodeId(node)).log;
     log.iter().find(|cell| cell.slot == key + 1)?.digest
 }
 

@@ -57,10 +57,10 @@ fn hop(
     }: Moment<'_>,
     template: &str,
 ) -> Option<Step> {
-    let EventKind::Because(_, label) = event.what else {
+    let EventKind::RuleApplied(_, label) = event.kind else {
         return None;
     };
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("node", event.node)
         .number("key", key_in(label))
         .text("value", node_in(label.digest)?);
@@ -80,11 +80,11 @@ fn found_by_halving(world: &dyn World) -> Option<Step> {
         return None;
     }
     let mut events = world.event_log().events.iter();
-    let answer = events.rfind(|event| match event.what {
+    let answer = events.rfind(|event| match event.kind {
         EventKind::Claimed(ref claim) => claimed(claim).is_some_and(|(stage, _)| stage == ANSWERED),
         _ => false,
     })?;
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("node", answer.node)
         .node("to", owner.node)
         .number("hops", approach.len() as u64);

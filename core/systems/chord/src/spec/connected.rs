@@ -38,7 +38,7 @@ impl Connected {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         Self {
             ring: Ring::new(scenario),
-            membership: scenario.cast,
+            membership: scenario.membership,
             omitted: LiteMap::new(),
             has_restart: false,
             violation: None,
@@ -161,12 +161,12 @@ impl Checker for Connected {
         self.is_drained = status.is_drained;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.catch_up(context.now);
         let is_checked = self.postponed_until.is_none() && !self.ring.live.members().is_empty();
         Some(Evaluation {
-            judged: self.violation.is_some() || is_checked,
-            breaks: Vec::from_iter(self.violation.clone()),
+            checked: self.violation.is_some() || is_checked,
+            violations: Vec::from_iter(self.violation.clone()),
         })
     }
 

@@ -27,7 +27,7 @@ pub(crate) struct IdealRing {
 impl IdealRing {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         let ring = Ring::new(scenario);
-        let rounds = 3 * (u64::from(scenario.cast.total()) + ring.settings.successors as u64);
+        let rounds = 3 * (u64::from(scenario.membership.total()) + ring.settings.successors as u64);
         Self {
             bound: (ring.settings.period + ring.settings.timeout).times(rounds),
             ring,
@@ -44,11 +44,11 @@ impl IdealRing {
             .take(self.ring.settings.successors)
             .collect();
         let predecessor = live.predecessor(peer.id)?;
-        let name = |peer: Peer| context.cast.name(peer.node);
+        let name = |peer: Peer| context.membership.name(peer.node);
         let says = match pointers.predecessor {
             _ if pointers.successors != successors => {
                 let [some, last] =
-                    [&pointers.successors, &successors].map(|it| names(&context.cast, it));
+                    [&pointers.successors, &successors].map(|it| names(&context.membership, it));
                 t!(
                     "the successor list of {node} is still {some}, but should be {last}",
                     node = name(peer),
@@ -94,17 +94,17 @@ impl Checker for IdealRing {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        if self.ring.set_absent(change.down) || self.is_disturbed || !change.quiet {
+        if self.ring.set_absent(change.down) || self.is_disturbed || !change.fault_free {
             self.last_disturbance = change.now;
         }
-        self.is_disturbed = !change.quiet;
+        self.is_disturbed = !change.fault_free;
     }
 
     fn observe(&mut self, status: &RunStatus) {
         self.is_over = status.is_over;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         if !self.is_over
             || self.ring.live.members().is_empty()
             || self.ring.settings.period == Span::ZERO
@@ -115,8 +115,8 @@ impl Checker for IdealRing {
         let wrong = members.find_map(|peer| self.wrong_pointer(*peer, context));
         let is_due = context.now.since(self.last_disturbance) >= self.bound;
         Some(Evaluation {
-            judged: is_due || wrong.is_none(),
-            breaks: Vec::from_iter(wrong.filter(|_| is_due)),
+            checked: is_due || wrong.is_none(),
+            violations: Vec::from_iter(wrong.filter(|_| is_due)),
         })
     }
 

@@ -64,7 +64,7 @@ impl Lookups {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         Self {
             ring: Ring::new(scenario),
-            open: vec![0; scenario.cast.total().into()],
+            open: vec![0; scenario.membership.total().into()],
             has_join: false,
             is_join_under_way: false,
             overlapped_join: false,
@@ -212,7 +212,7 @@ impl Checker for Lookups {
                     && let Some(owner) = self.overlooked(key, named)
                 {
                     let nodes = [context.node, named.node, owner.node];
-                    let [node, some, last] = nodes.map(|it| context.cast.name(it));
+                    let [node, some, last] = nodes.map(|it| context.membership.name(it));
                     let says = t!(
                         "{node} is told that {some} owns key {key}, but its owner is {last}",
                         node,
@@ -229,10 +229,10 @@ impl Checker for Lookups {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.answered > 0,
-            breaks: Vec::new(),
+            checked: self.answered > 0,
+            violations: Vec::new(),
         })
     }
 

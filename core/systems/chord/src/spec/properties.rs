@@ -62,9 +62,12 @@ pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions
 }
 
 fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
-    let (args, nodes) = (&faults.settings, faults.cast.total());
+    let (args, nodes) = (&faults.settings, faults.membership.total());
     let timeout = args.span("timeout_ms").unwrap_or(Span::ZERO);
-    if faults.slowest.is_none_or(|delay| timeout < delay.times(2)) {
+    if faults
+        .max_latency
+        .is_none_or(|delay| timeout < delay.times(2))
+    {
         return Guarantee::Never(t!("A round trip may take longer than the timeout, so a live node may be treated as dead.").into());
     }
     let initial = (0..nodes)

@@ -38,7 +38,7 @@ impl Ring {
     pub(crate) fn new(scenario: &Scenario) -> Self {
         let settings = Rc::new(Settings::of(scenario));
         let live = settings.initial.clone();
-        let mut pointers = vec![Pointers::default(); scenario.cast.total().into()];
+        let mut pointers = vec![Pointers::default(); scenario.membership.total().into()];
         for peer in live.members() {
             pointers[peer.node.index()] = Pointers {
                 successors: live.successors(peer.id).take(settings.successors).collect(),

@@ -111,7 +111,7 @@ pub struct Settings {
 
 impl Settings {
     pub(crate) fn of(scenario: &Scenario) -> Self {
-        let mut settings = Self::read(&scenario.settings, scenario.cast.total());
+        let mut settings = Self::read(&scenario.settings, scenario.membership.total());
         settings.place_nodes(scenario.seed);
         settings
     }

@@ -25,7 +25,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     else {
         return picture;
     };
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let circle = CircleView { ring, membership };
     picture.placement = Placement::Angles(
         nodes

@@ -95,7 +95,7 @@ fn plot(world: &dyn World) -> Plot {
     let mut curves = vec![Curve {
         key: Key {
             name: text!("true time"),
-            look: Look::Faint,
+            style: Look::Faint,
         },
         stroke: Stroke::Theory,
         points: vec![(0.0, 0.0), (world.now().ms(), 0.0)],
@@ -111,18 +111,18 @@ fn plot(world: &dyn World) -> Plot {
         unit: Unit::Ms,
     };
     Plot {
-        says,
+        caption: says,
         shape: Shape::Curves(Curves {
             x: axis(text!("time")),
             y: axis(text!("ms ahead of true time")),
-            tenfold: false,
+            logarithmic: false,
             curves,
             marks: Vec::new(),
         }),
     }
 }
 
-fn curve(world: &dyn World, node: &ClockNode, look: Look) -> Curve {
+fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
     let (id, settings, offsets) = (node.context.id(), &node.context.settings, &node.offsets);
     let period = settings.period;
     let is_settled = matches!(settings.mode, Mode::Cristian | Mode::Ntp)
@@ -138,12 +138,12 @@ fn curve(world: &dyn World, node: &ClockNode, look: Look) -> Curve {
     let samples = offsets.kept.since(first.unwrap_or(0)).copied();
     let samples = samples.chain([(world.now(), error(world, id))]);
     // A value interns its text, and the name of a curve must be static.
-    let name = match Value::text(&node.context.cast.short(id)) {
+    let name = match Value::text(&node.context.membership.short(id)) {
         Value::Name(name) => name,
         _ => "",
     };
     Curve {
-        key: Key { name, look },
+        key: Key { name, style },
         stroke: Stroke::Joined,
         points: samples
             .map(|(at, ahead)| (at.ms(), ahead as f64 / 1000.0))

@@ -24,7 +24,7 @@ const CRISTIAN: &[WrittenStep] = &[
         let first = corrections(world).next()?;
         let template =
             text!("{Node} asks the time server for the time, and measures the round trip.");
-        let fields = Fields::new(&world.scenario().cast).node("node", first.node);
+        let fields = Fields::new(&world.scenario().membership).node("node", first.node);
         let step = Step::naming(at, say(template, &fields));
         Some(with_message(
             step,
@@ -74,7 +74,7 @@ impl Correction {
             before,
             after,
             within,
-        }) = event.what
+        }) = event.kind
         else {
             return None;
         };
@@ -95,7 +95,7 @@ impl Correction {
 
     /// A step about its node and a span of time.
     fn step(&self, world: &dyn World, at: Time, template: &str, time: Span) -> Step {
-        let fields = Fields::new(&world.scenario().cast)
+        let fields = Fields::new(&world.scenario().membership)
             .node("node", self.node)
             .text("time", duration(time));
         Step::naming(at, say(template, &fields))

@@ -17,7 +17,7 @@ pub(crate) fn error(world: &dyn World, node: NodeId) -> i64 {
 
 /// The largest difference between two clocks, and between a clock and true time.
 pub(crate) fn skew_and_offset(world: &dyn World) -> (Span, Span) {
-    let errors = (0..world.scenario().cast.total()).map(|node| error(world, NodeId(node)));
+    let errors = (0..world.scenario().membership.total()).map(|node| error(world, NodeId(node)));
     let (min, max) = errors.fold((i64::MAX, i64::MIN), |(min, max), it| {
         (min.min(it), max.max(it))
     });
@@ -28,7 +28,7 @@ pub(crate) fn skew_and_offset(world: &dyn World) -> (Span, Span) {
 }
 
 const WORST: Metric = Metric::new("worst_error_ms", Unit::Ms, |world| {
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
     let worst = nodes.filter_map(|node| world.worst_clock_error(node));
     worst.max().map(Span::ms)
 })

@@ -35,7 +35,7 @@ fn bound_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let config = settings::read(&assumptions.settings);
     match config.mode {
         Mode::None | Mode::Berkeley => Guarantee::Never(no_time_source()),
-        _ if assumptions.adrift > 0 => Guarantee::NotNow(
+        _ if assumptions.faulty_clocks > 0 => Guarantee::NotNow(
             t!("A clock drifts or was set by hand, possibly the time server's.").into(),
         ),
         Mode::Cristian if config.min_delay > Span::ZERO => Guarantee::NotNow(
@@ -100,7 +100,7 @@ const CLOSE: Property = Property::builder(text!("close"))
     .severity(5)
     .guarantee(|assumptions| {
         let settings = settings::read(&assumptions.settings);
-        if settings.mode == Mode::None || max_skew(&settings, assumptions.slowest).is_none() {
+        if settings.mode == Mode::None || max_skew(&settings, assumptions.max_latency).is_none() {
             return Guarantee::Never(
                 t!("The clocks are not synchronized, or message delay is unbounded.").into(),
             );
@@ -111,12 +111,12 @@ const CLOSE: Property = Property::builder(text!("close"))
             );
         }
         let late = |max_delay: Span| max_delay.times(4) > settings.period;
-        if settings.mode == Mode::Berkeley && assumptions.slowest.is_some_and(late) {
+        if settings.mode == Mode::Berkeley && assumptions.max_latency.is_some_and(late) {
             return Guarantee::Never(
                 t!("A poll reply may miss the coordinator's deadline.").into(),
             );
         }
-        match assumptions.disturbed || assumptions.traitors > 0 || assumptions.adrift > 0 {
+        match assumptions.disturbed || assumptions.byzantine > 0 || assumptions.faulty_clocks > 0 {
             true => {
                 Guarantee::NotNow(t!("A fault has disturbed the messages or the clocks.").into())
             }
@@ -129,7 +129,7 @@ const CLOSE: Property = Property::builder(text!("close"))
         Box::new(BoundedSkew {
             max_skew: max_skew(&settings, scenario.max_delay()),
             round: Span(settings.period.0 / 2),
-            last: vec![None; scenario.cast.total().into()],
+            last: vec![None; scenario.membership.total().into()],
             compared: false,
             config: settings.into(),
         })
@@ -188,7 +188,7 @@ impl Checker for BoundedSkew {
         let Some((other, skew)) = same_round.find(|(_, skew)| *skew > bound) else {
             return;
         };
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .node("other", other)
             .text("apart", skew.to_string())
@@ -207,7 +207,7 @@ impl Checker for BoundedSkew {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(checked(self.compared && !self.config.slew))
     }
 
@@ -228,8 +228,8 @@ impl Checker for BoundedSkew {
 /// An evaluation without violations, which only records whether the property was checked.
 const fn checked(judged: bool) -> Evaluation {
     Evaluation {
-        judged,
-        breaks: Vec::new(),
+        checked: judged,
+        violations: Vec::new(),
     }
 }
 
@@ -259,7 +259,7 @@ impl Checker for ErrorBound {
         if error <= *within {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .text("off", error.to_string())
             .text("within", within.to_string());
@@ -276,7 +276,7 @@ impl Checker for ErrorBound {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(checked(self.checked))
     }
 
@@ -307,7 +307,7 @@ impl Checker for Monotonic {
         if after >= before {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .text("by", Span(before.abs_diff(*after)).to_string());
         context.breaks.push(Witness {

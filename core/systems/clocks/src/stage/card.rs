@@ -166,7 +166,7 @@ fn correction(node: &ClockNode) -> Text {
 
 /// NTP's round-trip delays in milliseconds, with each server's best sample highlighted.
 fn samples(node: &ClockNode) -> Row {
-    let membership = &node.context.cast;
+    let membership = &node.context.membership;
     let several = membership.count(SERVERS) > 1;
     let mut cells = Vec::new();
     for server in membership.nodes_of(SERVERS).map(NodeId) {

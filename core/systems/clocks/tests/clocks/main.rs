@@ -35,7 +35,7 @@ fn run(fields: &Value) -> Box<dyn World> {
 
 /// How far the clock of a node is ahead of true time, in milliseconds.
 fn offset_ms(world: &dyn World, node: u16) -> f64 {
-    let added = world.portrait(NodeId(node));
+    let added = world.details(NodeId(node));
     let added: i64 = added
         .fact("added to its clock, µs")
         .expect("a clock")

@@ -121,8 +121,8 @@ fn ntp_marks_the_sample_that_gives_the_error_bound() {
     };
     let selected = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
     let selected: Vec<&str> = selected.map(|cell| cell.text.full.as_str()).collect();
-    let portrait = world.portrait(NodeId(1));
-    let bound: u64 = portrait.fact("off at most, µs").unwrap().parse().unwrap();
+    let details = world.details(NodeId(1));
+    let bound: u64 = details.fact("off at most, µs").unwrap().parse().unwrap();
     assert_eq!(row.cells.len(), 8);
     assert_eq!(selected, [((2 * bound + 498) / 1000).to_string()]);
 }
@@ -204,7 +204,7 @@ fn the_opening_run_synchronizes_within_ten_seconds_and_drifts_again() {
         [1, soon, 1000].map(skew),
         [Tone::Bad, Tone::Plain, Tone::Bad]
     );
-    let labels = labels(&*preset_at(preset, opening.still_ms));
+    let labels = labels(&*preset_at(preset, opening.thumbnail_ms));
     assert!(labels.iter().any(|label| label.starts_with("12:00:00.0")));
 }
 

@@ -64,7 +64,7 @@ impl Node {
             self.decide(decision, out);
         } else if phases().any(|phase| phase == Phase::Precommitted) {
             because(rules::SOME_PRECOMMITTED, out);
-            let participants = self.context.cast.nodes_of(1).map(NodeId);
+            let participants = self.context.membership.nodes_of(1).map(NodeId);
             let is_behind = |node: &NodeId| reports.contains(&(*node, Phase::Prepared));
             let behind: Vec<NodeId> = participants.filter(is_behind).collect();
             let count = behind.len() as u32;

@@ -48,7 +48,7 @@ fn restarts_only_the_coordinator(world: &dyn World) -> bool {
     let faults = script.map(|action| (action.fault.name, action.args.node("node")));
     !settings.three_phases
         && settings.cooperative
-        && scenario.cast.total() > 2
+        && scenario.membership.total() > 2
         && scenario
             .settings
             .name("broken")

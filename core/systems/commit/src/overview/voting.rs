@@ -7,7 +7,7 @@ use quorumscope_engine::text;
 pub(crate) const ALL: &[Voting] = &[Voting {
     subject: Subject::Kind(text!("Votes"), &[text!("yes"), text!("no")]),
     electorate: Some(|world| {
-        let participants = world.scenario().cast.nodes_of(1);
+        let participants = world.scenario().membership.nodes_of(1);
         let all = participants.len();
         Some((participants.map(NodeId).collect(), all))
     }),

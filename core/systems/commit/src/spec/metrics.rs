@@ -32,10 +32,10 @@ pub(crate) const ALL: &[&Metric] = &[
 
 /// The participants that are in one of these phases.
 fn among<'a>(world: &'a dyn World, phases: &'a [Phase]) -> impl Iterator<Item = NodeId> + 'a {
-    let participants = world.scenario().cast.nodes_of(1).map(NodeId);
+    let participants = world.scenario().membership.nodes_of(1).map(NodeId);
     participants.filter(|node| {
         phases
             .iter()
-            .any(|it| it.name() == world.sketch(*node).phase)
+            .any(|it| it.name() == world.summary(*node).phase)
     })
 }

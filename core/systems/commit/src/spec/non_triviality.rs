@@ -38,7 +38,7 @@ fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {
         suffices(own.timeout, Span::ZERO, 2, delay)
             && suffices(own.doubt, Span::ZERO, delays, delay)
     };
-    match faults.slowest.is_some_and(fits) {
+    match faults.max_latency.is_some_and(fits) {
         true => intact_logs(faults),
         false => Guarantee::Never(
             t!("With this latency, a timeout can expire although nothing has failed.").into(),
@@ -73,7 +73,7 @@ impl Checker for NonTriviality {
             Some(Phase::Aborted) if !self.has_aborted => {
                 self.has_aborted = true;
                 self.violation = (!self.may_abort).then(|| {
-                    let node = context.cast.name(context.node);
+                    let node = context.membership.name(context.node);
                     let says = t!("{node} aborted, although nothing had failed and no participant had voted no", node);
                     witness(context.now, &[context.node], &[], says)
                 });
@@ -82,10 +82,10 @@ impl Checker for NonTriviality {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.violation.is_some() || self.has_committed && !self.has_aborted,
-            breaks: Vec::from_iter(self.violation.clone()),
+            checked: self.violation.is_some() || self.has_committed && !self.has_aborted,
+            violations: Vec::from_iter(self.violation.clone()),
         })
     }
 

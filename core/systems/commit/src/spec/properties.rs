@@ -79,7 +79,7 @@ fn synchronous(faults: &FaultAssumptions) -> Guarantee {
         suffices(own.timeout, Span::ZERO, 2, delay)
             && suffices(own.doubt, own.timeout.times(2), 2, delay)
     };
-    if !faults.slowest.is_some_and(fits) {
+    if !faults.max_latency.is_some_and(fits) {
         Guarantee::Never(t!("Three-phase commit needs timeouts that only a crash lets expire: T ≥ 2d and D ≥ 2T + 2d, where d is the maximum latency.").into())
     } else if faults.may_have(FaultEffect::LossWithoutCrash) || faults.may_have(FaultEffect::Delay)
     {
@@ -140,7 +140,7 @@ impl Checker for Agreement {
             } else {
                 [other, node]
             };
-            let [node, by] = nodes.map(|node| context.cast.name(node));
+            let [node, by] = nodes.map(|node| context.membership.name(node));
             let says = t!("{node} committed, but {by} aborted", node, by);
             (context.breaks).push(witness(
                 context.now,
@@ -167,7 +167,7 @@ impl Checker for Stability {
         };
         let first = *self.0[context.node.index()].get_or_insert(decision);
         if first != decision {
-            let node = context.cast.name(context.node);
+            let node = context.membership.name(context.node);
             let says = match decision {
                 Phase::Aborted => t!("{node} aborted after it had committed", node),
                 _ => t!("{node} committed after it had aborted", node),
@@ -189,13 +189,13 @@ impl Checker for Validity {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let mut participants = context.cast.nodes_of(1).map(NodeId);
+        let mut participants = context.membership.nodes_of(1).map(NodeId);
         match entered(claim) {
             Some(Phase::Prepared) => drop(self.prepared.insert(context.sender())),
             Some(Phase::Committed) if (self.prepared.count() as usize) < participants.len() => {
                 let missing = participants.find(|node| !self.prepared.contains(*node));
                 let nodes = [context.node, missing.unwrap_or_default()];
-                let [node, by] = nodes.map(|node| context.cast.name(node));
+                let [node, by] = nodes.map(|node| context.membership.name(node));
                 let says = t!(
                     "{node} committed, although {by} had not voted yes",
                     node,
@@ -287,9 +287,9 @@ impl Checker for Termination {
         self.deadline.observe(status);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let down = &self.deadline.down;
-        let participants = present.cast.nodes_of(1).map(NodeId);
+        let participants = present.membership.nodes_of(1).map(NodeId);
         let waits = |node: &NodeId| !self.decided[node.index()] && !down.contains(node);
         let waiting: Vec<NodeId> = participants.clone().filter(waits).collect();
         let is_blocked =
@@ -298,7 +298,7 @@ impl Checker for Termination {
             !waiting.is_empty() && (is_blocked || self.deadline.has_passed(present.now));
         self.is_cut_short = !waiting.is_empty();
         let violation = is_violated.then(|| {
-            let fields = Fields::new(&present.cast).nodes("who", &waiting);
+            let fields = Fields::new(&present.membership).nodes("who", &waiting);
             let says = say(
                 "{who} {who:has|have} not decided at the end of the run",
                 &fields,
@@ -306,8 +306,8 @@ impl Checker for Termination {
             witness(present.now, &waiting, &[], says.text)
         });
         Some(Evaluation {
-            judged: is_violated || waiting.is_empty() && self.last_decision.is_some(),
-            breaks: Vec::from_iter(violation),
+            checked: is_violated || waiting.is_empty() && self.last_decision.is_some(),
+            violations: Vec::from_iter(violation),
         })
     }
 

@@ -27,7 +27,7 @@ fn without_faults_all_commit_with_every_guarantee() {
                 "cast": { "participants": n }, "settings": { "phases": phases } });
             let report = report_on(&document);
             assert_eq!(report["metrics"]["committed"], n, "{document}");
-            for property in quorumscope_commit::SPEC.promises {
+            for property in quorumscope_commit::SPEC.properties {
                 assert_eq!(
                     verdict(&report, property.name),
                     ("holds", true),

@@ -19,12 +19,12 @@ use serde_json::json;
 pub(super) const CURVE: Chart = Chart::new(
     "curve",
     Source::Sweep(Sweep {
-        turn: Some(AdjustableSetting {
-            knob: "timeout_ms",
-            reach: |scenario| [0, TIMEOUTS - 1].map(|step| timeout(scenario, step)),
+        adjustable: Some(AdjustableSetting {
+            parameter: "timeout_ms",
+            range: |scenario| [0, TIMEOUTS - 1].map(|step| timeout(scenario, step)),
         }),
         runs,
-        enough: |_| false,
+        can_stop: |_| false,
         measure: |world| false_positives_per_hour(world).unwrap_or_default(),
         plot,
     }),
@@ -41,17 +41,17 @@ const LOSS_PER_MILLE: u64 = 100;
 const HEARTBEATS: u64 = 400;
 
 fn timeout(scenario: &Scenario, step: u64) -> Span {
-    let beat = spec::settings(&scenario.settings).beat;
+    let beat = spec::settings(&scenario.settings).heartbeat_interval;
     Span(beat.0 * (2 * step + 15) / 10)
 }
 
 /// Two-node runs with message loss. All timeouts are run with one seed before the next seed, so
 /// that a rough curve appears early.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
-    let beat = spec::settings(&scenario.settings).beat;
+    let beat = spec::settings(&scenario.settings).heartbeat_interval;
     let fixed = scenario.spec.with(&scenario.settings, "mode", None);
     let mut base = Scenario {
-        cast: scenario.cast.with(0, 2),
+        membership: scenario.membership.with(0, 2),
         script: Vec::new(),
         until: Time::ZERO + beat.times(HEARTBEATS),
         ..scenario.clone()
@@ -80,9 +80,9 @@ fn predicted_rate(run: &Scenario, per_mille: u64) -> f64 {
     let settings = spec::settings(&run.settings);
     let (lost, beats) = (
         per_mille as f64 / 1000.0,
-        settings.timeout.0 / settings.beat.0,
+        settings.timeout.0 / settings.heartbeat_interval.0,
     );
-    let hour = 3_600_000.0 / settings.beat.ms();
+    let hour = 3_600_000.0 / settings.heartbeat_interval.ms();
     hour * (1.0 - lost) * libm::pow(lost, beats as f64)
 }
 
@@ -106,8 +106,9 @@ fn closed_form(run: &Scenario) -> Option<f64> {
         && loss.at == Time::ZERO
         && loss.until.is_none();
     let own = spec::settings(&run.settings);
-    let slack = own.timeout.0 % own.beat.0;
-    let is_clear = own.timeout > own.beat && jitter < slack.min(own.beat.0 - slack);
+    let slack = own.timeout.0 % own.heartbeat_interval.0;
+    let is_clear = own.timeout > own.heartbeat_interval
+        && jitter < slack.min(own.heartbeat_interval.0 - slack);
     let per_mille = loss.args.number("per_mille")?.unsigned_abs();
     (is_uniform && is_clear && own.mode == Mode::Fixed).then(|| predicted_rate(run, per_mille))
 }
@@ -131,7 +132,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
         points,
     };
     Plot {
-        says: match results.len() == runs.len() {
+        caption: match results.len() == runs.len() {
             true => t!(
                 "With 10 % message loss, each heartbeat interval added to the timeout delays detection by \
                     that interval and makes false positives ten times rarer. A fraction of an interval helps \
@@ -141,7 +142,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
             false => t!("Testing timeouts: {tried} of {all} runs.", tried = results.len(), all = runs.len()),
         },
         shape: Shape::Curves(Curves {
-            tenfold: true,
+            logarithmic: true,
             x: Axis {
                 title: "detection time",
                 unit: Unit::Ms,

@@ -20,13 +20,13 @@ fn plot(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let settings = spec::settings(&scenario.settings);
     let limit = f64::from(settings.phi);
-    let membership = &scenario.cast;
+    let membership = &scenario.membership;
     let mut rows = Vec::new();
     for by in (0..membership.total()).map(NodeId) {
-        let known = world.portrait(by).log;
+        let known = world.details(by).log;
         let known = known.into_iter().filter_map(|cell| {
             let node = NodeId(cell.slot.checked_sub(1)? as u16);
-            Some((node, cell.rhythm?))
+            Some((node, cell.arrival_stats?))
         });
         rows.extend(known.map(|(node, stats)| {
             let level = phi(silence(world, by, &stats), &stats).min(limit);
@@ -47,7 +47,7 @@ fn plot(world: &dyn World) -> Plot {
     let suspected = rows.iter().filter(|(_, parts)| parts[1] <= 0.0).count();
     rows.truncate(MAX_GAUGES);
     Plot {
-        says: match (settings.mode, rows.is_empty()) {
+        caption: match (settings.mode, rows.is_empty()) {
             (Mode::Phi, true) => t!("No node has received two heartbeats from another yet.").into(),
             (Mode::Phi, false) => t!(
                 "The suspicion level phi rises while a heartbeat is overdue: each step of 1 means that a gap \

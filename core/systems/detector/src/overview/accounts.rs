@@ -112,10 +112,10 @@ const TWO_SIDES: &[WrittenStep] = &[
 /// A step about the central monitor and its only peer.
 fn of_peer(world: &dyn World, at: Time, template: &str) -> Option<Step> {
     let own = settings(&world.scenario().settings);
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("who", own.central_monitor()?)
         .node("node", PEER)
-        .text("beat", duration(own.beat));
+        .text("beat", duration(own.heartbeat_interval));
     Some(Step::naming(at, say(template, &fields)))
 }
 
@@ -147,7 +147,7 @@ fn one_peer(world: &dyn World) -> Option<Step> {
     let is_slow = fault.fault.name == names::SLOW;
     let target = fault.args.node(if is_slow { "from" } else { "node" });
     let monitor = central.filter(|_| world.nodes() == 2 && target == Some(PEER))?;
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("who", monitor)
         .node("node", PEER);
     let Some(first) = suspicions(world).first().copied() else {
@@ -198,7 +198,7 @@ fn partition(world: &dyn World) -> Option<Step> {
     let is_brief = all.iter().all(|suspicion| {
         (suspicion.until).is_some_and(|until| until.since(suspicion.at) <= moment)
     });
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .nodes("who", one)
         .nodes("others", other);
     let template = match is_mutual {

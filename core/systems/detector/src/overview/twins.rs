@@ -28,10 +28,13 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
     }
     let scenario = crashed.scenario();
     let time = duration(detected.since(fault));
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("who", monitor)
         .node("node", PEER)
-        .text("beat", duration(settings(&scenario.settings).beat))
+        .text(
+            "beat",
+            duration(settings(&scenario.settings).heartbeat_interval),
+        )
         .text("time", &time);
     let step = |at, template| Step::new(at, say(template, &fields).text);
     let (turn, point) = match mistake {
@@ -114,7 +117,7 @@ fn monitored([crashed, slow]: [&dyn World; 2]) -> Option<(NodeId, Time)> {
 fn first_send(world: &dyn World, since: Time) -> Option<Time> {
     let mut events = world.event_log().events.iter();
     let send =
-        events.find(|event| event.at >= since && matches!(event.what, EventKind::Sent { .. }));
+        events.find(|event| event.at >= since && matches!(event.kind, EventKind::Sent { .. }));
     send.map(|event| event.at)
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
     let mut all: Vec<Suspicion> = Vec::new();
     for past in world.history() {
         let index = |node: NodeId| past.node.index() * total + node.index();
-        match past.deed {
+        match past.annotation {
             Annotation::Down => down[past.node.index()] = Some(past.at),
             Annotation::Up => down[past.node.index()] = None,
             Annotation::Suspects(node, true) => {

@@ -30,7 +30,7 @@ const COMPLETENESS: Property = Property::builder(text!("completeness"))
     .source(SOURCE)
     .severity(7)
     .guarantee(
-        |assumptions| match assumptions.disturbed || assumptions.traitors > 0 {
+        |assumptions| match assumptions.disturbed || assumptions.byzantine > 0 {
             false => Guarantee::Promised,
             true => Guarantee::NotNow(
                 t!(
@@ -73,9 +73,11 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
         settings::read(&assumptions.settings),
         &world.scenario().latency,
     );
-    let (Mode::Fixed | Mode::Adaptive, Some(max), Some(slowest)) =
-        (settings.mode, latency.upper_bound(), assumptions.slowest)
-    else {
+    let (Mode::Fixed | Mode::Adaptive, Some(max), Some(slowest)) = (
+        settings.mode,
+        latency.upper_bound(),
+        assumptions.max_latency,
+    ) else {
         return;
     };
     let shared = match latency {
@@ -83,13 +85,20 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
             max.min(*min)
         }
         // A link may have no delay, and then the timeout must exceed the interval.
-        Latency::Regions(regions) if settings.timeout > settings.beat => max - regions.jitter,
+        Latency::Regions(regions) if settings.timeout > settings.heartbeat_interval => {
+            max - regions.jitter
+        }
         _ => Span::ZERO,
     };
-    if suffices(settings.timeout + shared, settings.beat, 1, slowest) {
+    if suffices(
+        settings.timeout + shared,
+        settings.heartbeat_interval,
+        1,
+        slowest,
+    ) {
         assumptions.add_effect(FaultEffect::SparesProgress);
     }
-    let interval = settings.beat - shared.min(settings.beat);
+    let interval = settings.heartbeat_interval - shared.min(settings.heartbeat_interval);
     assumptions
         .settings
         .0
@@ -98,34 +107,36 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
 
 fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
-    let Some(max_delay) = assumptions.slowest else {
+    let Some(max_delay) = assumptions.max_latency else {
         return Guarantee::Never(
             t!("Message delay is unbounded, so no timeout is ever long enough.").into(),
         );
     };
     let covers_heartbeat = assumptions.has_spared_progress()
-        || suffices(settings.timeout, settings.beat, 1, max_delay);
+        || suffices(settings.timeout, settings.heartbeat_interval, 1, max_delay);
     let is_long_enough = match settings.mode {
         Mode::Fixed => covers_heartbeat,
         Mode::Adaptive => settings.adapt > Span::ZERO || covers_heartbeat,
-        Mode::Swim => suffices(settings.beat, Span::ZERO, 2, max_delay),
+        Mode::Swim => suffices(settings.heartbeat_interval, Span::ZERO, 2, max_delay),
         Mode::Phi => {
             let why = "Phi accrual makes false positives improbable, not impossible.";
             return Guarantee::Never(t(why).into());
         }
     };
-    match (is_long_enough, assumptions.traitors) {
+    match (is_long_enough, assumptions.byzantine) {
         (false, _) => Guarantee::Never(
             t!("The timeout is too short and never grows, so false positives can recur.").into(),
         ),
         (true, 0) if !assumptions.disturbed => Guarantee::Promised,
-        (true, 0) if assumptions.adrift == 0 && !assumptions.may_have(FaultEffect::Ongoing) => {
+        (true, 0)
+            if assumptions.faulty_clocks == 0 && !assumptions.may_have(FaultEffect::Ongoing) =>
+        {
             Guarantee::NotNow(
                 t!("After a fault it holds eventually, which may be after the end of the run.")
                     .into(),
             )
         }
-        (true, 0) if assumptions.adrift == 0 => Guarantee::NotNow(
+        (true, 0) if assumptions.faulty_clocks == 0 => Guarantee::NotNow(
             t!("It is guaranteed only once no more messages are lost or late.").into(),
         ),
         (true, 0) => {
@@ -139,13 +150,13 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 
 fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
-    let Some(max_delay) = assumptions.slowest else {
+    let Some(max_delay) = assumptions.max_latency else {
         let why = "Message delay is unbounded (an asynchronous network), so a timeout does not prove a crash.";
         return Guarantee::Never(t(why).into());
     };
     let timeout = match settings.mode {
         Mode::Fixed => settings.timeout,
-        Mode::Swim => settings.beat,
+        Mode::Swim => settings.heartbeat_interval,
         _ => {
             let why = "This detector learns its timeout from false positives or past heartbeats, so it may be too short.";
             return Guarantee::Never(t(why).into());
@@ -153,7 +164,7 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     };
     let (interval, delays) = match settings.mode {
         Mode::Swim => (Span::ZERO, 2),
-        _ => (settings.beat, 1),
+        _ => (settings.heartbeat_interval, 1),
     };
     if !suffices(timeout, interval, delays, max_delay) {
         // The bound on the delay grows with the queues, so a figure would differ between instants.
@@ -162,7 +173,7 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             patience = timeout
         ));
     }
-    match assumptions.disturbed || assumptions.traitors > 0 {
+    match assumptions.disturbed || assumptions.byzantine > 0 {
         true => Guarantee::NotNow(t!("A lost or late heartbeat looks like a crash.").into()),
         false => Guarantee::Promised,
     }
@@ -193,7 +204,7 @@ struct Tracker {
 
 impl Tracker {
     fn new(scenario: &quorumscope_engine::scenario::Scenario) -> Self {
-        let total = usize::from(scenario.cast.total());
+        let total = usize::from(scenario.membership.total());
         Self {
             settings: settings::read(&scenario.settings).into(),
             max_delay: scenario.max_delay(),
@@ -248,9 +259,9 @@ impl Tracker {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        self.only_crashes &= change.quiet;
+        self.only_crashes &= change.fault_free;
         self.stable_since = change
-            .quiet
+            .fault_free
             .then(|| self.stable_since.unwrap_or(change.now));
         for (index, since) in self.down.iter_mut().enumerate() {
             let down = change.down.contains(&NodeId(index as u16));
@@ -277,7 +288,7 @@ impl Tracker {
 
     /// How long a false positive may last once faults have ended, if delay is bounded.
     fn max_false_positive_duration(&self) -> Option<Span> {
-        let (beat, max_delay) = (self.settings.beat, self.max_delay?);
+        let (beat, max_delay) = (self.settings.heartbeat_interval, self.max_delay?);
         Some(match self.settings.mode {
             // A node learns that it is suspected at the latest when all peers have probed it.
             Mode::Swim => beat.times(2 * self.suspected_by.len() as u64 + 4) + max_delay.times(4),
@@ -289,19 +300,19 @@ impl Tracker {
     fn max_detection_time(&self) -> Option<Span> {
         let Settings {
             mode,
-            beat,
+            heartbeat_interval,
             timeout,
             adapt,
             min_sigma,
             ..
         } = **self.settings;
         let others = self.suspected_by.len() as u64;
-        let base = self.max_delay? + beat.times(2);
+        let base = self.max_delay? + heartbeat_interval.times(2);
         Some(match mode {
             Mode::Fixed => base + timeout,
             Mode::Adaptive => base + timeout + adapt.times(self.trust_claims),
             // Round robin probes each peer once in n - 1 periods.
-            Mode::Swim => base + beat.times(2 * others + 2),
+            Mode::Swim => base + heartbeat_interval.times(2 * others + 2),
             // The estimated timeout is bounded only while inter-arrival times are.
             Mode::Phi => self
                 .only_crashes
@@ -338,11 +349,11 @@ impl Checker for Completeness {
         self.0.on_claim(claim, context);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let tracker = &self.0;
         let bound = tracker.max_detection_time();
         let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
-        let (mut breaks, mut detected) = (Vec::new(), true);
+        let (mut violations, mut detected) = (Vec::new(), true);
         for (index, since) in tracker.down.iter().enumerate() {
             let Some(since) = *since else {
                 continue;
@@ -358,7 +369,7 @@ impl Checker for Completeness {
                 continue;
             };
             let (node, who) = (NodeId(index as u16), NodeId(unaware as u16));
-            let fields = Fields::new(&present.cast)
+            let fields = Fields::new(&present.membership)
                 .node("node", node)
                 .node("who", who)
                 .text("ago", present.now.since(since).to_string());
@@ -366,7 +377,7 @@ impl Checker for Completeness {
                 "{node} crashed {ago} ago, and {who} has not detected it",
                 &fields,
             );
-            breaks.push(Witness {
+            violations.push(Witness {
                 at: present.now,
                 nodes: vec![node, who],
                 sequence: 0,
@@ -377,8 +388,8 @@ impl Checker for Completeness {
         let applies =
             tracker.down.iter().any(Option::is_some) && tracker.observers().next().is_some();
         Some(Evaluation {
-            judged: applies && detected || !breaks.is_empty(),
-            breaks,
+            checked: applies && detected || !violations.is_empty(),
+            violations,
         })
     }
 
@@ -423,13 +434,13 @@ impl Checker for EventualAccuracy {
         self.0.on_claim(claim, context);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let tracker = &self.0;
         let limit = tracker
             .max_false_positive_duration()
             .zip(tracker.stable_since);
         let up = |node: usize| tracker.down[node].is_none().then(|| tracker.up[node]);
-        let mut breaks = Vec::new();
+        let mut violations = Vec::new();
         for (index, suspected_by) in tracker.suspected_by.iter().enumerate() {
             let mut wrong = suspected_by.iter().enumerate().filter_map(|(who, since)| {
                 let (bound, stable_since) = limit?;
@@ -445,10 +456,10 @@ impl Checker for EventualAccuracy {
                 continue;
             };
             let (node, who) = (NodeId(index as u16), NodeId(who as u16));
-            let fields = Fields::new(&present.cast)
+            let fields = Fields::new(&present.membership)
                 .node("node", node)
                 .node("who", who);
-            breaks.push(Witness {
+            violations.push(Witness {
                 at: present.now,
                 nodes: vec![who, node],
                 sequence: 0,
@@ -460,13 +471,18 @@ impl Checker for EventualAccuracy {
         let observed = present.now.since(stable_since);
         let halfway = stable_since + Span(observed.0 / 2);
         // A shorter observation could not have shown a false positive.
-        let Settings { beat, timeout, .. } = **tracker.settings;
-        let long = observed > beat.times(3) + timeout + tracker.settings.pause;
+        let Settings {
+            heartbeat_interval,
+            timeout,
+            ..
+        } = **tracker.settings;
+        let long = observed > heartbeat_interval.times(3) + timeout + tracker.settings.pause;
         let ceased = tracker.last_false_positive.is_none_or(|at| at <= halfway)
             && !tracker.has_false_positive();
         Some(Evaluation {
-            judged: long && ceased && tracker.observers().next().is_some() || !breaks.is_empty(),
-            breaks,
+            checked: long && ceased && tracker.observers().next().is_some()
+                || !violations.is_empty(),
+            violations,
         })
     }
 
@@ -510,7 +526,7 @@ impl Checker for Accuracy {
             return;
         }
         let who = context.node;
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", who)
             .node("node", *node);
         context.breaks.push(Witness {

@@ -28,8 +28,7 @@ pub struct Settings {
     /// The detection algorithm.
     pub mode: Mode,
     /// The heartbeat interval, or SWIM's protocol period.
-    #[doc(alias = "heartbeat_interval")]
-    pub beat: Span,
+    pub heartbeat_interval: Span,
     /// The heartbeat timeout; the initial one for adaptive and phi accrual detectors.
     pub timeout: Span,
     /// The increase of an adaptive timeout after a false positive.
@@ -196,7 +195,7 @@ pub(crate) fn read(args: &Args) -> Config {
             Some("swim") => Mode::Swim,
             _ => Mode::Fixed,
         },
-        beat: span("beat_ms"),
+        heartbeat_interval: span("beat_ms"),
         timeout: span("timeout_ms"),
         adapt: span("adapt_ms"),
         phi: number("phi"),
@@ -223,10 +222,10 @@ const MIN_PERIOD: Span = Span::from_ms(1);
 /// period.
 pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let settings = read(args);
-    if settings.beat < MIN_PERIOD {
+    if settings.heartbeat_interval < MIN_PERIOD {
         return Err(ValidationError::new("beat_ms", t!("must be at least 1 ms")));
     }
-    if settings.mode == Mode::Swim && settings.ack >= settings.beat {
+    if settings.mode == Mode::Swim && settings.ack >= settings.heartbeat_interval {
         let message =
             "must be less than beat_ms, the protocol period, to leave time for indirect probes";
         return Err(ValidationError::new("ack_ms", t(message)));

@@ -152,7 +152,7 @@ impl<'a> View<'a> {
         let silence = beats.silence(peer, now);
         let level = self.level(beats, peer);
         // Jitter alone seldom delays a heartbeat by half its interval.
-        let overdue = silence.0 > settings.beat.0 * 3 / 2;
+        let overdue = silence.0 > settings.heartbeat_interval.0 * 3 / 2;
         let mut tone = if overdue { Tone::Warn } else { Tone::Plain };
         let note = if self.suspects(peer) {
             tone = Tone::Bad;
@@ -251,7 +251,7 @@ impl<'a> View<'a> {
                 (asked.or(t!("ping-req")), Tone::Warn)
             }
         };
-        let level = (waited as f32 / settings.beat.0 as f32).min(1.0);
+        let level = (waited as f32 / settings.heartbeat_interval.0 as f32).min(1.0);
         Row::Meter {
             label: format!("{} {}", t!("ping"), membership.short(target)).into(),
             level: probes.acked_by.is_none().then_some(level),

@@ -54,7 +54,7 @@ fn cards_and_figures_match_node_details_and_metrics() {
                 status.up && !status.silent
             };
             for node in (0..world.nodes() as u16).filter(|node| up((*node).into())) {
-                let (card, log) = (card(&*world, node), world.portrait(NodeId(node)).log);
+                let (card, log) = (card(&*world, node), world.details(NodeId(node)).log);
                 let suspects: Vec<bool> = log.iter().map(|cell| cell.stage == Some(1)).collect();
                 assert_eq!(shown(&card), suspects, "{}", preset.name);
                 let mut peers = log.iter().zip(&suspects);
@@ -162,7 +162,7 @@ fn the_opening_run_detects_a_crash_within_ten_seconds_and_then_errs() {
         assert_eq!(card(&*world, node).tag.full, "suspects N3");
     }
     assert_eq!(metric(&*world, "mistakes"), 0.0);
-    let still = preset_at(preset, opening.still_ms);
+    let still = preset_at(preset, opening.thumbnail_ms);
     assert_eq!(card(&*still, 0).tag.full, "suspects N1, N3");
     assert_eq!(still.visuals().headline().figures[1].value.tone, Tone::Bad);
     assert!(labels(&*still).contains(&"late heartbeat".into()));

@@ -58,14 +58,14 @@ const FAILOVER: &[WrittenStep] = &[
 
 /// A sentence about a node.
 fn about(world: &dyn World, node: NodeId, template: &str) -> String {
-    let fields = Fields::new(&world.scenario().cast).node("node", node);
+    let fields = Fields::new(&world.scenario().membership).node("node", node);
     say(template, &fields).text
 }
 
 /// The events in which a node reaches a stage.
 fn reaching(world: &dyn World, stage: u8) -> impl Iterator<Item = &Event> {
     let events = world.event_log().events.iter();
-    events.filter(move |event| match &event.what {
+    events.filter(move |event| match &event.kind {
         EventKind::Claimed(claim) => claimed(claim).is_some_and(|(reached, _)| reached == stage),
         _ => false,
     })
@@ -76,7 +76,7 @@ fn has_only_one_crash(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let actions = scenario.script.iter().map(|action| action.fault.name);
     actions.eq([names::CRASH])
-        && Settings::read(&scenario.settings, &scenario.cast).algorithm == Algorithm::Bully
+        && Settings::read(&scenario.settings, &scenario.membership).algorithm == Algorithm::Bully
 }
 
 /// The node with the highest identifier, if it is down at the end.

@@ -45,7 +45,7 @@ fn predict(scenario: &Scenario) -> Option<Prediction> {
 
 impl Setup {
     fn of(scenario: &Scenario) -> Option<Self> {
-        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        let settings = Settings::read(&scenario.settings, &scenario.membership);
         let delay = scenario.latency.constant()?;
         let mut live: Vec<NodeId> = settings.nodes().collect();
         let mut starters: Vec<NodeId> = (0..settings.starters).map(NodeId).collect();

@@ -17,7 +17,7 @@ pub(super) fn note_crash_during_election(world: &dyn World, faults: &mut FaultAs
 }
 
 pub(super) fn guarantee(faults: &FaultAssumptions) -> Guarantee {
-    let settings = Settings::read(&faults.settings, &faults.cast);
+    let settings = Settings::read(&faults.settings, &faults.membership);
     let fault = untolerated_fault(settings.algorithm, faults);
     match (unsuitable_setting(&settings, faults), fault) {
         // No setting makes up for lost messages.
@@ -34,7 +34,7 @@ fn unsuitable_setting(settings: &Settings, faults: &FaultAssumptions) -> Option<
     }
     let covers_round_trip = |timeout, timers| {
         let suffices = |delay| suffices(timeout, timers, 2, delay);
-        faults.slowest.is_some_and(suffices)
+        faults.max_latency.is_some_and(suffices)
     };
     if !covers_round_trip(settings.timeout, Span::ZERO) {
         return Some(t!(

@@ -97,7 +97,7 @@ impl Checker for OneLeader {
                     .filter(|_| !self.absent.contains(&node))
                 {
                     let nodes = [other, node];
-                    let [other, node] = nodes.map(|it| context.cast.name(it));
+                    let [other, node] = nodes.map(|it| context.membership.name(it));
                     let says = t!(
                         "{node} became leader while {other} still considered itself the leader",
                         node,
@@ -111,9 +111,9 @@ impl Checker for OneLeader {
         }
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let violation = self.rivals.map(|(at, nodes)| {
-            let [node, other] = nodes.map(|it| context.cast.name(it));
+            let [node, other] = nodes.map(|it| context.membership.name(it));
             let says = t!(
                 "{node} ended its silence as a leader while {other} was one too",
                 node,
@@ -122,8 +122,8 @@ impl Checker for OneLeader {
             witness(at, &nodes, &[], says)
         });
         Some(Evaluation {
-            judged: self.has_claim,
-            breaks: Vec::from_iter(violation),
+            checked: self.has_claim,
+            violations: Vec::from_iter(violation),
         })
     }
 
@@ -159,7 +159,7 @@ pub(super) struct Agreement {
 impl Agreement {
     fn new(scenario: &Scenario) -> Self {
         Self {
-            settings: Settings::read(&scenario.settings, &scenario.cast).into(),
+            settings: Settings::read(&scenario.settings, &scenario.membership).into(),
             nodes: vec![Observed::default(); scenario.total_nodes().into()],
             status: RunStatus::default(),
             unchecked: None,
@@ -233,7 +233,7 @@ impl Agreement {
             .find(|it| *it != Some(highest))?;
         let mistaken = self.live().filter(|(_, it)| it.leader == named);
         let mistaken: Vec<NodeId> = mistaken.map(|(node, _)| node).collect();
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .nodes("who", &mistaken)
             .number("highest", highest);
         let says = match named {
@@ -305,13 +305,13 @@ impl Checker for Agreement {
         self.status = *status;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.unchecked = self.obstacle(context);
         Some(match self.unchecked {
             Some(_) => Evaluation::default(),
             None => Evaluation {
-                judged: true,
-                breaks: Vec::from_iter(self.violation(context)),
+                checked: true,
+                violations: Vec::from_iter(self.violation(context)),
             },
         })
     }

@@ -64,7 +64,7 @@ fn the_checkers_agree_with_the_states() {
         assert!(leaders < 2 || !world.properties()[0].holds(), "{seed}");
         let highest = live.iter().filter_map(|it| it["identifier"].as_u64()).max();
         let agree = live.iter().all(|it| it["leader"].as_u64() == highest);
-        if world.properties()[1].judged {
+        if world.properties()[1].checked {
             assert_eq!(world.properties()[1].holds(), agree, "{seed}");
             outcomes[usize::from(agree)] += 1;
         }

@@ -36,7 +36,7 @@ impl Tree {
     /// An empty tree for `rounds` rounds.
     pub(crate) fn new(context: &NodeContext, commander: NodeId, rounds: u32) -> Self {
         let mut tree = Self {
-            generals: context.cast.total(),
+            generals: context.membership.total(),
             me: context.id(),
             commander,
             received: Vec::new(),
@@ -130,7 +130,7 @@ impl Tree {
                 order: received.unwrap_or(Order::Retreat),
                 round,
                 path,
-                seals: None,
+                signatures: None,
             };
             out.send_to(To::These(to), msg);
         }

@@ -47,7 +47,7 @@ pub(crate) enum Step {
 
 /// The step of a round, and the king of its phase.
 pub(crate) fn step(settings: &Setup, round: u32) -> (Step, NodeId) {
-    let ordered = u32::from(settings.starts.is_none());
+    let ordered = u32::from(settings.initial_attackers.is_none());
     let Some(since) = (round - 1).checked_sub(ordered) else {
         return (Step::Order, NodeId(0));
     };
@@ -116,7 +116,7 @@ impl PhaseKing {
             order,
             round,
             path: Path::of(context.id()),
-            seals: None,
+            signatures: None,
         };
         out.multicast(msg);
     }
@@ -124,7 +124,7 @@ impl PhaseKing {
     /// Updates his value from the messages of this round.
     pub(crate) fn end_round(&mut self, round: u32, context: &NodeContext, out: &mut Out<General>) {
         let (step, king) = step(&context.settings, round);
-        let (n, f) = (u32::from(context.cast.total()), context.settings.m);
+        let (n, f) = (u32::from(context.membership.total()), context.settings.m);
         debug_assert!(
             self.received.iter().map(Voters::count).sum::<u32>() <= n,
             "each general counts at most once per round"

@@ -68,14 +68,14 @@ impl Orders {
                 signatures.len() <= context.settings.m as usize + 1,
                 "a relayed order has at most m + 1 signatures"
             );
-            let others = (0..context.cast.total()).map(NodeId);
+            let others = (0..context.membership.total()).map(NodeId);
             let to: Rc<[NodeId]> = others.filter(|node| !path.has(*node)).collect();
             if !to.is_empty() {
                 let msg = Msg {
                     order,
                     round,
                     path,
-                    seals: Some(signatures),
+                    signatures: Some(signatures),
                 };
                 out.send_to(To::These(to), msg);
             }

@@ -15,9 +15,9 @@ use quorumscope_engine::{t, text};
 pub(super) const GROWTH: Chart = Chart::new(
     "growth",
     Source::Sweep(Sweep {
-        turn: None,
+        adjustable: None,
         runs,
-        enough: |_| false,
+        can_stop: |_| false,
         measure: |world| world.stats().total_sent() as f64,
         plot,
     }),
@@ -39,7 +39,7 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
         let spec: &Spec = scenario.spec;
         let settings = spec.with(&spec.defaults(), "algorithm", Some(Value::Name(name)));
         Scenario {
-            cast: scenario.cast.with(0, 3 * m + 1),
+            membership: scenario.membership.with(0, 3 * m + 1),
             settings: spec.with(&settings, "m", Some(Value::Number(m.into()))),
             script: Vec::new(),
             ..scenario.clone()
@@ -54,11 +54,11 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
     let mut curves = Vec::new();
     for (algorithm, _, name, look) in ALGORITHMS {
-        let settings = |run: &Scenario| spec::settings(&run.settings, &run.cast);
+        let settings = |run: &Scenario| spec::settings(&run.settings, &run.membership);
         let of = |run: &&Scenario| settings(run).algorithm == algorithm;
         let traitors = |run: &Scenario| f64::from(settings(run).m);
         let formula = runs.iter().filter(of).map(|run| {
-            let predicted = messages(algorithm, run.cast.total(), settings(run).m);
+            let predicted = messages(algorithm, run.membership.total(), settings(run).m);
             (traitors(run), predicted as f64)
         });
         let counted = runs.iter().zip(measured).filter(|(run, _)| of(run));
@@ -74,7 +74,7 @@ fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
     let last =
         |way: usize| measured.get(way * usize::from(MAX_TRAITORS) + usize::from(MAX_TRAITORS) - 1);
     Plot {
-        says: match (last(0), last(1), last(2)) {
+        caption: match (last(0), last(1), last(2)) {
             (Some(mouth), Some(seals), Some(kings)) => t!(
                 "Tolerating {traitors} traitors takes {mouth} oral messages (OM), {kings} messages with \
                     phase king and {seals} signed messages (SM), as the formulas predict.",
@@ -86,7 +86,7 @@ fn plot(_: &Scenario, runs: &[Scenario], measured: &[f64]) -> Plot {
             _ => t!("Counting messages in runs without traitors.").into(),
         },
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: "traitors tolerated",
                 unit: Unit::Count,

@@ -28,7 +28,7 @@ const STATES: &[Key] = &[
 
 fn plot(world: &dyn World) -> Plot {
     let scenario = world.scenario();
-    let settings = spec::settings(&scenario.settings, &scenario.cast);
+    let settings = spec::settings(&scenario.settings, &scenario.membership);
     match settings.algorithm {
         Algorithm::Om => oral_plot(world),
         Algorithm::Sm => matrix_plot(world, text!("order"), |cell| cell.value.clone()),
@@ -38,8 +38,8 @@ fn plot(world: &dyn World) -> Plot {
 
 /// One general's row: the commander's order as received from each sender.
 fn received(world: &dyn World, node: NodeId, senders: &[NodeId]) -> Vec<Option<u8>> {
-    let log = world.portrait(node).log;
-    let commander = world.sketch(node).leader.unwrap_or_default();
+    let log = world.details(node).log;
+    let commander = world.summary(node).leader.unwrap_or_default();
     let by = |sender: &NodeId| {
         let own = Path::of(commander);
         let path = if *sender == commander {
@@ -54,7 +54,7 @@ fn received(world: &dyn World, node: NodeId, senders: &[NodeId]) -> Vec<Option<u
 }
 
 fn oral_plot(world: &dyn World) -> Plot {
-    let membership = world.scenario().cast;
+    let membership = world.scenario().membership;
     let all: Vec<NodeId> = (0..membership.total()).map(NodeId).collect();
     let head = |node: NodeId, note: &str| Head {
         name: membership.short(node),
@@ -62,7 +62,7 @@ fn oral_plot(world: &dyn World) -> Plot {
         note: note.into(),
         ..Head::default()
     };
-    let lieutenants = all.iter().filter(|node| !world.sketch(**node).leads);
+    let lieutenants = all.iter().filter(|node| !world.summary(**node).leads);
     let mut rows: Vec<(Head, Vec<Option<u8>>)> = lieutenants
         .map(|node| {
             let obeys = decision_of(world, *node).map(|order| format!("→ {}", t(order)));
@@ -73,7 +73,7 @@ fn oral_plot(world: &dyn World) -> Plot {
         })
         .collect();
     let other = indistinguishable_run(world);
-    let mut says = summary(world);
+    let mut caption = summary(world);
     if let Some(other) = &other {
         let his = received(other.as_ref(), NodeId(1), &all);
         let same = rows.first().is_some_and(|(_, first)| *first == his);
@@ -87,8 +87,8 @@ fn oral_plot(world: &dyn World) -> Plot {
             node = membership.short(NodeId(traitor))
         );
         if same && world.ended() {
-            let fields = Fields::new(&membership).text("summary", says);
-            says = say(
+            let fields = Fields::new(&membership).text("summary", caption);
+            caption = say(
                 "{summary} {Who} receives the same messages whichever of the others is the traitor: the \
                     two runs are indistinguishable to him.",
                 &fields.node("who", NodeId(1)),
@@ -103,7 +103,7 @@ fn oral_plot(world: &dyn World) -> Plot {
         rows.push((story, his));
     }
     Plot {
-        says,
+        caption,
         shape: Shape::Matrix(Matrix {
             of: (text!("general"), text!("sender")),
             states: STATES,
@@ -115,7 +115,7 @@ fn oral_plot(world: &dyn World) -> Plot {
 
 /// The loyal generals' decisions so far, in a sentence.
 fn summary(world: &dyn World) -> String {
-    let all = (0..world.scenario().cast.total()).map(NodeId);
+    let all = (0..world.scenario().membership.total()).map(NodeId);
     let loyal = all.filter(|node| world.node_status(*node).honest);
     let orders: Vec<&str> = loyal.filter_map(|node| decision_of(world, node)).collect();
     let attack = orders.iter().filter(|order| **order == "ATTACK").count();
@@ -147,7 +147,7 @@ fn indistinguishable_run(world: &dyn World) -> Option<Box<dyn World>> {
     let scenario = world.scenario();
     let (commander, second) = (NodeId(0), NodeId(2));
     let liar = |node: NodeId| !world.node_status(node).honest;
-    if scenario.cast.total() != 3 || !world.node_status(NodeId(1)).honest {
+    if scenario.membership.total() != 3 || !world.node_status(NodeId(1)).honest {
         return None;
     }
     let order = match (liar(commander), liar(second)) {
@@ -172,8 +172,8 @@ fn matrix_plot(
     what: &'static str,
     name: fn(&quorumscope_engine::model::node_view::Cell) -> Option<String>,
 ) -> Plot {
-    let membership = world.scenario().cast;
-    let logs = (0..membership.total()).map(|node| (NodeId(node), world.portrait(NodeId(node)).log));
+    let membership = world.scenario().membership;
+    let logs = (0..membership.total()).map(|node| (NodeId(node), world.details(NodeId(node)).log));
     let logs: Vec<_> = logs.collect();
     let mut columns: Vec<String> = Vec::new();
     for column in logs.iter().flat_map(|(_, log)| log).filter_map(name) {
@@ -201,7 +201,7 @@ fn matrix_plot(
         ..Head::default()
     };
     Plot {
-        says: summary(world),
+        caption: summary(world),
         shape: Shape::Matrix(Matrix {
             of: (text!("general"), what),
             states: STATES,

@@ -30,28 +30,28 @@ const STATES: &[Key] = &[
 
 fn plot(world: &dyn World, pick: Pick) -> Plot {
     let scenario = world.scenario();
-    let settings = spec::settings(&scenario.settings, &scenario.cast);
-    let all = (0..scenario.cast.total()).map(NodeId);
+    let settings = spec::settings(&scenario.settings, &scenario.membership);
+    let all = (0..scenario.membership.total()).map(NodeId);
     let kings = settings.algorithm.rounds_per_phase() > 1;
     let have: Vec<NodeId> = all
-        .filter(|node| kings || !world.sketch(*node).leads)
+        .filter(|node| kings || !world.summary(*node).leads)
         .collect();
     let chosen = have.iter().position(|node| Some(*node) == pick.node);
     let chosen = chosen.unwrap_or(0);
     let node = have[chosen];
-    let log = world.portrait(node).log;
+    let log = world.details(node).log;
     let rows = match settings.algorithm {
         Algorithm::Om => oral_rows(world, &log, pick.reveal),
         Algorithm::Sm => signed_rows(world, &log),
-        _ => phase_rows(&log, &scenario.cast),
+        _ => phase_rows(&log, &scenario.membership),
     };
     let head = |node: &NodeId| Head {
-        name: scenario.cast.short(*node),
+        name: scenario.membership.short(*node),
         node: Some(*node),
         ..Head::default()
     };
     Plot {
-        says: caption(world, node, &log, settings.algorithm),
+        caption: caption(world, node, &log, settings.algorithm),
         shape: Shape::Tree(Tree {
             keys: if pick.reveal {
                 STATES
@@ -67,7 +67,7 @@ fn plot(world: &dyn World, pick: Pick) -> Plot {
 
 /// Explains a general's decision in a sentence.
 fn caption(world: &dyn World, node: NodeId, log: &[Cell], algorithm: Algorithm) -> String {
-    let name = world.scenario().cast.name(node);
+    let name = world.scenario().membership.name(node);
     let Some(order) = decision_of(world, node) else {
         return t!("The messages that {name} has received so far.", name);
     };
@@ -132,7 +132,7 @@ fn order_labels(order: &str) -> (String, String) {
 
 /// A row for each path length, with children below their parent.
 fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let mut rows: Vec<Vec<Branch>> = Vec::new();
     let lies = |path: Path| {
         path.last()
@@ -166,7 +166,7 @@ fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> 
                     () => state(is),
                 },
                 name: (format!("{last}: {name}"), letter),
-                says: match resolved {
+                description: match resolved {
                     None => t!("path {path}: {came}", path, came),
                     Some(_) if of == 1 => t!("path {path}: received {came}", path, came),
                     Some(order) => t!(
@@ -188,7 +188,7 @@ fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> 
 
 /// Each received order above its signatures, the commander's first.
 fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let wide = 1.0 / log.len().max(1) as f64;
     let place = |place: usize| (place as f64 * wide, wide);
     let order = |(at, cell): (usize, &Cell)| {
@@ -196,7 +196,7 @@ fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
         Branch {
             at: place(at),
             state: state(Some(&order)),
-            says: t!(
+            description: t!(
                 "{order}, signed by {path}",
                 order,
                 path = Path::from_number(cell.slot)
@@ -219,7 +219,7 @@ fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
                     t!("signed by {general}", general = membership.short(by)),
                     membership.short(by),
                 ),
-                says: t!(
+                description: t!(
                     "signature {number} is by {general}",
                     number = depth + 1,
                     general = membership.name(by)
@@ -244,7 +244,7 @@ fn phase_rows(log: &[Cell], membership: &Membership) -> Vec<Vec<Branch>> {
         vec![Branch {
             at: (0.0, 1.0),
             state: state(Some(&order)),
-            says: t!(
+            description: t!(
                 "phase {phase}, king {king}: {order}, {count:# vote|# votes}: {firm}",
                 phase = cell.slot,
                 king = membership.bare_name(king),

@@ -81,7 +81,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
         let generals = past.node_states::<General>().unwrap_or_default();
         for event in events {
             // Each order is a kind of message.
-            if let EventKind::Delivered(transit) = &event.what
+            if let EventKind::Delivered(transit) = &event.kind
                 && world.node_status(event.node).honest
             {
                 is_mixed |= *first_kind.get_or_insert(transit.kind) != transit.kind;
@@ -89,7 +89,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
         }
         for event in events.iter().filter(|it| is_bound(world, it.node)) {
             let (general, index) = (&generals[event.node.index()], event.node.index());
-            if matches!(event.what, EventKind::Because(rule, _) if rule.name == rules::LATE.name) {
+            if matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == rules::LATE.name) {
                 late += 1;
             }
             if general.commander == commander && general.round > 0 {
@@ -123,14 +123,14 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
 
 /// Brings a general's votes up to date after an event of his.
 fn update(votes: &mut Votes, general: &General, event: &Event) {
-    let is_timer = matches!(event.what, EventKind::TimerFired { .. });
+    let is_timer = matches!(event.kind, EventKind::TimerFired { .. });
     match &general.state {
         AlgorithmState::Oral(tree) if is_timer => *votes = oral(tree, general.commander),
         AlgorithmState::Signed(orders) if is_timer => *votes = signed(orders),
         AlgorithmState::King(king) => {
             let settings = &general.context.settings;
             if step(settings, general.round).0 == Step::Values {
-                let senders = (0..general.context.cast.total()).map(NodeId);
+                let senders = (0..general.context.membership.total()).map(NodeId);
                 let received = senders.filter_map(|it| Some((it, king.received_from(it)?)));
                 *votes = received.collect();
             }

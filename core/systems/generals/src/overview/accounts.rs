@@ -33,7 +33,7 @@ const RELAYS: &[WrittenStep] = &[
     }),
     WrittenStep::showing(Trigger::Start, |Moment { world, .. }| {
         let relays = arrows(world, |arrow| {
-            arrow.transit.from != COMMANDER && !arrow.transit.lie
+            arrow.transit.from != COMMANDER && !arrow.transit.forged
         });
         let sentence = t!(
             "The commander might be lying, so the lieutenants compare: each must relay the order that he got."
@@ -46,11 +46,11 @@ const RELAYS: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Where(delivers_lie),
         |Moment { world, at, .. }| {
-            let lies = arrows(world, |arrow| arrow.transit.lie);
+            let lies = arrows(world, |arrow| arrow.transit.forged);
             let lie = lies.first()?;
             let sentence = t!(
                 "Lieutenant {node} lies, and relays {order}. An oral message has no signature that could expose him.",
-                node = world.scenario().cast.short(lie.transit.from),
+                node = world.scenario().membership.short(lie.transit.from),
                 order = order_of(world, lie)
             );
             Some(about(Step::new(at, sentence), &lies))
@@ -59,7 +59,7 @@ const RELAYS: &[WrittenStep] = &[
 ];
 
 fn delivers_lie(event: &Event, _: &dyn World) -> bool {
-    Arrow::of(event).is_some_and(|arrow| arrow.transit.lie)
+    Arrow::of(event).is_some_and(|arrow| arrow.transit.forged)
 }
 
 /// The messages that pass a test, in the order of their arrival.
@@ -88,7 +88,7 @@ fn about(mut step: Step, arrows: &[Arrow]) -> Step {
 /// The only traitor of a run of OM(1) in which no message is late, if he has this behaviour.
 pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.cast);
+    let own = settings(&scenario.settings, &scenario.membership);
     let [action] = &scenario.script[..] else {
         return None;
     };
@@ -97,7 +97,7 @@ pub(super) fn only_traitor(world: &dyn World, behaviour: &str) -> Option<NodeId>
         return None;
     }
     // With more rounds, a lieutenant takes a majority of majorities.
-    if own.algorithm != Algorithm::Om || own.m != 1 || own.each {
+    if own.algorithm != Algorithm::Om || own.m != 1 || own.interactive_consistency {
         return None;
     }
     // A general ignores a late message, and relays RETREAT in its place.
@@ -115,11 +115,11 @@ fn one_liar(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
     let traitor = only_traitor(world, "flip").filter(|node| *node != COMMANDER)?;
     let loyal = scenario
-        .cast
+        .membership
         .lanes()
         .find(|node| ![COMMANDER, traitor].contains(node))?;
     let heard = heard_by(world, loyal);
-    let (lies, truths): (Vec<_>, Vec<_>) = heard.partition(|arrow| arrow.transit.lie);
+    let (lies, truths): (Vec<_>, Vec<_>) = heard.partition(|arrow| arrow.transit.forged);
     let name = |arrow| order_of(world, arrow);
     let ([lie], [order, ..]) = (&lies[..], &truths[..]) else {
         return None;
@@ -135,8 +135,8 @@ fn one_liar(world: &dyn World) -> Option<Step> {
         ),
         _ => return None,
     };
-    let fields = Fields::new(&scenario.cast)
-        .text("node", scenario.cast.short(loyal))
+    let fields = Fields::new(&scenario.membership)
+        .text("node", scenario.membership.short(loyal))
         .text("order", name(order))
         .text("second", name(lie))
         .number("count", truths.len() as u64);

@@ -48,7 +48,7 @@ const OCCASIONS: &[Occasion] = &[
         behaviours: &["sleeper"],
         description: text!("The traitors start to lie in the last round."),
         argument: |it| {
-            let rounds = settings(&it.settings, &it.cast).rounds;
+            let rounds = settings(&it.settings, &it.membership).rounds;
             Some(("from_round", Value::Number(rounds.into())))
         },
         ..Occasion::NONE

@@ -6,7 +6,7 @@ use quorumscope_engine::trace::{Event, EventKind, event_index};
 
 /// The kind and the path of the order that an event relays.
 fn relayed(event: &Event) -> Option<(u8, Path)> {
-    let EventKind::Sent { kind, label, .. } = event.what else {
+    let EventKind::Sent { kind, label, .. } = event.kind else {
         return None;
     };
     let path = Path::from_number(label.sequence);
@@ -25,7 +25,7 @@ pub(super) fn were_heard(log: &EventLog, sent: &[&Event]) -> bool {
             return false;
         };
         let earlier = &log.events[..event_index(&log.events, relay.id)];
-        earlier.iter().rev().any(|event| match event.what {
+        earlier.iter().rev().any(|event| match event.kind {
             EventKind::Delivered(order) if (order.to, order.kind) == (relay.node, kind) => {
                 Path::from_number(order.label.sequence).then(relay.node) == path
             }

@@ -15,15 +15,16 @@ pub(super) const WHO_LIES: Written =
 fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let liar = only_traitor(relayed, "flip").filter(|node| *node != COMMANDER)?;
     only_traitor(split, "split").filter(|node| *node == COMMANDER)?;
-    let cast = &relayed.scenario().cast;
-    let lieutenants = || cast.lanes().filter(|node| *node != COMMANDER);
+    let membership = &relayed.scenario().membership;
+    let lieutenants = || membership.lanes().filter(|node| *node != COMMANDER);
     let loyal = lieutenants().find(|node| *node != liar)?;
     let heard = orders(relayed, loyal);
     let of = |sender| Some(heard.iter().find(|(from, _)| *from == sender)?.1);
     let (order, second) = (of(COMMANDER)?, of(liar)?);
     // Among four generals, the odd order may reach him through another lieutenant.
     let misled = only_other(split, loyal, order).filter(|node| *node != COMMANDER)?;
-    only_other(relayed, loyal, order).filter(|_| cast.has_sizes_of(&split.scenario().cast))?;
+    only_other(relayed, loyal, order)
+        .filter(|_| membership.has_sizes_of(&split.scenario().membership))?;
     let choice = decision(relayed, loyal)?;
     // The loyal lieutenants of each run all do as he does.
     let mut others = lieutenants().filter(|node| *node != liar);
@@ -32,7 +33,7 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     if order == second || !is_common {
         return None;
     }
-    let node = cast.short(loyal);
+    let node = membership.short(loyal);
     let (sentence, verdict) = match (heard.len(), choice == order) {
         (2, false) => (
             t!(
@@ -60,7 +61,7 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
                 "In one run, a loyal commander orders {order}. In the other, he lies, and tells lieutenant {liar} {second}.",
                 order,
                 second,
-                liar = cast.short(misled)
+                liar = membership.short(misled)
             ),
         ),
         Step::new(

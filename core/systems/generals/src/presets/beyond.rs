@@ -6,7 +6,7 @@ use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 pub(super) const TIE_HELPS: Preset = Preset {
     name: "tie-for-the-commander",
     title: "Tie-break rule with a loyal commander",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "Three generals use another tie-break: each lieutenant follows the order that the commander \
         sent him. The commander is loyal, so the traitorous lieutenant fools nobody.",
     watch: "The tie is broken in favour of the loyal commander.",
@@ -49,7 +49,7 @@ pub(super) const TIE_HARMS: Preset = Preset {
 pub(super) const SEVEN: Preset = Preset {
     name: "seven-generals",
     title: "OM(2): seven generals, two traitors",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "The commander and one lieutenant are traitors. With seven generals, the oral messages \
         algorithm OM(2) tolerates both in three rounds: lieutenants relay the order, then relay \
         what was relayed.",
@@ -95,7 +95,7 @@ pub(super) const SURPRISE: Preset = Preset {
 pub(super) const NO_SURPRISE: Preset = Preset {
     name: "no-surprise",
     title: "SM(2): f + 1 rounds for f traitors",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "The same two traitors, but SM(2) runs f + 1 rounds, here three. A lieutenant who receives a \
         second signed order has time to relay it, so the loyal lieutenants agree.",
     watch: "Lieutenant 1 relays the order that only he received.",

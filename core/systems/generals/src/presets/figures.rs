@@ -32,7 +32,7 @@ pub(super) const ONE: Preset = Preset {
 pub(super) const TWO: Preset = Preset {
     name: "three-generals-traitor",
     title: "Indistinguishable runs: the commander lies",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "Of three generals, the commander is the traitor: he sends ATTACK to lieutenant 1 and \
         RETREAT to lieutenant 2. Both relay their order, see a tie and retreat. To lieutenant 1, \
         this run is indistinguishable from the one where lieutenant 2 lies.",
@@ -49,7 +49,7 @@ pub(super) const TWO: Preset = Preset {
 pub(super) const THREE: Preset = Preset {
     name: "four-generals-liar",
     title: "Oral messages: four generals, a lieutenant lies",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "With four generals, the oral messages algorithm OM(1) tolerates one traitor. The commander \
         orders ATTACK, and lieutenant 3 relays RETREAT. Each loyal lieutenant takes the majority: \
         ATTACK, two to one.",
@@ -65,7 +65,7 @@ pub(super) const THREE: Preset = Preset {
 pub(super) const FOUR: Preset = Preset {
     name: "four-generals-traitor",
     title: "Oral messages: four generals, the commander lies",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "The commander sends ATTACK to two lieutenants and RETREAT to the third. They relay his \
         orders as oral messages, so all three take the majority of the same three values: agreement \
         (IC1) holds.",
@@ -81,7 +81,7 @@ pub(super) const FOUR: Preset = Preset {
 pub(super) const FOUR_XYZ: Preset = Preset {
     name: "three-different-orders",
     title: "Oral messages: three orders, no majority",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "Figure 4 of Lamport, Shostak and Pease: the commander sends ATTACK, RETREAT and HOLD, one \
         to each lieutenant. They relay these oral messages, find no majority, and all obey the \
         default, RETREAT: agreement (IC1) holds.",
@@ -97,7 +97,7 @@ pub(super) const FOUR_XYZ: Preset = Preset {
 pub(super) const FIVE: Preset = Preset {
     name: "sealed-orders",
     title: "Signed messages: three generals suffice",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "With signed messages, three generals tolerate one traitor. The commander signs conflicting \
         orders, and the lieutenants relay them. Both then hold two orders with his signature, which \
         proves him a traitor, and both retreat.",

@@ -6,7 +6,7 @@ use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 pub(super) const FOUR: Preset = Preset {
     name: "a-loyal-king",
     title: "Phase king: one loyal king suffices",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "The phase king algorithm runs f + 1 phases, each with a different king. The first king, the \
         commander, is a traitor and leaves the generals divided. The second is loyal, and every \
         general without a strong majority adopts his value.",
@@ -47,7 +47,7 @@ pub(super) const TOO_FEW: Preset = Preset {
 pub(super) const EACH: Preset = Preset {
     name: "each-commands-in-turn",
     title: "Interactive consistency",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "For interactive consistency, each general in turn is the commander and sends his own \
         initial value. All loyal generals end with the same vector of values, although general 3 is \
         a traitor.",

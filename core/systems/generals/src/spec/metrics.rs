@@ -34,20 +34,20 @@ const FORMULA: Metric = Metric::new("messages_by_formula", Unit::Count, |world| 
 );
 
 fn formula(scenario: &Scenario) -> f64 {
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let m = settings.rounds / settings.algorithm.rounds_per_phase() - 1;
-    let commanders = if settings.each {
-        scenario.cast.total()
+    let commanders = if settings.interactive_consistency {
+        scenario.membership.total()
     } else {
         1
     };
-    let one = messages(settings.algorithm, scenario.cast.total(), m);
+    let one = messages(settings.algorithm, scenario.membership.total(), m);
     one as f64 * f64::from(commanders)
 }
 
 /// The formula is exact for OM and SM if nothing fails and every message arrives within its round.
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new(MESSAGES.name, |scenario| {
-    let own = settings::read(&scenario.settings, &scenario.cast);
+    let own = settings::read(&scenario.settings, &scenario.membership);
     let is_exact = matches!(own.algorithm, Algorithm::Om | Algorithm::Sm)
         && scenario.script.is_empty()
         && scenario.latency.upper_bound()? < own.round
@@ -55,8 +55,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[ClosedForm::new(MESSAGES.name, 
     is_exact.then(|| formula(scenario))
 })
 .written(|scenario| {
-    let own = settings::read(&scenario.settings, &scenario.cast);
-    match (own.algorithm, own.rounds, own.each) {
+    let own = settings::read(&scenario.settings, &scenario.membership);
+    match (own.algorithm, own.rounds, own.interactive_consistency) {
         (_, 1, false) => "n − 1",
         (_, 1, true) => "n (n − 1)",
         (Algorithm::Sm, _, false) => "(n − 1)²",
@@ -76,18 +76,22 @@ const FOOLED: Metric = Metric::new("fooled", Unit::Count, |world| Some(misled(wo
 /// If each commands in turn, a general counts once, however many of his entries are wrong.
 fn misled(world: &dyn World) -> usize {
     let scenario = world.scenario();
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let loyal = vector::loyal(world);
-    let decision = |general: &General, commander| match settings.each {
+    let decision = |general: &General, commander| match settings.interactive_consistency {
         true => general.decision_under(commander),
         false => general.decisions.last().map(|(_, order, _)| *order),
     };
-    let commanders = if settings.each { world.nodes() } else { 1 };
+    let commanders = if settings.interactive_consistency {
+        world.nodes()
+    } else {
+        1
+    };
     let mut is_misled = vec![false; loyal.len()];
     for commander in (0..commanders as u16).map(NodeId) {
         let decisions = Vec::from_iter(loyal.iter().map(|general| decision(general, commander)));
         let support = |order: &Order| decisions.iter().filter(|own| **own == Some(*order)).count();
-        let commands = settings.each || settings.starts.is_none();
+        let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
         let right = match commands && is_bound(world, commander) {
             true => Some(settings.order_of(commander)),
             false => Order::ALL.into_iter().max_by_key(support),
@@ -121,6 +125,7 @@ fn obeying(world: &dyn World, order: Order) -> Option<f64> {
         last.is_some_and(|(_, own, _)| *own == order)
     };
     let count = vector::loyal(world).into_iter().filter(obeys).count();
-    let has_vectors = settings::read(&scenario.settings, &scenario.cast).each;
+    let has_vectors =
+        settings::read(&scenario.settings, &scenario.membership).interactive_consistency;
     (!has_vectors).then_some(count as f64)
 }

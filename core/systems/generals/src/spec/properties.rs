@@ -20,21 +20,21 @@ pub(super) const ALL: &[&Property] = &[&agreement::IC1, &validity::IC2, &unanimi
 /// The settings and the number of faulty generals, or the violated assumption that voids all
 /// guarantees.
 fn traitors(assumptions: &FaultAssumptions) -> Result<(Setup, u32), Guarantee> {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if assumptions
-        .slowest
+        .max_latency
         .is_none_or(|slowest| slowest > settings.round)
     {
         let why = "The algorithm assumes synchronous rounds, but here a message can take longer than a round \
             and is then treated as missing.";
         return Err(Guarantee::Never(t(why).into()));
     }
-    Ok((settings, assumptions.traitors + assumptions.gone))
+    Ok((settings, assumptions.byzantine + assumptions.down))
 }
 
 /// Withdraws the guarantee after a fault that the model lacks. Too many traitors are named before it.
 fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
-    if assumptions.adrift > 0 {
+    if assumptions.faulty_clocks > 0 {
         let why = "The algorithm assumes synchronized clocks: with clock drift or skew, a message can miss \
             its round.";
         return Some(Guarantee::NotNow(t(why).into()));
@@ -49,7 +49,7 @@ fn untolerated_fault(assumptions: &FaultAssumptions) -> Option<Guarantee> {
 
 /// Says why a count of traitors includes generals who did not lie.
 fn counting_failed(assumptions: &FaultAssumptions, mut guarantee: Guarantee) -> Guarantee {
-    if let (Guarantee::NotNow(why), 1..) = (&mut guarantee, assumptions.gone) {
+    if let (Guarantee::NotNow(why), 1..) = (&mut guarantee, assumptions.down) {
         *why = t!(
             "{some}, and a general who fails in any way counts as a traitor.",
             some = why.trim_end_matches('.')

@@ -86,18 +86,16 @@ pub struct Settings<O = message::Order> {
     /// How long a round lasts [1].
     pub round: Span,
     /// Whether each general commands in turn.
-    #[doc(alias = "interactive_consistency")]
-    pub each: bool,
+    pub interactive_consistency: bool,
     /// The generals who start with ATTACK, if each has his own initial value.
-    #[doc(alias = "initial_attackers")]
-    pub starts: Option<Vec<NodeId>>,
+    pub initial_attackers: Option<Vec<NodeId>>,
 }
 
 impl<O: Copy + From<message::Order>> Settings<O> {
     /// A general's order as commander, or his initial value.
     #[must_use]
     pub fn order_of(&self, node: NodeId) -> O {
-        match &self.starts {
+        match &self.initial_attackers {
             None => self.order,
             Some(attack) if attack.contains(&node) => message::Order::Attack.into(),
             Some(_) => message::Order::Retreat.into(),
@@ -247,8 +245,8 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
             _ => Tie::Retreat,
         },
         round: args.span("round_ms").unwrap_or_default(),
-        each: args.name("commanders") == Some("each"),
-        starts: initial_attackers,
+        interactive_consistency: args.name("commanders") == Some("each"),
+        initial_attackers,
     }
 }
 
@@ -297,7 +295,11 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     let n = membership.total();
     let kings = settings.algorithm.rounds_per_phase() > 1;
     let phases = (settings.rounds / settings.algorithm.rounds_per_phase()).max(1);
-    let orders = if settings.each { u64::from(n) } else { 1 };
+    let orders = if settings.interactive_consistency {
+        u64::from(n)
+    } else {
+        1
+    };
     let sent = messages(settings.algorithm, n, phases - 1).saturating_mul(orders);
     if sent > MAX_MESSAGES {
         let name = if args.0.contains_key("rounds") {
@@ -319,12 +321,12 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         );
         return Err(ValidationError::new(name, message));
     }
-    if kings && settings.each {
+    if kings && settings.interactive_consistency {
         let message =
             "must be \"first\" for phase king, where all generals send their values at once";
         return Err(ValidationError::new("commanders", t(message)));
     }
-    if settings.starts.is_some() && !kings && !settings.each {
+    if settings.initial_attackers.is_some() && !kings && !settings.interactive_consistency {
         let message = "applies only to phase king, or with commanders set to \"each\"";
         return Err(ValidationError::new("starts", t(message)));
     }
@@ -357,7 +359,7 @@ fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), 
             )),
         };
     }
-    if !settings.each && path.first() != Some(&NodeId(0)) {
+    if !settings.interactive_consistency && path.first() != Some(&NodeId(0)) {
         return Err(t!(
             "must start with the commander, general 0: a path lists the commander, each general who \
                 relays the order, and the recipient"

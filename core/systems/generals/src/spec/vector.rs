@@ -35,9 +35,11 @@ pub(crate) fn loyal(world: &dyn World) -> Vec<&General> {
 /// complete one.
 pub(crate) fn agreed(world: &dyn World) -> Option<(Vec<NodeId>, String)> {
     let loyal = loyal(world);
-    let first = loyal.first().filter(|first| first.context.settings.each)?;
+    let first = loyal
+        .first()
+        .filter(|first| first.context.settings.interactive_consistency)?;
     let mut entries = Vec::new();
-    for commander in (0..first.context.cast.total()).map(NodeId) {
+    for commander in (0..first.context.membership.total()).map(NodeId) {
         let entry = first.entry(commander)?;
         let is_shared = |general: &&General| general.entry(commander) == Some(entry);
         loyal.iter().all(is_shared).then_some(())?;

@@ -14,10 +14,10 @@ const DETAILED: u16 = 5;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let (general, mut card) = (run.node(node), run.card(node));
-    let each = general.context.settings.each;
+    let each = general.context.settings.interactive_consistency;
     let kings = matches!(general.state, AlgorithmState::King(_));
     let commands = general.is_commander() && !kings;
-    card.central = run.world.sketch(node).leads;
+    card.central = run.world.summary(node).leads;
     card.tag = tag(run, general, card.central);
     if !each && !kings {
         // Include the short name, because message labels and cells refer to generals by it.
@@ -81,7 +81,7 @@ fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
             phase_king::Step::Order => t!("commander").into(),
             _ => t!("king").into(),
         },
-        _ if leads && settings.each => t!("commander").into(),
+        _ if leads && settings.interactive_consistency => t!("commander").into(),
         _ if wrong && is_loyal(run, general.context.id()) => {
             Text::from(t!("disobeys")).bad_if(true).observed()
         }

@@ -37,7 +37,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     }
     let template = match (
         Order::ALL.iter().all(|it| obeying(*it).is_empty()),
-        settings(run).each,
+        settings(run).interactive_consistency,
     ) {
         (true, _) => text!("No loyal general has decided"),
         (_, false) => {
@@ -59,7 +59,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
 /// Whether a commander looks correct on the stage, although nobody has to obey him.
 fn is_excused_commander(run: &Run<'_>, commander: NodeId) -> bool {
     let settings = settings(run);
-    let commands = settings.each || settings.starts.is_none();
+    let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
     let status = run.world.node_status(commander);
     commands && status.honest && status.up && is_faulty(run.world, commander)
 }

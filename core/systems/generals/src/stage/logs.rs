@@ -26,10 +26,10 @@ fn earlier(statement: &Statement) -> Vec<NodeId> {
 }
 
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
-    let (cast, round) = (&audit.scenario().cast, statement.view);
+    let (membership, round) = (&audit.scenario().membership, statement.view);
     let names: Vec<_> = earlier(statement)
         .iter()
-        .map(|it| cast.short(*it))
+        .map(|it| membership.short(*it))
         .collect();
     match names.is_empty() {
         true => t!("Round {round}: orders", round),

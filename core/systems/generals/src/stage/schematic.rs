@@ -33,7 +33,7 @@ pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
                     .received
                     .extend(told.filter_map(|(from, order)| Some((from, to, (*order)? as u8))));
             }
-            AlgorithmState::Signed(_) if !general.context.settings.each => {
+            AlgorithmState::Signed(_) if !general.context.settings.interactive_consistency => {
                 return Some(delivered(world));
             }
             _ => return None,
@@ -47,7 +47,7 @@ pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
 fn delivered(world: &dyn World) -> Arrows {
     let (mut arrows, events) = (Arrows::default(), &world.event_log().events);
     for event in &events[..event_index(events, world.events())] {
-        if let EventKind::Delivered(message) = event.what {
+        if let EventKind::Delivered(message) = event.kind {
             let arrow = (message.from, message.to, message.kind);
             if !arrows.received.contains(&arrow) {
                 arrows.received.push(arrow);

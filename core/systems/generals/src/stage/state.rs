@@ -14,11 +14,13 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     let general = run.node(node);
     let settings = &general.context.settings;
     let kings = matches!(general.state, AlgorithmState::King(_));
-    let has_own = settings.each || node == NodeId(0) || settings.starts.is_some();
+    let has_own = settings.interactive_consistency
+        || node == NodeId(0)
+        || settings.initial_attackers.is_some();
     let own = has_own.then(|| settings.order_of(node).name());
     let mut state = object!({
         "round": general.round,
-        "commander": (!kings || settings.starts.is_none()).then_some(general.commander),
+        "commander": (!kings || settings.initial_attackers.is_none()).then_some(general.commander),
         "initial_value": own,
         "decision": decision(general, general.commander),
     });
@@ -32,7 +34,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
             state["phases"] = phase_king.phases.iter().zip(0..).map(phase).collect();
         }
     }
-    if settings.each {
+    if settings.interactive_consistency {
         let entry = |commander| general.entry(commander).map(Order::name);
         state["vector"] = (0..run.membership().total())
             .map(NodeId)

@@ -19,7 +19,7 @@ fn search_all(fields: &Value, puppets: &[u16]) -> SearchOutcome {
     let world = at_first_choice(fields, puppets);
     let mut search = AdversarySearch::new(&*world).expect("somebody asks");
     search.resume(&mut || true);
-    assert_eq!(search.outcome().part, 1.0);
+    assert_eq!(search.outcome().explored_fraction, 1.0);
     search.outcome()
 }
 
@@ -35,11 +35,11 @@ fn every_strategy_is_tried_once() {
     ] {
         let outcome = search_all(&json!({ "nodes": n, "settings": { "m": m } }), puppets);
         assert_eq!(
-            (outcome.won, outcome.tried),
+            (outcome.violating, outcome.tried),
             (won, all),
             "{n} with {puppets:?}"
         );
-        assert!(outcome.over);
+        assert!(outcome.finished);
     }
 }
 
@@ -53,7 +53,7 @@ fn the_search_leaves_the_run_unchanged() {
         slices -= 1;
         slices > 0
     });
-    assert!(!search.outcome().over && search.outcome().part < 1.0);
+    assert!(!search.outcome().finished && search.outcome().explored_fraction < 1.0);
     assert_eq!(
         (world.events(), world.trace_hash(), world.awaited().len()),
         before

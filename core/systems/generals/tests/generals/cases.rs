@@ -119,7 +119,7 @@ fn three_different_orders_have_no_majority() {
         &*world,
         quorumscope_engine::declarations::chart::Pick::default(),
     )
-    .says;
+    .caption;
     assert!(says.starts_with("No order has a majority"), "{says}");
 }
 

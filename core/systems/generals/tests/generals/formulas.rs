@@ -74,7 +74,7 @@ fn all_decide_when_the_last_round_is_over() {
         assert!(world.now() >= last, "{algorithm}");
         let obeys = |node| {
             world
-                .sketch(quorumscope_engine::model::protocol::NodeId(node))
+                .summary(quorumscope_engine::model::protocol::NodeId(node))
                 .phase
         };
         assert!((1..9).all(|node| obeys(node) == "ATTACK"), "{algorithm}");

@@ -8,7 +8,7 @@ use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metri
 fn obey(world: &dyn World, nodes: &[u16], order: &str) -> bool {
     nodes
         .iter()
-        .all(|node| world.sketch(NodeId(*node)).phase == order)
+        .all(|node| world.summary(NodeId(*node)).phase == order)
 }
 
 /// Whether the run has the behaviour that the named preset demonstrates.

@@ -40,7 +40,7 @@ fn cells_match_the_node_details() {
         for ms in [0, 45, 99, 135, 170, 200] {
             let world = at(preset, ms);
             for node in replicas(&*world).skip(1) {
-                let log = world.portrait(node).log.into_iter();
+                let log = world.details(node).log.into_iter();
                 let told = log.map(|cell| cell.value.unwrap_or("?".into()).to_lowercase());
                 let card = card(&*world, node.0);
                 assert_eq!(words(&card, 0), Vec::from_iter(told), "{preset} at {ms} ms");
@@ -59,8 +59,8 @@ fn decisions_and_figures_agree_with_the_verdicts_of_every_preset() {
         if name == "each-commands-in-turn" || !world.awaited().is_empty() {
             continue;
         }
-        for node in replicas(&*world).filter(|node| world.sketch(*node).done > 0) {
-            let decides = format!("decides {}", world.sketch(node).phase);
+        for node in replicas(&*world).filter(|node| world.summary(*node).done > 0) {
+            let decides = format!("decides {}", world.summary(node).phase);
             assert!(card(&*world, node.0).spoken().contains(&decides), "{name}");
         }
         let expected = match (metric(&*world, "attack"), metric(&*world, "retreat")) {
@@ -81,7 +81,7 @@ fn nested_relays_are_tentative_until_their_majority_replaces_them() {
     assert!(relayed.all(|cell| cell.fill == Fill::Tentative));
     let world = at("seven-generals", 300);
     for node in replicas(&*world).skip(1) {
-        let log = world.portrait(node).log;
+        let log = world.details(node).log;
         let relays = log
             .iter()
             .filter(|cell| Path::from_number(cell.slot).len() == 2);
@@ -126,7 +126,7 @@ fn signatures_kings_and_vectors_are_shown() {
     let world = at("a-loyal-king", 690);
     let king = card(&*world, 1);
     assert!(king.central && king.tag.full == "king");
-    let value = world.portrait(NodeId(1)).log.pop().unwrap().value.unwrap();
+    let value = world.details(NodeId(1)).log.pop().unwrap().value.unwrap();
     assert_eq!(words(&card(&*world, 2), 0), [value.to_lowercase()]);
 
     let world = at("each-commands-in-turn", 800);
@@ -141,11 +141,11 @@ fn signatures_kings_and_vectors_are_shown() {
 fn the_opening_outvotes_a_lie_within_ten_seconds() {
     let opening = Opening::of("generals");
     let preset = opening.preset.unwrap();
-    let world = at(preset, opening.still_ms);
+    let world = at(preset, opening.thumbnail_ms);
     let mut labels = Vec::new();
     world.in_flight(&mut |flight| {
         let label = world.visuals().label(&flight.transit).text.full;
-        assert_eq!(label == "G0 said RETREAT", flight.transit.lie);
+        assert_eq!(label == "G0 said RETREAT", flight.transit.forged);
         labels.push(label);
     });
     assert_eq!(labels.len(), 2);

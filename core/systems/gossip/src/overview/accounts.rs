@@ -20,7 +20,8 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["gossip-push"], &[all_c
 
 const EPIDEMIC: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Where(|event, _| is_news(event)), |moment| {
-        let fields = Fields::new(&moment.world.scenario().cast).node("node", moment.event.node);
+        let fields =
+            Fields::new(&moment.world.scenario().membership).node("node", moment.event.node);
         let template = text!("{Node} accepts an update at once, without asking any other node.");
         Some(say(template, &fields).text)
     }),
@@ -47,7 +48,7 @@ const EPIDEMIC: &[WrittenStep] = &[
 
 fn spreads_one_update(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let settings = Settings::read(&scenario.settings, &scenario.cast);
+    let settings = Settings::read(&scenario.settings, &scenario.membership);
     scenario.script.is_empty()
         && settings.spread != Spread::Rumour
         && settings.updates == 1
@@ -56,7 +57,7 @@ fn spreads_one_update(world: &dyn World) -> bool {
 
 /// Whether a node's state changes.
 const fn is_news(event: &Event) -> bool {
-    matches!(event.what, EventKind::Claimed(_))
+    matches!(event.kind, EventKind::Claimed(_))
 }
 
 /// When each node got the update, if it did.

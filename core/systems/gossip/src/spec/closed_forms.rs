@@ -19,7 +19,7 @@ const MAX_EXACT: u16 = 256;
 
 /// The settings, if there is one update and no fault, and every call ends within its round.
 fn regular(scenario: &Scenario) -> Option<Settings> {
-    let settings = Settings::read(&scenario.settings, &scenario.cast);
+    let settings = Settings::read(&scenario.settings, &scenario.membership);
     let round_trip = scenario.latency.upper_bound()?.times(2);
     (settings.updates == 1 && scenario.script.is_empty() && settings.period? > round_trip)
         .then_some(settings)

@@ -69,7 +69,7 @@ impl Checker for Convergence {
             && let Some((other, theirs)) = self.diverged_from(state)
         {
             let nodes = [other, context.node];
-            let [by, node] = nodes.map(|it| context.cast.name(it));
+            let [by, node] = nodes.map(|it| context.membership.name(it));
             let [some, last] = [theirs, state].map(|it| it.value.to_string());
             self.has_diverged = true;
             let says = t!(
@@ -85,10 +85,10 @@ impl Checker for Convergence {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: true,
-            breaks: Vec::new(),
+            checked: true,
+            violations: Vec::new(),
         })
     }
 }

@@ -46,7 +46,7 @@ pub(crate) struct Delivery {
 
 impl Delivery {
     pub(super) fn new(scenario: &Scenario) -> Self {
-        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        let settings = Settings::read(&scenario.settings, &scenario.membership);
         let (period, rounds) = (
             settings.period.unwrap_or(Span::ZERO),
             settings.rounds_to_deliver(),
@@ -118,7 +118,7 @@ impl Delivery {
         let id = live.iter().find_map(|it| state(it).missing_from(fullest))?;
         let lacking = live.iter().copied().filter(|it| !state(it).has_seen(id));
         let named: Vec<NodeId> = lacking.clone().take(1).collect();
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .nodes("who", &named)
             .text("id", id.to_string())
             .number("count", (live.len() - lacking.count()) as u64)
@@ -170,7 +170,7 @@ impl Checker for Delivery {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.deadline.changed(change);
-        self.has_active_fault = !change.quiet;
+        self.has_active_fault = !change.fault_free;
     }
 
     fn observe(&mut self, status: &RunStatus) {
@@ -178,7 +178,7 @@ impl Checker for Delivery {
         self.is_drained = status.is_drained;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.has_lost_update = false;
         let Some(period) = self.settings.period.filter(|_| self.deadline.is_over) else {
             return Some(Evaluation::default());
@@ -193,12 +193,12 @@ impl Checker for Delivery {
         let is_delivered = self.updates > 0 && undelivered.is_none();
         self.has_lost_update =
             is_delivered && self.live_states().all(|it| it.seen.len() < self.updates);
-        let judged = self.updates > 0
+        let checked = self.updates > 0
             && !self.has_lost_update
             && (is_delivered || has_died_out || is_due && is_conclusive);
         Some(Evaluation {
-            judged,
-            breaks: Vec::from_iter(undelivered.filter(|_| judged)),
+            checked,
+            violations: Vec::from_iter(undelivered.filter(|_| checked)),
         })
     }
 

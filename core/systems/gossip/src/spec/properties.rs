@@ -21,7 +21,7 @@ const STRONG_CONVERGENCE: Property = Property::builder("strong-convergence")
     .source(SHAPIRO_CRDT)
     .severity(8)
     .guarantee(
-        |faults| match Settings::read(&faults.settings, &faults.cast).data_type {
+        |faults| match Settings::read(&faults.settings, &faults.membership).data_type {
             DataType::NaiveSet => Guarantee::Never(
                 t!("In a plain set, adding and removing an element do not commute.").into(),
             ),
@@ -64,14 +64,14 @@ fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
 }
 
 fn delivery_guarantee(faults: &FaultAssumptions) -> Guarantee {
-    let settings = Settings::read(&faults.settings, &faults.cast);
+    let settings = Settings::read(&faults.settings, &faults.membership);
     if settings.spread == Spread::Rumour {
         Guarantee::Never(t!("A rumour can die out before it has reached every node.").into())
     } else if settings.period.is_none() {
         Guarantee::Never(t!("Periodic gossip is off.").into())
-    } else if faults.may_have(FaultEffect::Ongoing) || faults.adrift > 0 {
+    } else if faults.may_have(FaultEffect::Ongoing) || faults.faulty_clocks > 0 {
         Guarantee::NotNow(t!("A fault that has not ended may keep updates from some nodes.").into())
-    } else if 2 * faults.gone >= settings.nodes.into() {
+    } else if 2 * faults.down >= settings.nodes.into() {
         Guarantee::NotNow(
             t!("Most calls go to crashed nodes, so delivery may take longer than the run.").into(),
         )

@@ -51,7 +51,7 @@ pub(crate) struct Conformance<S> {
 
 impl<S: Specification> Conformance<S> {
     pub(super) fn new(scenario: &Scenario) -> Self {
-        let settings = Settings::read(&scenario.settings, &scenario.cast);
+        let settings = Settings::read(&scenario.settings, &scenario.membership);
         let data_type = settings.data_type;
         Self {
             data_type,
@@ -86,16 +86,16 @@ impl<S: Specification> Checker for Conformance<S> {
     fn claim(&mut self, _: &Claim, context: &mut CheckContext<'_>) {
         if let Some(values) = &self.errors[context.node.index()] {
             let [value, right] = values.each_ref().map(Value::to_string);
-            let says = S::describe(&context.cast.name(context.node), &value, &right);
+            let says = S::describe(&context.membership.name(context.node), &value, &right);
             let found = witness(context.now, &[context.node], &[&value, &right], says);
             context.breaks.push(found);
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.specification.is_some(),
-            breaks: Vec::new(),
+            checked: self.specification.is_some(),
+            violations: Vec::new(),
         })
     }
 

@@ -159,7 +159,7 @@ fn draw_conflicts(world: &dyn World, nodes: &[Node], picture: &mut Illustration)
         picture
             .shapes
             .push(Shape::Conflict(pair[0], pair[1], label));
-        let [by, node] = pair.map(|it| world.scenario().cast.name(it));
+        let [by, node] = pair.map(|it| world.scenario().membership.name(it));
         let sentence = t!(
             "The values of {by} and {node} differ, although they have seen the same updates.",
             by,

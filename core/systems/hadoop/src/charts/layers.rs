@@ -35,7 +35,7 @@ const PARTS: &[Key] = &[
 ];
 
 fn layers(world: &dyn World) -> Plot {
-    let (membership, network) = (&world.scenario().cast, Connectivity::of(world));
+    let (membership, network) = (&world.scenario().membership, Connectivity::of(world));
     let machines = Vec::from_iter((0..membership.servers()).map(NodeId));
     let drawn = &machines[..machines.len().min(MAX_MACHINES.into())];
     let is_up = |node: &NodeId| world.node_status(*node).up;
@@ -79,5 +79,8 @@ fn layers(world: &dyn World) -> Plot {
         rows: rows.into(),
         columns: columns.collect(),
     });
-    Plot { says, shape }
+    Plot {
+        caption: says,
+        shape,
+    }
 }

@@ -15,9 +15,9 @@ use quorumscope_engine::world::World;
 pub(super) const BACKUPS: Chart = Chart::new(
     "backups",
     Source::Sweep(Sweep {
-        turn: None,
+        adjustable: None,
         runs,
-        enough: all_jobs_done,
+        can_stop: all_jobs_done,
         measure,
         plot,
     }),
@@ -55,7 +55,7 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 fn all_jobs_done(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let per_client = scenario.workload.number("requests").unwrap_or(0);
-    let answered = issued_requests(world).filter(|request| request.answered.is_some());
+    let answered = issued_requests(world).filter(|request| request.response.is_some());
     answered.count() as i64 >= per_client * i64::from(scenario.clients())
 }
 
@@ -70,15 +70,15 @@ fn plot(_: &Scenario, _: &[Scenario], samples: &[f64]) -> Plot {
     let times_of =
         |policy: usize| -> Vec<f64> { samples.iter().skip(policy).step_by(2).copied().collect() };
     let (without, with) = (times_of(0), times_of(1));
-    let curve = |name, look, times: &[f64]| Curve {
-        key: Key { name, look },
+    let curve = |name, style, times: &[f64]| Curve {
+        key: Key { name, style },
         stroke: Stroke::Steps,
         points: cdf(times),
     };
     Plot {
-        says: description(&without, &with),
+        caption: description(&without, &with),
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: "job completion time",
                 unit: Unit::Ms,

@@ -55,7 +55,7 @@ impl DataNode {
             local => {
                 let at = self.context.id();
                 if local.is_some() {
-                    out.send(namenode, Msg::BadCopy { block, at });
+                    out.send(namenode, Msg::ReportBadBlocks { block, at });
                 }
                 self.read_next_replica(index, now, out);
             }
@@ -64,7 +64,7 @@ impl DataNode {
 
     /// The other holders, in descending order of distance and then of node ID [8].
     fn by_distance(&self, holders: &Nodes) -> Vec<NodeId> {
-        let datanodes = self.context.cast.nodes_of(super::super::DATANODES);
+        let datanodes = self.context.membership.nodes_of(super::super::DATANODES);
         let racks = self.context.settings.racks;
         let rack = |node: NodeId| rack(node.0 - datanodes.start, datanodes.len() as u32, racks);
         let own_rack = rack(self.context.id());
@@ -127,7 +127,7 @@ impl DataNode {
                 self.start_counting(index, from, Rc::clone(content), out);
             } else {
                 let namenode = self.maps[index].namenode;
-                out.send(namenode, Msg::BadCopy { block, at: from });
+                out.send(namenode, Msg::ReportBadBlocks { block, at: from });
                 self.read_next_replica(index, now, out);
             }
         }

@@ -78,9 +78,9 @@ impl DataNode {
             let msg = Msg::Block {
                 block,
                 nodes: Rc::clone(nodes),
-                place: index + 1,
+                pipeline_index: index + 1,
                 content: Rc::clone(content),
-                answered: true,
+                needs_ack: true,
             };
             out.send(*next, msg);
             let downstream = nodes.len() - usize::from(index) - 1;
@@ -160,9 +160,9 @@ impl DataNode {
                 Msg::Block {
                     block,
                     nodes: [to].into(),
-                    place: 0,
+                    pipeline_index: 0,
                     content: Rc::clone(content),
-                    answered: false,
+                    needs_ack: false,
                 },
             );
         }

@@ -133,7 +133,7 @@ impl DataNode {
         let attempt = reduce.attempt;
         reduce.sums.add(words);
         reduce.missing.remove(&map.into());
-        out.note(Annotation::Took(attempt.to_task(), map));
+        out.note(Annotation::Fetched(attempt.to_task(), map));
         self.record(|node| Read {
             attempt,
             map,
@@ -320,11 +320,11 @@ impl DataNode {
         let attempt = reduce.attempt;
         out.send(
             reduce.namenode,
-            Msg::Allocate {
+            Msg::AddBlock {
                 file: File::Output(attempt),
-                place: 0,
-                turn: 1,
-                without: [].into(),
+                block_index: 0,
+                attempt: 1,
+                excluded: [].into(),
             },
         );
         self.set_reduce_timeout(index, now, Some(self.context.settings.ack));

@@ -161,13 +161,7 @@ impl NameNode {
     ) {
         for block in self.datanodes.overdue_deletes(from, blocks) {
             let sequence = self.deduplicator.next(from);
-            out.send(
-                from,
-                Msg::Delete {
-                    block,
-                    line: sequence,
-                },
-            );
+            out.send(from, Msg::Delete { block, sequence });
         }
         let (mut added, dropped) = self.datanodes.diff_blocks(from, blocks);
         // Only here does a standby learn of replicas that the active NameNode had deleted.

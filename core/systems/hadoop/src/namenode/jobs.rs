@@ -152,10 +152,9 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         match *msg {
-            Msg::Submit {
-                op,
-                turn: submission,
-            } => self.submit(from, (operation_id(op), submission), moment, out),
+            Msg::Submit { op, submission } => {
+                self.submit(from, (operation_id(op), submission), moment, out)
+            }
             Msg::MapDone { attempt } => self.on_attempt_done(from, attempt, 0, moment, out),
             Msg::ReduceDone { attempt, block } => {
                 self.on_attempt_done(from, attempt, block, moment, out);
@@ -179,7 +178,7 @@ impl NameNode {
         out: &mut Out<Hadoop>,
     ) {
         if self.namespace.result(op_id).is_some() {
-            return self.respond(from, Msg::Finished { course: op_id }, out);
+            return self.respond(from, Msg::Finished { op_id }, out);
         }
         if !self.close(op_id, moment, out) {
             return;
@@ -190,7 +189,7 @@ impl NameNode {
         if self
             .jobs
             .iter()
-            .any(|job_state| job_state.id.course == op_id)
+            .any(|job_state| job_state.id.op_id == op_id)
         {
             return;
         }
@@ -198,10 +197,7 @@ impl NameNode {
         out.because(rules::SPLIT, operation_label(op_id));
         let maps = input.len() as u32;
         self.jobs.push(JobState {
-            id: Job {
-                course: op_id,
-                turn: submission,
-            },
+            id: Job { op_id, submission },
             client: from,
             sources: vec![PENDING; input.len()].into(),
             input,
@@ -295,7 +291,7 @@ impl NameNode {
     ) -> bool {
         let runs = self.is_running(datanode, attempt);
         // The heartbeat may be older than the attempt's or the job's completion.
-        let job_finished = self.namespace.result(attempt.job.course).is_some();
+        let job_finished = self.namespace.result(attempt.job.op_id).is_some();
         let Some(task) = self
             .job_mut(attempt.job)
             .and_then(|job_state| job_state.task(attempt))
@@ -387,7 +383,7 @@ impl NameNode {
         for run in reducing {
             out.send(
                 run.datanode,
-                Msg::Moved {
+                Msg::OutputLocation {
                     job: attempt.job,
                     map: attempt.task,
                     to: at,
@@ -404,7 +400,7 @@ impl NameNode {
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
-        let (op_id, task) = (attempt.job.course, attempt.task + 1);
+        let (op_id, task) = (attempt.job.op_id, attempt.task + 1);
         let label = output_label(block, task, job_digest(attempt.job));
         claim_stage(stages::COMMITTED, label, out);
         let Some(index) = self
@@ -425,7 +421,7 @@ impl NameNode {
         let blocks = blocks.filter_map(|task| Some(task.done?.block)).collect();
         out.because(rules::FINISH, operation_label(op_id));
         self.log_edit(Change::Finish(op_id, blocks), moment, out);
-        self.respond(job_state.client, Msg::Finished { course: op_id }, out);
+        self.respond(job_state.client, Msg::Finished { op_id }, out);
     }
 
     /// Discards a duplicate attempt and its output [25].
@@ -509,7 +505,7 @@ impl NameNode {
         };
         if done.datanode != source {
             let (job, to) = (attempt.job, done.datanode);
-            return out.send(from, Msg::Moved { job, map, to });
+            return out.send(from, Msg::OutputLocation { job, map, to });
         }
         task.fetch_failures += 1;
         if task.fetch_failures >= MAX_FETCH_FAILURES {

@@ -47,7 +47,10 @@ pub(in super::super) struct Journal {
 
 impl Journal {
     pub(super) fn new(context: &NodeContext) -> Self {
-        let first = context.cast.nodes_of(NAMENODES).contains(&context.id().0);
+        let first = context
+            .membership
+            .nodes_of(NAMENODES)
+            .contains(&context.id().0);
         Self {
             edit_log: if first {
                 EditLog::first()
@@ -68,15 +71,15 @@ impl Journal {
     /// Adds the recipients of its edits: the other NameNode, and any JournalNodes.
     fn with_peers(mut self, context: &NodeContext) -> Self {
         let namenodes = context
-            .cast
+            .membership
             .nodes_of(NAMENODES)
-            .chain(context.cast.nodes_of(STANDBYS));
+            .chain(context.membership.nodes_of(STANDBYS));
         let others = namenodes.filter(|node| *node != context.id().0);
         let journals = match self.standby {
             Standby::Quorum => JOURNALS,
             _ => 0,
         };
-        let journals = context.cast.nodes_of(DATANODES).take(journals.into());
+        let journals = context.membership.nodes_of(DATANODES).take(journals.into());
         let peer = |node, journal| Peer {
             node: NodeId(node),
             is_journal: journal,
@@ -197,7 +200,7 @@ impl Journal {
 
     /// Sends a response, and reports an allocation of this epoch to the checker.
     fn send_response(&self, to: NodeId, msg: Msg, out: &mut Out<Hadoop>) {
-        if let Msg::Placed { block, .. } = msg
+        if let Msg::AddBlockReply { block, .. } = msg
             && self.edit_log.allocated_in_epoch(block)
         {
             claim_stage(
@@ -259,7 +262,7 @@ impl NameNode {
             self.journal.rewind_to_acked();
             self.journal.send_edits(true, out);
         }
-        out.set_timer(Timer::Beat, Span(self.context.settings.failover.0 / 4));
+        out.set_timer(Timer::Heartbeat, Span(self.context.settings.failover.0 / 4));
     }
 
     pub(super) fn reset_failover_timer(&mut self, now: i64) {
@@ -270,7 +273,7 @@ impl NameNode {
         // first.
         let first = self
             .context
-            .cast
+            .membership
             .nodes_of(NAMENODES)
             .contains(&self.context.id().0);
         let timeout = self.context.settings.failover.times(1 + u64::from(first));
@@ -304,14 +307,14 @@ impl NameNode {
                     out.send(from, ack);
                 }
             }
-            Msg::Edited { epoch, have: acked } => {
+            Msg::EditAck { epoch, have: acked } => {
                 self.journal.highest_epoch = self.journal.highest_epoch.max(*epoch);
                 if self.is_active() && self.journal.on_edit_ack(from, (*epoch, *acked), out) {
                     out.because(rules::STEP_DOWN, epoch_label(*epoch));
                     self.become_standby(now);
                 }
             }
-            Msg::Promised { epoch, log } => {
+            Msg::NewEpochReply { epoch, log } => {
                 // Edits of a newer epoch may have overtaken the promises.
                 let current =
                     *epoch == self.journal.highest_epoch && *epoch >= self.journal.epoch();
@@ -352,7 +355,7 @@ impl NameNode {
         if self.context.settings.standby == Standby::Quorum {
             self.journal.promises.clear();
             let journals = self.journal.peers.iter().filter(|peer| peer.is_journal);
-            journals.for_each(|peer| out.send(peer.node, Msg::Epoch { epoch }));
+            journals.for_each(|peer| out.send(peer.node, Msg::NewEpoch { epoch }));
             return self.reset_failover_timer(now);
         }
         self.become_active(epoch, moment, out);

@@ -42,7 +42,7 @@ impl Namespace {
         let mut outputs = Vec::new();
         for Entry { change, .. } in log.iter() {
             namespace.apply(change);
-            if let Change::Place {
+            if let Change::AddBlock {
                 file: File::Output(_),
                 block,
                 ..
@@ -63,10 +63,10 @@ impl Namespace {
     /// Applies an edit, and returns the blocks whose state changed.
     pub(in super::super) fn apply(&mut self, edit: &Change) -> Vec<Block> {
         match edit {
-            Change::Place {
+            Change::AddBlock {
                 file,
-                place: index,
-                turn: attempt,
+                block_index: index,
+                attempt,
                 block,
             } => self.add_block(*file, *index as usize, (*block, *attempt)),
             Change::Close(op_id) => {

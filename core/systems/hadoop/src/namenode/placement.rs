@@ -33,7 +33,7 @@ impl NameNode {
                 break;
             }
             let next = match self.context.settings.placement {
-                Placement::InTurn => {
+                Placement::RoundRobin => {
                     let from = chosen.last().map_or(place % count.max(1), |last| {
                         u32::from(last.0 - self.first_datanode().0) + 1
                     });
@@ -162,7 +162,7 @@ impl NameNode {
             .collect();
         let candidates = self.datanodes.live_nodes();
         let to = match self.context.settings.placement {
-            Placement::InTurn => {
+            Placement::RoundRobin => {
                 let highest = holders.iter().max()?;
                 let from = u32::from(highest.0 - self.first_datanode().0) + 1;
                 self.round_robin(from, &candidates.without(&holders))
@@ -238,13 +238,7 @@ impl NameNode {
         out.because(rules::TOO_MANY, block_label(block));
         self.datanodes.schedule_delete(node, block);
         let sequence = self.deduplicator.next(node);
-        out.send(
-            node,
-            Msg::Delete {
-                block,
-                line: sequence,
-            },
-        );
+        out.send(node, Msg::Delete { block, sequence });
     }
 
     /// Handles a corrupt replica: it is replaced, and then deleted [8].
@@ -301,6 +295,11 @@ impl NameNode {
     }
 
     fn first_datanode(&self) -> NodeId {
-        NodeId(self.context.cast.nodes_of(super::super::DATANODES).start)
+        NodeId(
+            self.context
+                .membership
+                .nodes_of(super::super::DATANODES)
+                .start,
+        )
     }
 }

@@ -56,7 +56,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
         })
         .passage(130),
         WrittenStep::at(Trigger::Rule("map"), |Moment { world, .. }| {
-            let datanodes = u64::from(world.scenario().cast.count(DATANODES));
+            let datanodes = u64::from(world.scenario().membership.count(DATANODES));
             Some(match datanodes.min(blocks(world.scenario())) {
                 1 => t!("Map: one DataNode counts the words of every block.").into(),
                 n => t!(
@@ -88,19 +88,21 @@ pub(crate) const ALL: &[Demo] = &[Demo {
 
 /// For how long the job occupies the DataNodes together, busy or not.
 const MACHINE_TIME: Metric = Metric::new("machine_ms", Unit::Ms, |world| {
-    Some((FINISHED.measure)(world)? * f64::from(world.scenario().cast.count(DATANODES)))
+    Some((FINISHED.measure)(world)? * f64::from(world.scenario().membership.count(DATANODES)))
 })
 .title("Machine time")
 .description("");
 
 fn blocks(scenario: &Scenario) -> u64 {
-    settings(&scenario.settings, &scenario.cast).blocks.into()
+    settings(&scenario.settings, &scenario.membership)
+        .blocks
+        .into()
 }
 
 /// A single DataNode has no other to take over its tasks, or to be faster.
 fn four_datanodes(scenario: &Scenario) -> Option<Scenario> {
-    let is_single = scenario.cast.count(DATANODES) == 1;
-    is_single.then(|| resized(scenario, scenario.cast.with(DATANODES, 4), &[]).0)
+    let is_single = scenario.membership.count(DATANODES) == 1;
+    is_single.then(|| resized(scenario, scenario.membership.with(DATANODES, 4), &[]).0)
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
@@ -115,7 +117,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         // The time includes that before the repair.
         return None;
     }
-    let (n, blocks) = (scenario.cast.count(DATANODES), blocks(scenario));
+    let (n, blocks) = (scenario.membership.count(DATANODES), blocks(scenario));
     Some(match u64::from(n) > blocks {
         true => t!(
             "The job takes {time}: {n} DataNodes have only {blocks:one block|# blocks} to share",

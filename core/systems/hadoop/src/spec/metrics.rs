@@ -99,7 +99,7 @@ counted!(
 );
 
 pub(crate) const COPIES: Metric = Metric::new("copies", Unit::Count, |world| {
-    let datanodes = world.scenario().cast.nodes_of(DATANODES);
+    let datanodes = world.scenario().membership.nodes_of(DATANODES);
     Some(sum_of(world, datanodes, "blocks"))
 })
 .title("Replicas on disk")
@@ -107,7 +107,7 @@ pub(crate) const COPIES: Metric = Metric::new("copies", Unit::Count, |world| {
 
 /// The NameNode and its standby.
 fn namenodes(world: &dyn World) -> Range<u16> {
-    0..world.scenario().cast.nodes_of(STANDBYS).end
+    0..world.scenario().membership.nodes_of(STANDBYS).end
 }
 
 /// The sum of a named counter over `nodes`.
@@ -118,7 +118,7 @@ fn sum_of(world: &dyn World, nodes: Range<u16>, name: &str) -> f64 {
 
 /// The mean of a duration that clients report, in milliseconds.
 fn mean_of(world: &dyn World, name: &str) -> Option<f64> {
-    let membership = world.scenario().cast;
+    let membership = world.scenario().membership;
     let clients = membership.servers()..membership.total();
     let values: Vec<f64> = clients
         .filter_map(|node| fact(world, NodeId(node), name))

@@ -14,7 +14,9 @@ use quorumscope_engine::t;
 
 /// Guaranteed unless fencing is missing, a NameNode lost edits or a node is Byzantine.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    if settings::read(&assumptions.settings, &assumptions.cast).standby == settings::Standby::Pair {
+    if settings::read(&assumptions.settings, &assumptions.membership).standby
+        == settings::Standby::Pair
+    {
         return Guarantee::Never(
             t!(
                 "The standby takes over on a timeout alone, without fencing: a link failure between the \
@@ -23,11 +25,11 @@ fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             .into(),
         );
     }
-    let is_namenode = |node: &NodeId| assumptions.cast.role_index(*node) != DATANODES;
-    if assumptions.forgot.iter().any(is_namenode) {
+    let is_namenode = |node: &NodeId| assumptions.membership.role_index(*node) != DATANODES;
+    if assumptions.state_loss_nodes.iter().any(is_namenode) {
         return Guarantee::NotNow(t!("A NameNode has restarted without its latest edits.").into());
     }
-    match assumptions.liars {
+    match assumptions.active_byzantine {
         0 => Guarantee::Promised,
         _ => Guarantee::NotNow(
             t!("Hadoop nodes trust each other: Byzantine faults are not tolerated.").into(),

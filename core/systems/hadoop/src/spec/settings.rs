@@ -22,8 +22,7 @@ pub enum Placement {
     /// Uniformly random DataNodes.
     Random,
     /// Round robin.
-    #[doc(alias = "RoundRobin")]
-    InTurn,
+    RoundRobin,
 }
 
 /// The policy for speculative execution [26].
@@ -350,7 +349,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         },
         placement: match args.name("placement") {
             Some("random") => Placement::Random,
-            Some("in-turn") => Placement::InTurn,
+            Some("in-turn") => Placement::RoundRobin,
             _ => Placement::RackAware,
         },
         racks: count("racks"),

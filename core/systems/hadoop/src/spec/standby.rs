@@ -9,7 +9,9 @@ pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
     if edited == "standby"
         && let Some(kind) = scenario.settings.name(edited)
     {
-        let membership = scenario.cast.with(STANDBYS, u16::from(kind != "none"));
+        let membership = scenario
+            .membership
+            .with(STANDBYS, u16::from(kind != "none"));
         *scenario = resized(scenario, membership, &[]).0;
     }
 }

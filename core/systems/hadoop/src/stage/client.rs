@@ -50,7 +50,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
 /// client.
 pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut shared = run.world.default_shared_card(nodes);
-    let busy = |node: &&NodeId| run.world.sketch(**node).waiting > 0;
+    let busy = |node: &&NodeId| run.world.summary(**node).waiting > 0;
     if let Some(&node) = nodes.iter().find(busy).or(nodes.first())
         && let Hadoop::Client(client) = run.node(node)
     {

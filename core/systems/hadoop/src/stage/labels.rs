@@ -15,9 +15,7 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
     }
     match msg {
         Msg::Block {
-            block,
-            answered: needs_ack,
-            ..
+            block, needs_ack, ..
         } => {
             let text = match needs_ack {
                 true => t!("block {block}", block),
@@ -28,7 +26,7 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
                 ..with_short(text, block_name(*block))
             }
         }
-        Msg::Placed { block, nodes, .. } => {
+        Msg::AddBlockReply { block, nodes, .. } => {
             let (block, mut names) = (block_name(*block), Vec::new());
             names.extend(nodes.iter().map(|node| run.membership().short(*node)));
             with_short(format!("{block} → {}", names.join(", ")), block)
@@ -67,15 +65,15 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
             with_short(counts_text(&content.tally()).full, block_name(*block))
         }
         Msg::Data { block, .. } => with_short(t!("block {block}", block), block_name(*block)),
-        Msg::Read { block } | Msg::Delete { block, .. } | Msg::BadCopy { block, .. } => {
+        Msg::Read { block } | Msg::Delete { block, .. } | Msg::ReportBadBlocks { block, .. } => {
             with_short(format!("{} {}", kind.full, block_name(*block)), kind.full)
         }
         Msg::Ack { block } => MessageLabel::faint(format!("{} {}", kind.full, block_name(*block))),
-        Msg::Received { block, .. } => {
+        Msg::BlockReceived { block, .. } => {
             MessageLabel::faint(t!("has {block}", block = block_name(*block)))
         }
-        Msg::Epoch { epoch } => with_short(format!("{} {epoch}", kind.full), kind.full),
-        Msg::Heartbeat { .. } | Msg::Edit { .. } | Msg::Edited { .. } => MessageLabel::faint(kind),
+        Msg::NewEpoch { epoch } => with_short(format!("{} {epoch}", kind.full), kind.full),
+        Msg::Heartbeat { .. } | Msg::Edit { .. } | Msg::EditAck { .. } => MessageLabel::faint(kind),
         _ => MessageLabel::new(kind),
     }
 }

@@ -154,7 +154,7 @@ fn stored_blocks(run: &Run<'_>, op: Op, input: &[WordCounts]) -> Vec<Option<name
     }
     let on_disk = |counts: &WordCounts| {
         run.nodes.iter().find_map(|node| match node {
-            Hadoop::Worker(datanode) if op.number == 1 => datanode
+            Hadoop::DataNode(datanode) if op.number == 1 => datanode
                 .disk
                 .iter()
                 .find_map(|(block, content)| (content.tally() == *counts).then_some(*block)),
@@ -178,7 +178,7 @@ fn master(run: &Run<'_>, namenode: &NameNode) -> Text {
 
 fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worker {
     let (mut worker, settings) = (Worker::default(), settings(run));
-    if let Hadoop::Worker(datanode) = run.node(node) {
+    if let Hadoop::DataNode(datanode) = run.node(node) {
         worker.replicas = Vec::from_iter(stored.iter().enumerate().filter_map(|(index, block)| {
             let mut replica = Replica::default();
             (replica.block, replica.is_corrupted) =

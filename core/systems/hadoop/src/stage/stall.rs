@@ -139,7 +139,7 @@ fn missing_block(namenode: &NameNode, job: &Workflow) -> Option<Block> {
     let job_state = namenode
         .jobs
         .iter()
-        .find(|job_state| job_state.id.course == op_id)?;
+        .find(|job_state| job_state.id.op_id == op_id)?;
     let pending = || job_state.phases[0].pending.iter().take(MAX_ITEMS);
     let blocks = || pending().map(|task| job_state.input[task as usize]);
     blocks()
@@ -153,7 +153,7 @@ fn corrupted_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Option
     // A report proves nothing: the block may have been corrupted on its way to the reader.
     let has_intact_replica = |block: Block| {
         run.nodes.iter().any(|node| match node {
-            Hadoop::Worker(datanode) => datanode
+            Hadoop::DataNode(datanode) => datanode
                 .disk
                 .get(block)
                 .is_some_and(|content| content.is_intact()),
@@ -182,7 +182,7 @@ fn awaited_datanode(run: &Run<'_>, namenode: NodeId, state: &NameNode) -> Option
 
 /// How many reduces of a DataNode miss only map outputs that they cannot fetch.
 fn blocked_reduces(run: &Run<'_>, node: NodeId) -> usize {
-    let Hadoop::Worker(datanode) = run.node(node) else {
+    let Hadoop::DataNode(datanode) = run.node(node) else {
         return 0;
     };
     let blocked = datanode.reduces.iter().filter(|reduce| {

@@ -13,8 +13,8 @@ use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
     match run.node(node) {
-        Hadoop::Master(namenode) => namenode_state(namenode),
-        Hadoop::Worker(datanode) => datanode_state(node, datanode),
+        Hadoop::NameNode(namenode) => namenode_state(namenode),
+        Hadoop::DataNode(datanode) => datanode_state(node, datanode),
         Hadoop::Client(state) => client(state),
     }
 }
@@ -76,7 +76,7 @@ fn datanode_state(node: NodeId, datanode: &DataNode) -> Value {
         .disk
         .iter()
         .filter(|(_, content)| !content.is_intact());
-    let all = datanode.context.cast.nodes_of(DATANODES);
+    let all = datanode.context.membership.nodes_of(DATANODES);
     object!({
         "rack": rack(node.0 - all.start, all.len() as u32, datanode.context.settings.racks) + 1,
         "blocks": blocks.collect::<Vec<_>>(),

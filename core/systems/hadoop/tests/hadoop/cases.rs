@@ -20,10 +20,11 @@ pub(super) fn state(world: &dyn World, node: u16) -> Value {
 pub(super) fn shuffle_overlaps_maps(world: &dyn World) -> bool {
     let last_map = rule_times(world, "mapped").into_iter().fold(0.0, f64::max);
     let mut history = world.history().iter();
-    history.any(|entry| matches!(entry.deed, Annotation::Took(..)) && entry.at.ms() < last_map)
-        && rule_times(world, "shuffled")
-            .iter()
-            .all(|at| *at >= last_map)
+    history.any(|entry| {
+        matches!(entry.annotation, Annotation::Fetched(..)) && entry.at.ms() < last_map
+    }) && rule_times(world, "shuffled")
+        .iter()
+        .all(|at| *at >= last_map)
 }
 
 fn crash(at: u32, node: u16) -> Value {

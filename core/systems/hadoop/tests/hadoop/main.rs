@@ -42,7 +42,7 @@ fn recorded(fields: &Value) -> Box<dyn World> {
 fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     let events = world.event_log().events.iter();
     let matching = events
-        .filter(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name));
+        .filter(|event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == name));
     matching.map(|event| event.at.ms()).collect()
 }
 

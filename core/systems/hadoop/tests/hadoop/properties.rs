@@ -17,7 +17,7 @@ fn guarantee(world: &dyn World, name: &str) -> Guarantee {
     let assumptions = FaultAssumptions::of(world);
     let mut states = world.properties().iter();
     let state = states.find(|state| state.promise.name == name);
-    (state.expect(name).promise.given)(&assumptions)
+    (state.expect(name).promise.guarantee)(&assumptions)
 }
 
 fn runner(cases: u32) -> TestRunner {
@@ -33,7 +33,7 @@ fn runner(cases: u32) -> TestRunner {
 fn guaranteed_properties_hold() {
     // Few jobs of arbitrary size finish; the next test ensures that each property gets checked.
     let all: Vec<&str> = hadoop::SPEC
-        .promises
+        .properties
         .iter()
         .map(|property| property.name)
         .collect();

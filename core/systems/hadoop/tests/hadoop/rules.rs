@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 
 /// The blocks that a DataNode stores.
 fn blocks(world: &dyn World, node: u16) -> Vec<u64> {
-    let details = world.portrait(NodeId(node));
+    let details = world.details(NodeId(node));
     details.log.iter().map(|cell| cell.slot).collect()
 }
 
 /// The DataNodes that store a block.
 fn holders(world: &dyn World, block: u64) -> Vec<u16> {
-    let workers = world.scenario().cast.nodes_of(2);
+    let workers = world.scenario().membership.nodes_of(2);
     workers
         .filter(|node| blocks(world, *node).contains(&block))
         .collect()
@@ -167,7 +167,7 @@ fn a_standby_takes_over_with_the_file_metadata() {
             "script": script }),
         );
         assert_eq!(metric(&*world, "answered"), 1.0, "{standby}");
-        assert!(world.sketch(NodeId(1)).leads);
+        assert!(world.summary(NodeId(1)).leads);
     }
 }
 

@@ -52,7 +52,7 @@ fn a_datanode_card_matches_the_blocks_and_task_in_its_details() {
     for preset in ["worker-dies-mapping", "straggler-backed-up", "bad-block"] {
         sample_run(preset, |world| {
             for node in 1..=4 {
-                let details = world.portrait(NodeId(node));
+                let details = world.details(NodeId(node));
                 let stored = details.log.iter().filter_map(|cell| {
                     Some((
                         format!("b{}", cell.slot),
@@ -106,7 +106,7 @@ fn the_task_list_and_the_figures_are_the_view_of_the_namenode() {
         assert_eq!(figure(world, "map tasks done"), format!("{maps} / 8"));
         assert_eq!(figure(world, "reduce tasks done"), format!("{reduces} / 2"));
         let running = count(0, Fill::Tentative) + count(1, Fill::Tentative);
-        assert_eq!(running, world.portrait(NodeId(0)).waiting.len());
+        assert_eq!(running, world.details(NodeId(0)).waiting.len());
     });
     let mut max = 0;
     sample_run("worker-dies-mapping", |world| {
@@ -206,9 +206,9 @@ fn fifteen_words_stores_its_blocks_and_starts_its_maps_within_ten_seconds() {
     let world = at("fifteen-words", opening.speed.unwrap() as u64 * 10);
     assert_eq!(metric(world.as_ref(), "copies") as u32, 6);
     let history = world.history().iter();
-    let begun = history.filter(|entry| matches!(entry.deed, Annotation::Began(_)));
+    let begun = history.filter(|entry| matches!(entry.annotation, Annotation::Began(_)));
     assert_eq!(begun.count(), 3);
-    assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
+    assert!(at(opening.preset.unwrap(), opening.thumbnail_ms).in_flight_count() > 0);
 }
 
 #[test]

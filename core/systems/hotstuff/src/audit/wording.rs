@@ -54,7 +54,7 @@ pub(super) fn two_blocks(audit: &Audit<'_>, statements: &[&Statement]) -> String
     };
     t!(
         "{Who} signed two different {kind}s in view {view}: one for {first}, and one for {second}.",
-        who = audit.scenario().cast.name(first.signer),
+        who = audit.scenario().membership.name(first.signer),
         kind = audit.kind(first).title,
         view = first.view,
         first = block_phrase(first),
@@ -68,7 +68,7 @@ pub(super) fn broken_lock(audit: &Audit<'_>, statements: &[&Statement]) -> Strin
     };
     t!(
         "{Who} voted in view {view}, and so was locked on the block of view {lock}. In view {next} it voted for {block}: that parent is older than its lock.",
-        who = audit.scenario().cast.name(locking.signer),
+        who = audit.scenario().membership.name(locking.signer),
         view = locking.view,
         lock = implied_lock(locking).unwrap_or(0),
         next = later.view,

@@ -106,8 +106,10 @@ impl Reader {
         if let Some(vote) = voting::FIRST.cast(past, event) {
             self.contests.count(vote);
         }
-        match event.what {
-            EventKind::Because(rule, label) => self.read_rule(past, event.node, rule.name, label),
+        match event.kind {
+            EventKind::RuleApplied(rule, label) => {
+                self.read_rule(past, event.node, rule.name, label)
+            }
             EventKind::Claimed(Claim::Reached {
                 stage: CERTIFIED,
                 label,

@@ -38,7 +38,7 @@ pub(super) async fn explain(
     let mut commits = Vec::new();
     let past = replay(world, &mut |past, events| {
         for event in events.iter().filter(|it| witness.nodes.contains(&it.node)) {
-            if let EventKind::Claimed(Claim::Applied { label, .. }) = event.what
+            if let EventKind::Claimed(Claim::Applied { label, .. }) = event.kind
                 && label.sequence == witness.sequence
             {
                 commits.extend(commit(past, event.node, label.digest));

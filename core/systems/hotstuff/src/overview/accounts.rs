@@ -58,7 +58,7 @@ fn is_basic_without_faults(world: &dyn World) -> bool {
 fn fields(world: &dyn World) -> Option<Fields<'_>> {
     let scenario = world.scenario();
     let request = issued_requests(world).next()?;
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .number("quorum", scenario.votes().quorum)
         .text("request", batch_name(world, &[request.op], EMPTY));
     Some(fields)
@@ -75,12 +75,12 @@ fn phase(moment: Moment<'_>, kinds: &[&str], template: &str) -> Option<Step> {
 
 /// The first request is answered without a timeout, and its view has seven messages per follower.
 fn linear_cost(world: &dyn World) -> Option<Step> {
-    let (at, _) = issued_requests(world).next()?.answered?;
+    let (at, _) = issued_requests(world).next()?.response?;
     let mut count = 0;
     for event in &world.event_log().events {
         if let EventKind::Sent {
             kind, label, to, ..
-        } = &event.what
+        } = &event.kind
             && is_counted(*kind, label.view)
         {
             count += to.copies();

@@ -24,8 +24,8 @@ pub(crate) const ALL: &[Voting] = &[
 
 /// A collector's own vote is no message.
 fn with_own_vote(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option<Vote> {
-    match event.what {
-        EventKind::Because(rule, label) if rule.name == rules::SAFE_NODE.name => {
+    match event.kind {
+        EventKind::RuleApplied(rule, label) if rule.name == rules::SAFE_NODE.name => {
             let replica = world
                 .node_states::<Node>()?
                 .get(event.node.index())?

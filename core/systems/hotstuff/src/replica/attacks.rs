@@ -86,7 +86,7 @@ impl Replica {
         let depth = args.number(DEPTH).unwrap_or(2).unsigned_abs() as usize;
         self.attack = Attack {
             depth: (behaviour == FORK.name).then_some(depth),
-            splits_clients: args.flag(SPLIT_CLIENTS) && self.context.cast.clients() > 1,
+            splits_clients: args.flag(SPLIT_CLIENTS) && self.context.membership.clients() > 1,
             alters_requests: behaviour == INVALID_BLOCK.name,
             usurped: (behaviour == OUT_OF_TURN.name).then_some(0),
             ..Attack::default()

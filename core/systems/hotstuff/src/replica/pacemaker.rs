@@ -128,7 +128,10 @@ impl Replica {
         let (round, own) = (self.next_turn(), self.context.sender());
         if round > self.pacemaker.asked {
             self.pacemaker.asked = round;
-            out.claim(Claim::GaveUp { round, alone });
+            out.claim(Claim::RoundChangeRequested {
+                round,
+                timed_out: alone,
+            });
         }
         out.multicast(Msg::TimedOut(Rc::new(Timeout {
             view: round,

@@ -63,7 +63,7 @@ pub(crate) fn note_leaders(world: &dyn World, assumptions: &mut FaultAssumptions
         return;
     }
     let network = Connectivity::of(world);
-    let replicas = Vec::from_iter((0..assumptions.cast.servers()).map(NodeId));
+    let replicas = Vec::from_iter((0..assumptions.membership.servers()).map(NodeId));
     let works = |node| {
         let status = world.node_status(node);
         status.honest
@@ -84,8 +84,8 @@ pub(crate) fn note_leaders(world: &dyn World, assumptions: &mut FaultAssumptions
 fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool {
     let Quorums { n, quorum, .. } = assumptions.quorums;
     let has_crashed = |node: &u32| assumptions.may_have_crashed(|it| u32::from(it.0) == *node);
-    let restarted = ((0..n).filter(has_crashed).count() as u32).saturating_sub(assumptions.gone);
-    let faulty = (n - assumptions.together + restarted).min(n.saturating_sub(quorum));
+    let restarted = ((0..n).filter(has_crashed).count() as u32).saturating_sub(assumptions.down);
+    let faulty = (n - assumptions.largest_connected + restarted).min(n.saturating_sub(quorum));
     assumptions.has_spared_progress()
         || faulty == 0
         || (n - faulty).div_ceil(faulty) * settings.views_per_leader >= settings.views_to_commit()

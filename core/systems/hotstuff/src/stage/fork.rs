@@ -26,7 +26,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .filter(|it| candidates.contains(it))?;
         nodes[node.index()].replica()
     };
-    let (both, cast) = ([replica(1)?, replica(0)?], &world.scenario().cast);
+    let (both, membership) = ([replica(1)?, replica(0)?], &world.scenario().membership);
     // The branches may have parted earlier, with empty blocks.
     let differs = |index: &usize| {
         both[1]
@@ -54,7 +54,10 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
     let mut blocks = vec![shown(both[0].log.get(first)?.parent()?, String::new())];
     for (replica, is_aside) in both.into_iter().zip([false, true]) {
         for block in replica.log.since(first).take(LENGTH) {
-            let mut block = shown(block, t!("at {node}", node = cast.short(replica.id())));
+            let mut block = shown(
+                block,
+                t!("at {node}", node = membership.short(replica.id())),
+            );
             block.is_aside = is_aside;
             blocks.insert(blocks.partition_point(|it| it.view <= block.view), block);
         }
@@ -66,7 +69,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .rposition(|it| it.is_aside == is_aside);
         blocks[index].parent = earlier.or(Some(0));
     }
-    let (mut chain, [node, other]) = (Chain::default(), both.map(|it| cast.short(it.id())));
+    let (mut chain, [node, other]) = (Chain::default(), both.map(|it| membership.short(it.id())));
     chain.title = Text::from(t!(
         "Fork: {node} committed the upper branch, and {other} the lower one",
         node,

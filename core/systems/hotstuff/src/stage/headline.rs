@@ -45,7 +45,7 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
     let replicas = Vec::from_iter((0..membership.servers()).map(NodeId));
     let needed = foremost.context.quorums.quorum as usize;
     let mut clients = (membership.servers()..membership.total()).map(NodeId);
-    if !clients.any(|client| world.sketch(client).phase != "idle") {
+    if !clients.any(|client| world.summary(client).phase != "idle") {
         return None;
     }
     let answers = |node| Condition::of(world, node).takes_part();

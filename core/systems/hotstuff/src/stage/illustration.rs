@@ -31,15 +31,16 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
         replica,
         known: known_blocks(replica),
     };
-    let (mut chain, cast, id) = (Chain::default(), &world.scenario().cast, replica.id());
-    chain.title = Text::from(t!("Blocks known to {node}", node = cast.name(id)))
-        .or(t!("Blocks of {node}", node = cast.short(id)));
+    let (mut chain, membership, id) =
+        (Chain::default(), &world.scenario().membership, replica.id());
+    chain.title = Text::from(t!("Blocks known to {node}", node = membership.name(id)))
+        .or(t!("Blocks of {node}", node = membership.short(id)));
     (chain.node, chain.hub, chain.view) = (id, Some(replica.leader()), replica.view.into());
     (chain.blocks, chain.gap) = (tree.blocks(), t!("no block").into());
     chain.is_pipelined = replica.is_chained();
     chain.annotation = tree.refusal().or_else(|| tree.bracket());
     chain.note = tree.note(&chain.blocks);
-    chain.description = describe(&chain, &cast.name(id));
+    chain.description = describe(&chain, &membership.name(id));
     chain.fork = super::fork::among(world, candidates);
     Some(chain)
 }
@@ -223,17 +224,17 @@ impl Tree<'_> {
 
     /// Who collects which votes, or else who leads.
     fn note(&self, blocks: &[ChainBlock]) -> Text {
-        let (replica, cast) = (self.replica, &self.world.scenario().cast);
+        let (replica, membership) = (self.replica, &self.world.scenario().membership);
         let mut all = blocks.iter().rev().flat_map(|block| {
             let certificates = block.certificates.iter().rev();
             certificates.filter_map(|it| Some((block.view, it.progress?)))
         });
         let Some((view, (collector, held, needed))) = all.next() else {
-            let (node, view) = (cast.short(replica.leader()), replica.view);
-            let own = cast.short(replica.id());
+            let (node, view) = (membership.short(replica.leader()), replica.view);
+            let own = membership.short(replica.id());
             return t!("{own} is in view {view}; {node} leads", own, view, node).into();
         };
-        let node = cast.short(collector);
+        let node = membership.short(collector);
         let mut note = match held < needed {
             true => Text::from(t!(
                 "{node} collects the votes of view {view}: {held} of {needed}",

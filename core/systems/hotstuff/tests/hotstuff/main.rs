@@ -70,8 +70,8 @@ fn applications(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
         .event_log()
         .events
         .iter()
-        .filter_map(|it| match it.what {
-            EventKind::Because(rule, label) if rule.name == name => {
+        .filter_map(|it| match it.kind {
+            EventKind::RuleApplied(rule, label) if rule.name == name => {
                 Some((it.at.0 / 1000, it.node.0, label.view))
             }
             _ => None,

@@ -17,7 +17,7 @@ fn longest_timeout(world: &dyn World) -> Option<u64> {
         .event_log()
         .events
         .iter()
-        .filter_map(|it| match it.what {
+        .filter_map(|it| match it.kind {
             EventKind::TimerSet {
                 timer: "view",
                 until,

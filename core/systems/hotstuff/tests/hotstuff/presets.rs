@@ -24,7 +24,7 @@ fn every_preset_meets_its_expectations() {
         let correct = (0..4)
             .map(NodeId)
             .filter(|node| world.node_status(*node).honest);
-        let view = correct.map(|node| world.sketch(node).round).max().unwrap();
+        let view = correct.map(|node| world.summary(node).round).max().unwrap();
         let (least, most) = it.expects.view;
         assert!((least..=most).contains(&view), "{}: {view}", it.name);
     }

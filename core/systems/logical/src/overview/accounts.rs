@@ -17,7 +17,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["vector-tells"], &[last
         let mut script = scenario.script.iter();
         script.all(|action| action.fault.name == "event")
             && removed(&scenario.settings).is_none()
-            && scenario.cast.total() <= SHORT_VECTOR
+            && scenario.membership.total() <= SHORT_VECTOR
     })
     .after(STEPS)
     .concluding()];
@@ -31,7 +31,7 @@ const STEPS: &[WrittenStep] = &[
 ];
 
 fn stamp(event: &Event) -> Option<StampedEvent> {
-    match &event.what {
+    match &event.kind {
         EventKind::Claimed(claim) => StampedEvent::in_claim(claim),
         _ => None,
     }
@@ -48,13 +48,13 @@ fn entries(cell: &Cell) -> Vec<u32> {
 
 /// The vector clock of a node's event with this number, from 1.
 fn vector(world: &dyn World, node: NodeId, number: u64) -> Option<Vec<u32>> {
-    let log = world.portrait(node).log;
+    let log = world.details(node).log;
     log.iter().find(|cell| cell.slot == number).map(entries)
 }
 
 /// The fields `node` and `vector` of a node's event with this number.
 fn fields(world: &dyn World, node: NodeId, number: u64) -> Option<Fields<'_>> {
-    let fields = Fields::new(&world.scenario().cast).node("node", node);
+    let fields = Fields::new(&world.scenario().membership).node("node", node);
     Some(fields.text("vector", format_vector(&vector(world, node, number)?)))
 }
 
@@ -82,7 +82,7 @@ fn second(
 }
 
 fn send(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
-    let EventKind::Sent { label, .. } = event.what else {
+    let EventKind::Sent { label, .. } = event.kind else {
         return None;
     };
     let template = text!("{Node} sends a message, which carries its vector clock: {vector}.");
@@ -109,7 +109,7 @@ fn receipt(
 
 /// A message, and those that were sent in its causal past.
 fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
-    let EventKind::Sent { label, .. } = event.what else {
+    let EventKind::Sent { label, .. } = event.kind else {
         return None;
     };
     let sent = vector(world, event.node, label.sequence)?;
@@ -125,8 +125,8 @@ fn chain(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
 /// One node's last event, which precedes a second node's and is concurrent with a third's. The
 /// cards show these three vectors at the end.
 fn last_events(world: &dyn World) -> Option<Step> {
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let last_of = |node| world.portrait(node).log.last().map(entries);
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
+    let last_of = |node| world.details(node).log.last().map(entries);
     let last = Vec::from_iter(nodes.clone().filter_map(last_of));
     let precedes = |one: &[u32], other: &[u32]| {
         let mut pairs = one.iter().zip(other);

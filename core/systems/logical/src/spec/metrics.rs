@@ -16,8 +16,8 @@ pub(crate) const ALL: &[&Metric] = &[&EVENTS, &ORDERED, &CONCURRENT, &MISLED];
 pub(crate) fn pairs(world: &dyn World) -> [u64; 4] {
     let (mut events, mut ordered, mut tied) = (0_u64, 0, 0);
     let mut by_timestamp: BTreeMap<u32, u64> = BTreeMap::new();
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    for cell in nodes.flat_map(|node| world.portrait(node).log) {
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
+    for cell in nodes.flat_map(|node| world.details(node).log) {
         let (_, vector) = &cell.votes[0];
         events += 1;
         ordered += vector.iter().map(|(_, count)| count).sum::<u64>() - 1;

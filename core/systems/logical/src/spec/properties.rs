@@ -19,7 +19,7 @@ const CONDITION: Property = Property::builder(text!("clock-condition"))
     .severity(7)
     .guarantee(honest)
     .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(CausalityChecker::new(scenario.cast.total(), false)));
+    .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), false)));
 
 const EXACT: Property = Property::builder(text!("vector-exact"))
     .description(
@@ -29,10 +29,10 @@ const EXACT: Property = Property::builder(text!("vector-exact"))
     .severity(6)
     .guarantee(honest)
     .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(CausalityChecker::new(scenario.cast.total(), true)));
+    .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), true)));
 
 fn honest(assumptions: &FaultAssumptions) -> Guarantee {
-    match assumptions.traitors {
+    match assumptions.byzantine {
         0 => Guarantee::Promised,
         _ => Guarantee::NotNow(t!("The timestamps of a Byzantine node are not checked.").into()),
     }
@@ -116,7 +116,7 @@ impl Checker for CausalityChecker {
             _ => None,
         };
         if let Some(template) = template {
-            let fields = Fields::new(&context.cast)
+            let fields = Fields::new(&context.membership)
                 .node("who", context.node)
                 .number("event", event.number)
                 .maybe("history", history.as_deref().map(format_vector))
@@ -135,7 +135,7 @@ impl Checker for CausalityChecker {
         self.events[own].push(ObservedEvent { lamport, history });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.incomplete.then(Evaluation::default)
     }
 

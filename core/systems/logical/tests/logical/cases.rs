@@ -25,7 +25,7 @@ pub(super) fn named(world: &dyn World) -> String {
 /// Recipient and time of each delivery.
 fn arrivals(world: &dyn World) -> Vec<(u16, f64)> {
     let events = world.event_log().events.iter();
-    let delivered = events.filter(|event| matches!(event.what, EventKind::Delivered(_)));
+    let delivered = events.filter(|event| matches!(event.kind, EventKind::Delivered(_)));
     (delivered.map(|event| (event.node.0, event.at.ms()))).collect()
 }
 
@@ -44,7 +44,7 @@ fn the_state_has_the_clocks_and_the_events_of_a_node() {
 fn metrics_count_every_event_and_every_pair() {
     let document = json!({ "protocol": "logical", "settings": { "events": 200 } });
     let world = recorded(&read(&document));
-    let logs = (0..4).flat_map(|node| world.portrait(NodeId(node)).log);
+    let logs = (0..4).flat_map(|node| world.details(NodeId(node)).log);
     let all: Vec<_> = logs.collect();
     let mut counts = [1097.0, 0.0, 0.0, 0.0];
     for (place, one) in all.iter().enumerate() {

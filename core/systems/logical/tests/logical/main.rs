@@ -23,7 +23,7 @@ fn fifteen_events_have_70_ordered_and_35_concurrent_pairs() {
     let value = |name| metric(&*world, name);
     let found = ["events", "ordered", "concurrent", "misleading"].map(value);
     assert_eq!(found, [15.0, 70.0, 35.0, 27.0]);
-    let last = world.portrait(NodeId(1)).log.pop().expect("an event");
+    let last = world.details(NodeId(1)).log.pop().expect("an event");
     assert_eq!((last.round, last.value.as_deref()), (8, Some("[2,5,4]")));
 }
 

@@ -65,7 +65,7 @@ fn the_opening_merges_vectors_within_ten_seconds_and_goes_on() {
     let opening = Opening::of("logical");
     assert_eq!(opening.panel, Panel::LargeSpaceTime);
     let scenario = find(opening.preset.unwrap()).unwrap().scenario();
-    let world = at(&scenario, opening.still_ms);
+    let world = at(&scenario, opening.thumbnail_ms);
     let mut labels = Vec::new();
     world.in_flight(&mut |flight| labels.push(world.visuals().label(&flight.transit).text.full));
     assert_eq!(labels, ["4 [2,3,0]"]);

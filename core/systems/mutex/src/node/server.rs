@@ -9,7 +9,7 @@ use quorumscope_engine::model::protocol::{Moment, NodeId, Out};
 
 impl Node {
     pub(crate) const fn server(&self) -> NodeId {
-        NodeId(self.context.cast.total() - 1)
+        NodeId(self.context.membership.total() - 1)
     }
 
     /// The token of the lease that this node has been granted and has not released.

@@ -29,7 +29,7 @@ impl Ring {
 
 impl Node {
     pub(crate) const fn successor(&self) -> NodeId {
-        NodeId((self.context.id().0 + 1) % self.context.cast.total())
+        NodeId((self.context.id().0 + 1) % self.context.membership.total())
     }
 
     pub(super) fn receive_token(&mut self, body: Body, out: &mut Out<Self>) {

@@ -49,7 +49,7 @@ fn first_entry(world: &dyn World) -> Option<Step> {
     };
     let mut waiting = Vec::from_iter(occupancy.waiting().map(|(request, _)| request.node));
     waiting.sort_unstable();
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("node", holder.node)
         .nodes("who", &waiting)
         .number("count", entries.len() as u64)

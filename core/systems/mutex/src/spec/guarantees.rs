@@ -24,7 +24,7 @@ pub(super) fn include_scripted_stays(world: &dyn World, faults: &mut FaultAssump
 }
 
 fn role(faults: &FaultAssumptions, node: NodeId) -> Role {
-    Algorithm::of(&faults.settings).role(node, faults.cast.total())
+    Algorithm::of(&faults.settings).role(node, faults.membership.total())
 }
 
 /// What both safety and progress need of channels and disks.
@@ -49,9 +49,12 @@ pub(super) fn mutual_exclusion(faults: &FaultAssumptions) -> Guarantee {
             ["hold_ms", "lease_ms"].map(|it| faults.settings.span(it).unwrap_or_default());
         // An exit at the instant of expiry comes first, unless the entry is in that instant too.
         let stay = stay.max(Span(1));
-        if faults.slowest.is_none_or(|latency| stay + latency > lease) {
+        if faults
+            .max_latency
+            .is_none_or(|latency| stay + latency > lease)
+        {
             return Never(t!("A lease can expire while its holder is inside, unless it lasts at least the longest stay plus the latency.").into());
-        } else if faults.may_have(Delay) || faults.may_have(Restart) || faults.adrift > 0 {
+        } else if faults.may_have(Delay) || faults.may_have(Restart) || faults.faulty_clocks > 0 {
             return NotNow(t!("After a late grant or a clock fault, a lease can expire while its holder is inside.").into());
         }
     }
@@ -83,7 +86,7 @@ pub(super) fn fenced_writes(faults: &FaultAssumptions) -> Guarantee {
     if Algorithm::of(&faults.settings) != Algorithm::Lease {
         Never(t(NO_STORAGE).into())
     } else if faults
-        .forgot
+        .state_loss_nodes
         .iter()
         .any(|it| role(faults, *it) == Role::Storage)
     {

@@ -97,7 +97,7 @@ impl Checker for MutualExclusion {
         self.most_inside = self.most_inside.max(self.occupancy.inside().len());
         if let [(first, entered), _, ..] = self.occupancy.inside() {
             let nodes = [first.node, context.node];
-            let [holder, node] = nodes.map(|it| context.cast.name(it));
+            let [holder, node] = nodes.map(|it| context.membership.name(it));
             let time = duration(entered.since(Time::ZERO));
             let says = t!(
                 "{node} entered the critical section while {holder}, which had entered at {time}, was still inside",
@@ -142,17 +142,17 @@ impl Checker for Progress {
         self.status = *status;
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let waiting: Vec<NodeId> = self.occupancy.waiting().map(|(it, _)| it.node).collect();
         let is_stuck = !waiting.is_empty() && self.status.is_quiescent() && self.status.is_drained;
         let violation = is_stuck.then(|| {
-            let fields = Fields::new(&present.cast).nodes("who", &waiting);
+            let fields = Fields::new(&present.membership).nodes("who", &waiting);
             let says = say("{who} {who:waits|wait} for the critical section forever: no message or timer is left", &fields);
             witness(present.now, &waiting, &[], says.text)
         });
         Some(Evaluation {
-            judged: is_stuck || waiting.is_empty() && self.has_entries,
-            breaks: Vec::from_iter(violation),
+            checked: is_stuck || waiting.is_empty() && self.has_entries,
+            violations: Vec::from_iter(violation),
         })
     }
 
@@ -187,11 +187,11 @@ impl Checker for Fairness {
             node: context.node,
         };
         if let Some(previous) = self.latest.replace(request).filter(|it| *it > request) {
-            let [some, last] = [previous, request].map(|it| it.name(&context.cast));
+            let [some, last] = [previous, request].map(|it| it.name(&context.membership));
             let says = t!(
                 "{node} entered with request {some} before {by}, whose request {last} precedes it",
-                node = context.cast.name(previous.node),
-                by = context.cast.name(request.node),
+                node = context.membership.name(previous.node),
+                by = context.membership.name(request.node),
                 some,
                 last
             );
@@ -202,10 +202,10 @@ impl Checker for Fairness {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.latest.is_some(),
-            breaks: Vec::new(),
+            checked: self.latest.is_some(),
+            violations: Vec::new(),
         })
     }
 
@@ -249,10 +249,10 @@ impl Checker for FencedWrites {
         self.highest = self.highest.max(number_in(label));
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.highest > 0,
-            breaks: Vec::new(),
+            checked: self.highest > 0,
+            violations: Vec::new(),
         })
     }
 

@@ -167,7 +167,7 @@ pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
 
 /// Rejects a token ring whose median lap takes no time [3].
 pub(crate) fn check_latency(scenario: &Scenario) -> Result<(), Problem> {
-    let nodes = scenario.cast.total();
+    let nodes = scenario.membership.total();
     let median = |from| {
         scenario
             .latency

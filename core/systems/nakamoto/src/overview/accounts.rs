@@ -51,7 +51,7 @@ fn weak_attacker(world: &dyn World) -> Option<(NodeId, u32)> {
 
 fn about_attacker(world: &dyn World, template: &str) -> Option<String> {
     let (node, share) = weak_attacker(world)?;
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("node", node)
         .number("share", share);
     Some(say(template, &fields).text)

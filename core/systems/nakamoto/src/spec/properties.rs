@@ -51,7 +51,7 @@ fn only_likely(_: &FaultAssumptions) -> Guarantee {
 }
 
 fn confirmations(scenario: &Scenario) -> u32 {
-    Settings::read(&scenario.settings, &scenario.cast).confirmations
+    Settings::read(&scenario.settings, &scenario.membership).confirmations
 }
 
 #[derive(Clone)]
@@ -88,7 +88,7 @@ impl Checker for Finality {
             let description = t!(
                 "{node} dropped block {block} at height {height}, which had {depth:# confirmation|# confirmations}",
                 height = dropped.height,
-                node = context.cast.name(context.node),
+                node = context.membership.name(context.node),
                 block,
                 depth
             );
@@ -99,10 +99,10 @@ impl Checker for Finality {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: true,
-            breaks: Vec::new(),
+            checked: true,
+            violations: Vec::new(),
         })
     }
 }
@@ -132,7 +132,7 @@ impl Agreement {
         let rival = confirmed.find(|(_, it)| longest.1.at(it.height()).id() != it.id())?;
         let height = longest.1.fork_height(rival.1) + 1;
         let nodes = [rival.0, longest.0];
-        let [node, other] = nodes.map(|it| context.cast.name(it));
+        let [node, other] = nodes.map(|it| context.membership.name(it));
         let [first, second] = [rival.1, longest.1].map(|it| it.at(height).id().to_string());
         let description = t!(
             "at height {height}, {node} has confirmed block {first}, but {other} has confirmed {second}",
@@ -174,10 +174,13 @@ impl Checker for Agreement {
         self.status = *status;
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let judged = self.status.is_over && !self.status.is_partitioned;
-        let breaks = Vec::from_iter(judged.then(|| self.violation(context)).flatten());
-        Some(Evaluation { judged, breaks })
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let checked = self.status.is_over && !self.status.is_partitioned;
+        let violations = Vec::from_iter(checked.then(|| self.violation(context)).flatten());
+        Some(Evaluation {
+            checked,
+            violations,
+        })
     }
 
     fn why_unchecked(&self) -> Option<String> {

@@ -98,7 +98,7 @@ impl Settings {
     pub(crate) fn of(scenario: &Scenario) -> Self {
         Self::with_attacker(
             &scenario.settings,
-            &scenario.cast,
+            &scenario.membership,
             attackers_miner(scenario),
         )
     }
@@ -156,7 +156,7 @@ pub(crate) fn percent(fraction: f64) -> u32 {
 /// The miner whose power `attacker_percent` sets. A later `corrupt` has no say, because a fault
 /// must not change what happened before it.
 pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
-    let (args, membership) = (&scenario.settings, &scenario.cast);
+    let (args, membership) = (&scenario.settings, &scenario.membership);
     let first_actions = scenario.script.iter().filter(|it| it.at == Time::ZERO);
     let corrupted = first_actions
         .filter(|action| action.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))

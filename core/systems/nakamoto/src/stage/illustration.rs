@@ -42,9 +42,12 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
 
 /// Explains the name and the count in a box, with the tip of the main chain as the example.
 fn key(miner: &Miner) -> Text {
-    let (cast, needed) = (&miner.context.cast, miner.context.settings.confirmations);
+    let (membership, needed) = (
+        &miner.context.membership,
+        miner.context.settings.confirmations,
+    );
     let block = miner.tip.id();
-    let (number, node) = (block.number, cast.short(block.miner));
+    let (number, node) = (block.number, membership.short(block.miner));
     let mut clauses = vec![match block.height {
         0 => t!("{block}: genesis block", block),
         _ => t!("{block}: block {number} of {node}", block, number, node),
@@ -210,7 +213,7 @@ fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> 
     let own = attacker.withheld.back()?.height();
     let public = attacker.public.height().max(honest_height);
     let (node, count) = (
-        miner.context.cast.short(miner.context.id()),
+        miner.context.membership.short(miner.context.id()),
         own.abs_diff(public),
     );
     let text = match own.cmp(&public) {
@@ -236,7 +239,7 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
     for block in &tree.blocks {
         if !block.markers.is_empty() {
             let miners: Vec<NodeId> = block.markers.iter().map(|it| it.0).collect();
-            let fields = Fields::new(&world.scenario().cast)
+            let fields = Fields::new(&world.scenario().membership)
                 .nodes("who", &miners)
                 .text("block", &block.name)
                 .number("height", block.height);

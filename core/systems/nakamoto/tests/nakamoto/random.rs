@@ -67,7 +67,7 @@ fn soak(cases: u64) {
                     .all(|(a, b)| a == b)
             })
         });
-        if world.properties()[1].judged {
+        if world.properties()[1].checked {
             assert_eq!(world.properties()[1].holds(), agree, "{seed}");
             outcomes[usize::from(agree)] += 1;
         }

@@ -48,7 +48,7 @@ fn is_first_program_without_faults(world: &dyn World) -> bool {
 
 const fn completes_probe(event: &Event, _: &dyn World) -> bool {
     matches!(
-        event.what,
+        event.kind,
         EventKind::Claimed(Claim::Reached {
             stage: COMPLETED,
             ..
@@ -60,7 +60,7 @@ const fn completes_probe(event: &Event, _: &dyn World) -> bool {
 fn about_merges(Moment { world, at, .. }: Moment<'_>, sentence: &str) -> Step {
     let mut step = about_servers(world, Step::new(at, sentence));
     for event in &world.event_log().events {
-        if let EventKind::Sent { message, .. } = event.what
+        if let EventKind::Sent { message, .. } = event.kind
             && MERGE.is(event, world)
         {
             step.messages.push(message);

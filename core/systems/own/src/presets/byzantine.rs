@@ -63,7 +63,7 @@ pub(super) const SPLIT_VOTE: Preset = Preset {
 pub(super) const SIGNED_VOTE: Preset = Preset {
     name: "own-signed-vote",
     title: "Signed votes, relayed",
-    chapter: Chapter::Traitors,
+    chapter: Chapter::Byzantine,
     story: "The same equivocation, but the servers sign and relay the votes for f + 1 rounds, as in the algorithm of Dolev and Strong. It assumes that no message is lost or takes more than 100 ms.",
     watch: "Both of its values reach every correct server.",
     document: with_traitor!(concat!(

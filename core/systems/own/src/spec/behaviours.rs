@@ -32,7 +32,7 @@ const TWO_FACED: Behaviour = behaviours::TWO_FACED
         "Runs one copy of the program for each group of correct servers. Each further copy gets \
          other values in its client's requests.",
     )
-    .parameters(behaviours::TWO_FACED.knobs.split_at(1).0);
+    .parameters(behaviours::TWO_FACED.parameters.split_at(1).0);
 
 const PROGRAM: Behaviour = Behaviour::strategy("program")
     .title("Second program")

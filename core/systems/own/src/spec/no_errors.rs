@@ -58,10 +58,10 @@ impl Checker for NoErrors {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.has_run && !self.is_cut_short,
-            breaks: Vec::new(),
+            checked: self.has_run && !self.is_cut_short,
+            violations: Vec::new(),
         })
     }
 

@@ -65,7 +65,7 @@ pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
 
 /// The most specific property that has been checked.
 pub(crate) fn focus(world: &dyn World) -> Focus {
-    let last = world.properties().iter().rfind(|status| status.judged);
+    let last = world.properties().iter().rfind(|status| status.checked);
     last.map_or(Focus::Gravest, |status| {
         Focus::Property(status.promise.name)
     })

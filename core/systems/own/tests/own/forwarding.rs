@@ -31,7 +31,7 @@ fn handled(handler: &str, more: &[Value]) -> Box<dyn World> {
 /// The sender and the recipient of each delivered message.
 fn hops(world: &dyn World) -> Vec<(u16, u16)> {
     let events = world.event_log().events.iter();
-    let hops = events.filter_map(|event| match event.what {
+    let hops = events.filter_map(|event| match event.kind {
         EventKind::Delivered(transit) => Some((transit.from.0, transit.to.0)),
         _ => None,
     });
@@ -122,7 +122,7 @@ fn forwarders(dest: &str) -> Box<dyn World> {
 fn a_chain_of_servers_can_forward_to_a_service() {
     let world = forwarders("{ n0: 'n1', n1: 'n2', n2: 'lin-kv' }[node.id]");
     assert_eq!(broken(&*world), [""; 0]);
-    assert!((3..6).all(|client| world.sketch(NodeId(client)).done == 5));
+    assert!((3..6).all(|client| world.summary(NodeId(client)).done == 5));
 }
 
 #[test]

@@ -83,7 +83,13 @@ fn assert_no_alarm(runs: u64) {
             None,
             "{workload}"
         );
-        for (property, checked) in search.scenario.spec.promises.iter().zip(&coverage.checked) {
+        for (property, checked) in search
+            .scenario
+            .spec
+            .properties
+            .iter()
+            .zip(&coverage.checked)
+        {
             let applies =
                 ["no-errors", "validity", "progress", main_property].contains(&property.name);
             assert_eq!(*checked > 0, applies, "{workload}: {}", property.name);

@@ -164,7 +164,12 @@ fn a_search_finds_nothing_in_correct_users_of_services() {
         let mut coverage = Coverage::default();
         let finding = Trial::new(&search, 0).finish(6, &mut coverage);
         assert_eq!(finding.map(|it| it.to_value().to_string()), None);
-        let mut checked = search.scenario.spec.promises.iter().zip(&coverage.checked);
+        let mut checked = search
+            .scenario
+            .spec
+            .properties
+            .iter()
+            .zip(&coverage.checked);
         assert!(checked.any(|(it, runs)| it.name == property && *runs > 0));
     }
 }
@@ -225,7 +230,7 @@ fn network_faults_spare_services_and_a_crash_leaves_their_state() {
     ]);
     let world = run(&read(&document));
     assert_eq!(broken(&*world), [""; 0]);
-    assert!((3..6).all(|client| world.sketch(NodeId(client)).done == 10));
+    assert!((3..6).all(|client| world.summary(NodeId(client)).done == 10));
 }
 
 #[test]
@@ -241,10 +246,13 @@ fn a_service_joins_the_run_with_its_first_message_and_is_no_member() {
     let (snapshot, early) = (world.save(), report(&*world));
     assert_eq!((world.nodes(), early.get("services")), (3, None));
     finish(&mut *world);
-    let cast = world.scenario().cast;
-    let names = Vec::from_iter(cast.lanes().map(|it| cast.name(it)));
+    let membership = world.scenario().membership;
+    let names = Vec::from_iter(membership.lanes().map(|it| membership.name(it)));
     assert_eq!(names, ["n0", "n1", "n2", "seq-kv", "lin-kv"]);
-    assert_eq!((cast.total(), cast.clients(), world.nodes()), (3, 0, 5));
+    assert_eq!(
+        (membership.total(), membership.clients(), world.nodes()),
+        (3, 0, 5)
+    );
     assert_eq!(card(&*world, 3).spoken(), "seq-kv. n0: write → ok. x: 5");
     assert_eq!(world.scenario().to_value(), scenario.to_value());
     assert_eq!(open(world.scenario()).nodes(), 3);

@@ -47,7 +47,7 @@ fn has_acted(world: &dyn World) -> bool {
 fn is_checked(document: &Value, property: &str) -> bool {
     let world = run(&read(document));
     let mut all = world.properties().iter();
-    all.any(|it| it.promise.name == property && it.judged)
+    all.any(|it| it.promise.name == property && it.checked)
 }
 
 #[test]

@@ -74,7 +74,7 @@ fn has_only_two_proposals(world: &dyn World) -> bool {
 
 /// The proposal with which an event reaches this stage, if it does.
 fn reaching(event: &Event, stage: u8) -> Option<Proposal> {
-    let EventKind::Claimed(claim) = &event.what else {
+    let EventKind::Claimed(claim) = &event.kind else {
         return None;
     };
     let (reached, label) = claimed(claim)?;
@@ -92,7 +92,7 @@ fn in_ballot(moment: Moment<'_>, index: usize, kinds: &[&str], template: &str) -
     let world = moment.world;
     let ballot = proposals(world, PREPARING).nth(index)?.ballot;
     let wanted = |index| Some(proposals(world, PROPOSED).nth(index)?.value.shown());
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("node", ballot.proposer)
         .number("round", ballot.number)
         .text("value", wanted(index)?)

@@ -13,7 +13,7 @@ pub(crate) const ALL: &[Voting] = &[
     Voting {
         subject: Subject::Named(text!("Promises"), |world, it| {
             (
-                Proposal::of(it).ballot.name(&world.scenario().cast),
+                Proposal::of(it).ballot.name(&world.scenario().membership),
                 Hue::SLATE,
             )
         }),
@@ -32,9 +32,13 @@ pub(crate) const ALL: &[Voting] = &[
 
 fn acceptors(world: &dyn World, size: fn(Quorums) -> u32) -> (Vec<NodeId>, usize) {
     let scenario = world.scenario();
-    let quorum = size(Quorums::of(&scenario.settings, &scenario.cast));
+    let quorum = size(Quorums::of(&scenario.settings, &scenario.membership));
     (
-        scenario.cast.nodes_of(ACCEPTORS).map(NodeId).collect(),
+        scenario
+            .membership
+            .nodes_of(ACCEPTORS)
+            .map(NodeId)
+            .collect(),
         quorum as usize,
     )
 }

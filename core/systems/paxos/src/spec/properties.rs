@@ -35,7 +35,7 @@ const AGREEMENT: Property = Property::builder(text!("agreement"))
     .claims(&[ClaimFilter::Reached])
     .checker(|scenario| {
         Box::new(Agreement {
-            quorum: Quorums::of(&scenario.settings, &scenario.cast).accept,
+            quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
             ..Agreement::default()
         })
     });
@@ -54,7 +54,7 @@ const LEARNED_CHOSEN: Property = AGREEMENT
     .guarantee(intact)
     .checker(|scenario| {
         Box::new(LearnedChosen {
-            quorum: Quorums::of(&scenario.settings, &scenario.cast).accept,
+            quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
             votes: Votes::default(),
         })
     });
@@ -70,15 +70,15 @@ const PROGRESS: Property = AGREEMENT
 
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     // A learner has no disk.
-    let has_disk = |node: &NodeId| faults.cast.role_index(*node) != LEARNERS;
-    match faults.forgot.iter().any(has_disk) {
+    let has_disk = |node: &NodeId| faults.membership.role_index(*node) != LEARNERS;
+    match faults.state_loss_nodes.iter().any(has_disk) {
         true => Guarantee::NotNow(t!("A node has lost its state in a restart.").into()),
         false => Guarantee::Promised,
     }
 }
 
 fn agrees(faults: &FaultAssumptions) -> Guarantee {
-    let quorums = Quorums::of(&faults.settings, &faults.cast);
+    let quorums = Quorums::of(&faults.settings, &faults.membership);
     match quorums.intersect() {
         true => intact(faults),
         false => Guarantee::Never(quorums.bound().description),
@@ -87,8 +87,8 @@ fn agrees(faults: &FaultAssumptions) -> Guarantee {
 
 /// The proposers that have proposed; one may occur twice.
 fn proposers(faults: &FaultAssumptions) -> impl Iterator<Item = NodeId> {
-    let starters = settings::read(&faults.settings, &faults.cast).starters;
-    let starters = faults.cast.nodes_of(PROPOSERS).take(starters.into());
+    let starters = settings::read(&faults.settings, &faults.membership).starters;
+    let starters = faults.membership.nodes_of(PROPOSERS).take(starters.into());
     starters.map(NodeId).chain(faults.actors().iter().copied())
 }
 
@@ -102,7 +102,10 @@ pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
 }
 
 fn progresses(faults: &FaultAssumptions) -> Guarantee {
-    let (own, membership) = (settings::read(&faults.settings, &faults.cast), &faults.cast);
+    let (own, membership) = (
+        settings::read(&faults.settings, &faults.membership),
+        &faults.membership,
+    );
     let mut proposers = proposers(faults);
     let competes = proposers
         .next()
@@ -110,7 +113,7 @@ fn progresses(faults: &FaultAssumptions) -> Guarantee {
     let down = faults.down_among(|node| membership.role_index(node) == ACCEPTORS);
     if own
         .retry
-        .zip(faults.slowest)
+        .zip(faults.max_latency)
         .is_none_or(|(retry, delay)| retry < delay.times(4))
     {
         Guarantee::Never(
@@ -163,7 +166,7 @@ impl Agreement {
             let (some, last, slot) = (old.value.shown(), new.value.shown(), new.slot);
             let (first, second) = (old.ballot.number, new.ballot.number);
             let nodes = [old.ballot.proposer, new.ballot.proposer];
-            let [node, by] = nodes.map(|it| context.cast.name(it));
+            let [node, by] = nodes.map(|it| context.membership.name(it));
             let says = t!(
                 "for slot {slot}, {some} was chosen in ballot {first} of {node}, and {last} in ballot {second} of {by}",
                 slot,
@@ -229,7 +232,7 @@ impl Checker for Validity {
             Some((ACCEPTED, it))
                 if it.value != Value::NO_OP && !self.proposed.contains_key(&it.value.0) =>
             {
-                let (node, some) = (context.cast.name(context.node), it.value.name());
+                let (node, some) = (context.membership.name(context.node), it.value.name());
                 let says = t!(
                     "{node} accepted {some}, which no proposer proposed",
                     node,
@@ -261,7 +264,7 @@ impl Checker for LearnedChosen {
             Some((DECIDED | LEARNED, it))
                 if !self.votes.is_chosen(it.slot, it.value, self.quorum) =>
             {
-                let (node, some) = (context.cast.name(context.node), it.value.shown());
+                let (node, some) = (context.membership.name(context.node), it.value.shown());
                 let says = t!(
                     "{node} decided {some}, which no quorum had accepted in one ballot",
                     node,
@@ -295,19 +298,19 @@ struct Progress {
 
 impl Progress {
     fn new(scenario: &Scenario) -> Self {
-        let own = settings::read(&scenario.settings, &scenario.cast);
+        let own = settings::read(&scenario.settings, &scenario.membership);
         let attempt = own.retry.unwrap_or_default() + own.backoff;
         Self {
             deadline: Deadline::new(scenario, attempt.times(3), 8),
             quorums: own.quorums,
             quorate: (scenario
-                .cast
+                .membership
                 .nodes_of(PROPOSERS)
                 .map(|it| (NodeId(it), None)))
             .collect(),
             multi: own.multi,
             retries: own.retry.is_some(),
-            waiting: vec![LiteMap::new(); scenario.cast.nodes_of(PROPOSERS).end.into()],
+            waiting: vec![LiteMap::new(); scenario.membership.nodes_of(PROPOSERS).end.into()],
             has_decision: false,
             is_waiting: false,
         }
@@ -380,12 +383,12 @@ impl Checker for Progress {
         self.deadline.observe(status);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let waits = |node: &NodeId| {
             !self.waiting[node.index()].is_empty() && !self.deadline.down.contains(node)
         };
         let waiting: Vec<NodeId> = present
-            .cast
+            .membership
             .nodes_of(PROPOSERS)
             .map(NodeId)
             .filter(waits)
@@ -394,7 +397,7 @@ impl Checker for Progress {
         let is_violated =
             self.retries && waiting.iter().any(|it| self.is_overdue(*it, present.now));
         let violation = is_violated.then(|| {
-            let fields = Fields::new(&present.cast).nodes("who", &waiting);
+            let fields = Fields::new(&present.membership).nodes("who", &waiting);
             let says = say(
                 "{who} {who:has|have} not decided at the end of the run",
                 &fields,
@@ -402,8 +405,8 @@ impl Checker for Progress {
             witness(present.now, &waiting, &[], says.text)
         });
         Some(Evaluation {
-            judged: is_violated || !self.is_waiting && self.has_decision,
-            breaks: Vec::from_iter(violation),
+            checked: is_violated || !self.is_waiting && self.has_decision,
+            violations: Vec::from_iter(violation),
         })
     }
 

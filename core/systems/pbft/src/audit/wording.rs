@@ -89,7 +89,7 @@ fn view_change(change: &ViewChange) -> Value {
 }
 
 fn signer(audit: &Audit<'_>, statement: &Statement) -> String {
-    audit.scenario().cast.name(statement.signer)
+    audit.scenario().membership.name(statement.signer)
 }
 
 pub(super) fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {

@@ -48,7 +48,7 @@ fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     let mut size = SIGNED + sizes.certificate(proof.voters());
     size += snapshot
         .as_ref()
-        .map_or(0, |it| RECORD * it.records.len() as u64);
+        .map_or(0, |it| RECORD * it.last_replies.len() as u64);
     for committed in &reply.committed {
         size += sizes.certificate(committed.voters());
     }

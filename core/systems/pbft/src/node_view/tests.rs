@@ -75,7 +75,7 @@ fn details_show_each_slot_with_value_and_votes() {
         round: 0,
         stage: Some(spec::EXECUTED),
         age: None,
-        rhythm: None,
+        arrival_stats: None,
         digest: Some(label.digest),
         value: Some("c4#1".into()),
         votes: vec![
@@ -140,7 +140,7 @@ fn a_transferred_certificate_shows_as_committed() {
 
 #[test]
 fn replicas_and_clients_have_different_details() {
-    let seen = |id| Pbft::new(context(id, Settings::default())).portrait();
+    let seen = |id| Pbft::new(context(id, Settings::default())).details();
     assert_eq!(seen(0).facts[0].0, spec::STABLE);
     assert_eq!(seen(4).facts[0].0, "assumed primary");
 }

@@ -143,8 +143,8 @@ impl Reader {
             self.contests.count(vote);
         }
         let is_correct = || past.node_status(event.node).honest;
-        match event.what {
-            EventKind::Delivered(transit) if transit.lie && is_correct() => {
+        match event.kind {
+            EventKind::Delivered(transit) if transit.forged && is_correct() => {
                 let defence = match kind_name(transit.kind) {
                     "reply" => FALSE_REPLY,
                     "checkpoint" => FALSE_CHECKPOINT,
@@ -155,17 +155,17 @@ impl Reader {
                 };
                 self.count_lie(defence, transit.from);
             }
-            EventKind::Because(rule, _) if rule.name == rules::UNVERIFIED.name => {
+            EventKind::RuleApplied(rule, _) if rule.name == rules::UNVERIFIED.name => {
                 let scenario = past.scenario();
                 let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
                 if let Some(client) = clients.find(|it| !past.node_status(*it).honest) {
                     self.count_lie(UNVERIFIABLE, client);
                 }
             }
-            EventKind::Because(rule, _) if rule.name == rules::REJECT_CHANGE.name => {
+            EventKind::RuleApplied(rule, _) if rule.name == rules::REJECT_CHANGE.name => {
                 self.has_rejected_change = true;
             }
-            EventKind::Claimed(Claim::GaveUp { .. }) => match is_correct() {
+            EventKind::Claimed(Claim::RoundChangeRequested { .. }) => match is_correct() {
                 true => self.has_changed_view = true,
                 false => self.count_lie(SPURIOUS_VIEW_CHANGE, event.node),
             },

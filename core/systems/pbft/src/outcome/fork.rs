@@ -147,7 +147,7 @@ fn voters(votes: &[Vote], stage: u8, label: Label) -> Vec<NodeId> {
 impl Reader {
     fn read(&mut self, event: &Event) {
         let side = self.holders.iter().position(|node| *node == event.node);
-        match event.what {
+        match event.kind {
             EventKind::Sent { kind, label, .. } if label.sequence == self.sequence => {
                 let vote = stage_of(kind).map(|stage| (stage, label, event.node));
                 self.sent.extend(vote);

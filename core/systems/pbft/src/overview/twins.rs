@@ -136,7 +136,7 @@ fn is_live(world: &dyn World, (n, quorum): (usize, usize), rest: Time) -> Option
     if voters.iter().filter(|voter| **voter != traitor).count() != n - 1 {
         return None;
     }
-    match issued_requests(world).next()?.answered {
+    match issued_requests(world).next()?.response {
         Some((at, _)) => (at <= rest && quorum < n).then_some(true),
         None => (quorum == n).then_some(false),
     }
@@ -148,7 +148,10 @@ fn only_traitor(world: &dyn World, behaviour: &str, payments: &[&str]) -> Option
     let [action] = &scenario.script[..] else {
         return None;
     };
-    let names = scenario.cast.shown_request_names().map(|(_, name)| name);
+    let names = scenario
+        .membership
+        .shown_request_names()
+        .map(|(_, name)| name);
     let is_paying = names.eq(payments.iter().map(|name| t(name)))
         && issued_requests(world).count() == payments.len();
     let traitor = action.args.node("node").filter(|_| is_paying)?;
@@ -158,7 +161,7 @@ fn only_traitor(world: &dyn World, behaviour: &str, payments: &[&str]) -> Option
 /// The events before the first timeout.
 fn before_timeouts(world: &dyn World) -> &[Event] {
     let events = &world.event_log().events[..];
-    let is_timeout = |event: &Event| matches!(event.what, EventKind::TimerFired { .. });
+    let is_timeout = |event: &Event| matches!(event.kind, EventKind::TimerFired { .. });
     &events[..events.iter().position(is_timeout).unwrap_or(events.len())]
 }
 

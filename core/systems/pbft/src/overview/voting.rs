@@ -23,8 +23,8 @@ pub(crate) const ALL: &[Voting] = &[
 
 /// A PRE-PREPARE inside a NEW-VIEW shows only when a backup accepts it.
 fn with_new_view(world: &dyn World, event: &Event, vote: Option<Vote>) -> Option<Vote> {
-    match event.what {
-        EventKind::Because(rule, label)
+    match event.kind {
+        EventKind::RuleApplied(rule, label)
             if label.view > 0 && rule.name == rules::PRE_PREPARED.name =>
         {
             let voter = primary(label.view, world.scenario().servers().into());

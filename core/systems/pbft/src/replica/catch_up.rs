@@ -265,10 +265,10 @@ impl Replica {
         out.because(rules::TRANSFERRED, label);
         self.last_executed = snapshot.sequence;
         self.service.state = snapshot.state;
-        self.service.last_replies.clone_from(&snapshot.records);
+        self.service.last_replies.clone_from(&snapshot.last_replies);
         self.pending.retain(|op| self.service.is_unexecuted(*op));
         // Tells the checkers of the state transfer, since it skips executions.
-        out.claim(Claim::TookOver { label });
+        out.claim(Claim::StateTransferred { label });
         self.make_stable(proof.clone(), snapshot.clone(), out);
         self.view_change_attempts = 0;
         self.update_view_timer(out);

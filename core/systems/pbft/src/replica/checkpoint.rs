@@ -22,8 +22,7 @@ pub struct Snapshot {
     /// The hash chain of the executed writes.
     pub state: u64,
     /// The last reply to each client.
-    #[doc(alias = "last_replies")]
-    pub records: Vec<LastReply>,
+    pub last_replies: Vec<LastReply>,
 }
 
 impl Snapshot {
@@ -32,7 +31,7 @@ impl Snapshot {
         Self {
             sequence: 0,
             state: 0,
-            records: vec![LastReply::default(); clients],
+            last_replies: vec![LastReply::default(); clients],
         }
     }
 
@@ -40,7 +39,7 @@ impl Snapshot {
     #[must_use]
     pub fn digest(&self) -> u64 {
         let mut hash = mix(self.state ^ self.sequence);
-        for reply in &self.records {
+        for reply in &self.last_replies {
             hash = mix(hash ^ u64::from(reply.number)) ^ reply.result;
         }
         hash
@@ -150,7 +149,7 @@ impl Replica {
         let snapshot = Snapshot {
             sequence,
             state: self.service.state,
-            records: self.service.last_replies.clone(),
+            last_replies: self.service.last_replies.clone(),
         };
         let digest = snapshot.digest();
         self.checkpoints.unstable.push(Rc::new(snapshot));

@@ -65,7 +65,10 @@ fn at_checkpoint(before: &Replica) -> Replica {
     replica.log.collect_garbage(snapshot.sequence);
     replica.last_executed = snapshot.sequence;
     replica.service.state = snapshot.state;
-    replica.service.last_replies.clone_from(&snapshot.records);
+    replica
+        .service
+        .last_replies
+        .clone_from(&snapshot.last_replies);
     replica.checkpoints = before.checkpoints.stable_only();
     replica.next_sequence = snapshot.sequence + 1;
     // The journal begins at the checkpoint, so its first change of view holds the view of that time.

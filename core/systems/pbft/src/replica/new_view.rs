@@ -145,7 +145,7 @@ impl Replica {
         self.log.leave_view();
         self.proposed.fill(0);
         self.stop_view_timer(out);
-        out.cancel_timer(Timer::Repeat);
+        out.cancel_timer(Timer::Retransmit);
         out.claim(Claim::Entered {
             round: self.view,
             leader: Some(self.primary()),

@@ -80,14 +80,14 @@ impl Replica {
         self.view_change_attempts += 1;
         self.backoff_count = 0;
         // Tells the checkers that it asks for this view, and whether its own timer made it.
-        out.claim(Claim::GaveUp {
+        out.claim(Claim::RoundChangeRequested {
             round: view,
-            alone: trigger == Trigger::Timeout,
+            timed_out: trigger == Trigger::Timeout,
         });
         let change = self.context.sign(self.build_view_change());
         self.view_changes.insert(self.id(), change.clone());
         out.multicast(Msg::ViewChange(change));
-        out.set_timer(Timer::Repeat, self.context.settings.view_timeout);
+        out.set_timer(Timer::Retransmit, self.context.settings.view_timeout);
         // Its own VIEW-CHANGE may complete a quorum.
         self.check_view_change_quorums(out);
     }
@@ -242,7 +242,7 @@ impl Replica {
         if !self.pending.is_empty() {
             self.request_state(out);
         }
-        out.set_timer(Timer::Repeat, self.context.settings.view_timeout);
+        out.set_timer(Timer::Retransmit, self.context.settings.view_timeout);
     }
 
     /// Records a late VIEW-CHANGE, and returns whether it was seen before. A retransmission means

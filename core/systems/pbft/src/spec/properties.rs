@@ -54,7 +54,7 @@ fn correct_replies(assumptions: &FaultAssumptions) -> Guarantee {
 
 /// Liveness is not guaranteed if a Byzantine client sends unverifiable requests.
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
-    if !assumptions.askers_lie.contains(&UNVERIFIABLE.name) {
+    if !assumptions.client_behaviours.contains(&UNVERIFIABLE.name) {
         return assumptions.liveness_guarantee();
     }
     let why = "A client signs requests that some replicas cannot verify. What comes after them may \
@@ -177,7 +177,7 @@ impl Checker for PreparedUniqueness {
         });
         if let Some((rival, digest)) = rival {
             let both = vec![rival.min(node), rival.max(node)];
-            let fields = Fields::new(&context.cast)
+            let fields = Fields::new(&context.membership)
                 .with("who", Arg::Nodes(both.clone()))
                 .label(About::Number, *label);
             context.breaks.push(Witness {
@@ -250,7 +250,7 @@ impl CommittedLocal {
             return;
         }
         let count = holders().filter(|id| context.honest[id.index()]).count() as u32;
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", node)
             .number("honest", count)
             .label(About::Number, label);

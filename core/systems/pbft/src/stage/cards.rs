@@ -74,7 +74,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         _ if replica.active => Text::from(short),
         _ => Text::from(format!("{role} {}", t!("view {view}", view))).or(short),
     };
-    let phase = match run.world.sketch(node).phase {
+    let phase = match run.world.summary(node).phase {
         _ if !up => "",
         "view-change" => t!("view change"),
         "idle" if replica.is_behind() => t!("catching up"),
@@ -89,7 +89,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         note: level.map_or("", |_| t!("timeout")).into(),
     };
     // While no votes are being counted, show a pending timeout, which would start a view change.
-    let status = match run.world.node_status(node).waits.filter(|_| up) {
+    let status = match run.world.node_status(node).pending_timeout.filter(|_| up) {
         Some((_, due)) => {
             let time = duration(due.since(run.now()));
             Text::from(t!("timeout in {time}", time)).or(time)
@@ -122,7 +122,7 @@ fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<
     let mut present = later.iter().take_while(|event| event.at == run.now());
     present.find(|event| {
         event.node == node
-            && matches!(event.what, EventKind::Claimed(Claim::Reached { stage: PREPARED, label, .. })
+            && matches!(event.kind, EventKind::Claimed(Claim::Reached { stage: PREPARED, label, .. })
                 if label.sequence == working)
     })?;
     let kind = KINDS.iter().position(|kind| kind.name == "prepare")?;

@@ -79,7 +79,7 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     }
     let (mut waiting, mut retrying) = (0, 0);
     for client in membership.servers()..membership.total() {
-        let phase = world.sketch(NodeId(client)).phase;
+        let phase = world.summary(NodeId(client)).phase;
         waiting += u32::from(phase != "idle");
         retrying += u32::from(phase == "retrying");
     }

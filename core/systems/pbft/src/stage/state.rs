@@ -8,7 +8,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use serde_json::Value;
 
 pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
-    let sketch = run.world.sketch(node);
+    let sketch = run.world.summary(node);
     let Pbft::Replica(replica) = run.node(node) else {
         return object!({ "view": sketch.round, "answered": sketch.done });
     };

@@ -46,7 +46,7 @@ fn unproposed(log: &EventLog, digest: u64) -> Option<Op> {
     if digest == NULL || log.value(digest).is_some() {
         return None;
     }
-    let mut requests = log.asked.iter().flatten().map(|record| record.op);
+    let mut requests = log.requests.iter().flatten().map(|record| record.op);
     requests.find(|op| request::digest(&[*op]) == digest)
 }
 
@@ -98,7 +98,7 @@ fn prepared(log: &EventLog, witness: &Witness, index: usize) -> Option<u64> {
     let events = &log.events[log.events.partition_point(|it| it.at < witness.at)..];
     let mut events = events.iter().take_while(|it| it.at == witness.at);
     let last = events.find(|it| {
-        matches!(it.what, EventKind::Claimed(Claim::Reached { label, .. }) if label.digest == later)
+        matches!(it.kind, EventKind::Claimed(Claim::Reached { label, .. }) if label.digest == later)
             && witness.nodes.contains(&it.node)
     })?;
     let is_last = last.node == witness.nodes[index];

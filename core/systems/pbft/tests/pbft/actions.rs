@@ -28,7 +28,7 @@ fn run(script: &[Value]) -> Box<dyn World> {
 fn dropped(world: &dyn World) -> Vec<Transit> {
     let events = world.event_log().events.iter();
     events
-        .filter_map(|event| match event.what {
+        .filter_map(|event| match event.kind {
             EventKind::Dropped(transit, DropReason::Chosen) => Some(transit),
             _ => None,
         })
@@ -40,7 +40,7 @@ fn commit() -> Transit {
     let world = run(&[]);
     let kinds = world.kinds();
     let found = world.event_log().events.iter().find_map(|event| {
-        let EventKind::Delivered(transit) = event.what else {
+        let EventKind::Delivered(transit) = event.kind else {
             return None;
         };
         let named = kinds[usize::from(transit.kind)].name == "commit";
@@ -74,7 +74,7 @@ fn message_fields_are_redundant_while_the_id_matches() {
     let (plain, more) = (run(&[drop(&commit)]), run(&[drop_with_fields(&commit)]));
     assert_eq!(dropped(plain.as_ref()), [commit]);
     assert_eq!(plain.trace_hash(), more.trace_hash());
-    assert!(more.event_log().idle.is_empty());
+    assert!(more.event_log().no_effect.is_empty());
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn an_action_without_effect_is_logged_with_its_reason() {
     ]);
     let idle: Vec<(u32, NoEffectReason)> = tells
         .event_log()
-        .idle
+        .no_effect
         .iter()
         .map(|(index, why)| (*index, *why))
         .collect();
@@ -118,10 +118,10 @@ fn an_action_without_effect_is_logged_with_its_reason() {
         idle,
         [
             (1, NoEffectReason::Down),
-            (2, NoEffectReason::Whole),
-            (3, NoEffectReason::NotUnderWay),
-            (4, NoEffectReason::NotUnderWay),
-            (5, NoEffectReason::NotAsked),
+            (2, NoEffectReason::NothingToHeal),
+            (3, NoEffectReason::NotInFlight),
+            (4, NoEffectReason::NotInFlight),
+            (5, NoEffectReason::NotIntercepted),
         ]
     );
 }
@@ -137,9 +137,9 @@ fn a_dictated_choice_survives_a_changed_message_id() {
         "choice": "withhold", "from": 0, "kinds": [kind], "view": held.label.view,
         "sequence": held.label.sequence });
     let after = run(&[puppet, told]);
-    assert!(after.event_log().idle.is_empty());
+    assert!(after.event_log().no_effect.is_empty());
     let withheld = after.event_log().events.iter().any(|event| {
-        matches!(event.what, EventKind::Dropped(transit, DropReason::Withheld) if transit.to == held.to)
+        matches!(event.kind, EventKind::Dropped(transit, DropReason::Withheld) if transit.to == held.to)
     });
     assert!(withheld);
 }
@@ -152,7 +152,7 @@ fn a_crashed_client_submits_nothing_and_the_run_ends() {
             "script": [{ "at_ms": 500, "do": "crash", "node": 4 }],
         })));
         assert!(world.ended(), "{arrivals}");
-        let asked = world.asked(NodeId(4));
+        let asked = world.request_count(NodeId(4));
         assert!((5..25).contains(&asked), "{arrivals}: {asked}");
     }
 }

@@ -124,18 +124,18 @@ fn without_a_quorum_of_replies_one_liar_hides_a_write_from_a_read() {
     assert_eq!(broken(run(&scenario).as_ref()), ["reads"]);
     let property = scenario
         .spec
-        .promises
+        .properties
         .iter()
         .find(|one| one.name == "reads");
     let given = |liars| {
-        (property.unwrap().given)(&FaultAssumptions::with_byzantine(&scenario, liars))
+        (property.unwrap().guarantee)(&FaultAssumptions::with_byzantine(&scenario, liars))
             .is_guaranteed()
     };
     assert!(given(0) && !given(1));
     document["settings"]["reply_quorum"] = true.into();
     let scenario = read(&document);
     let given = |liars| {
-        (property.unwrap().given)(&FaultAssumptions::with_byzantine(&scenario, liars))
+        (property.unwrap().guarantee)(&FaultAssumptions::with_byzantine(&scenario, liars))
             .is_guaranteed()
     };
     assert!(given(1) && !given(2));
@@ -159,12 +159,12 @@ fn anomaly(document: &Value) -> Option<String> {
     let scenario: Scenario = read(document);
     let world = run(&scenario);
     let view = quorumscope_testkit::replicas(world.as_ref())
-        .map(|node| world.sketch(node).round)
+        .map(|node| world.summary(node).round)
         .max();
-    let asked = || world.event_log().asked.iter().flatten();
-    let open = asked().filter(|asked| asked.answered.is_none()).count();
+    let asked = || world.event_log().requests.iter().flatten();
+    let open = asked().filter(|asked| asked.response.is_none()).count();
     let made = asked().count();
-    let wanted = usize::from(scenario.cast.clients())
+    let wanted = usize::from(scenario.membership.clients())
         * scenario.workload.number("requests").unwrap_or(0) as usize;
     (view != Some(0) || open > 0 || made < wanted)
         .then(|| format!("view {view:?}, {made} of {wanted} asked, {open} unanswered: {document}"))
@@ -281,7 +281,7 @@ fn status_lets_an_isolated_replica_catch_up_within_two_periods() {
             let world = run(&read(document));
             assert_eq!(broken(world.as_ref()), [""; 0]);
             [cut, 2].map(|node| {
-                let sketch = world.sketch(NodeId(node));
+                let sketch = world.summary(NodeId(node));
                 (sketch.round, sketch.done)
             })
         };
@@ -303,7 +303,7 @@ fn status_keeps_a_replica_current_after_a_lone_view_change() {
     let world = run(&read(&json!({ "latency": { "model": "constant", "ms": 5 },
         "workload": { "gap_ms": 0 }, "settings": { "status_ms": 200 }, "until_ms": 3400,
         "script": [{ "at_ms": 12, "until_ms": 3000, "do": "cut", "from": 3, "both": true }] })));
-    let seen = [3, 2].map(|node| world.sketch(NodeId(node)));
+    let seen = [3, 2].map(|node| world.summary(NodeId(node)));
     assert_eq!(
         seen.map(|sketch| (sketch.round, sketch.done)),
         [(1, 5), (0, 5)]
@@ -388,8 +388,8 @@ fn a_gap_that_a_primary_leaves_is_filled_with_null() {
 fn applications(document: &Value, name: &str) -> Vec<(u16, u64)> {
     let world = recorded(&read(document));
     let events = world.event_log().events.iter();
-    let applications = events.filter_map(|event| match event.what {
-        EventKind::Because(rule, label) if rule.name == name => {
+    let applications = events.filter_map(|event| match event.kind {
+        EventKind::RuleApplied(rule, label) if rule.name == name => {
             Some((event.node.0, label.sequence))
         }
         _ => None,
@@ -441,7 +441,10 @@ fn the_new_primary_ignores_a_view_change_whose_certificate_lacks_its_votes() {
 fn a_client_accepts_no_tentative_result_that_a_view_change_undoes() {
     let accepted = |document: &Value| {
         let world = run(&read(document));
-        world.event_log().asked[4][0].answered.expect("a result").1
+        world.event_log().requests[4][0]
+            .response
+            .expect("a result")
+            .1
     };
     let in_order = json!({ "clients": 2, "workload": { "requests": 0 }, "script": [
         { "do": "request", "client": 5 }, { "at_ms": 500, "do": "request", "client": 4 }] });

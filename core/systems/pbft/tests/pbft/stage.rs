@@ -21,9 +21,9 @@ fn labels(world: &dyn World) -> Vec<String> {
 fn prepares_now(world: &dyn World, node: NodeId) -> bool {
     world.event_log().events.iter().any(|event| {
         (event.node, event.at) == (node, world.now())
-            && matches!(event.what, EventKind::Claimed(Claim::Reached { stage, label, .. })
+            && matches!(event.kind, EventKind::Claimed(Claim::Reached { stage, label, .. })
                 if world.scenario().spec.stages[usize::from(stage)].name == "prepared"
-                    && label.sequence == world.sketch(node).slot)
+                    && label.sequence == world.summary(node).slot)
     })
 }
 
@@ -38,8 +38,8 @@ fn a_card_shows_the_votes_slots_and_view() {
     ] {
         watch(preset, |world| {
             for node in replicas(world) {
-                let (card, details) = (world.visuals().card(node), world.portrait(node));
-                let summary = details.sketch;
+                let (card, details) = (world.visuals().card(node), world.details(node));
+                let summary = details.summary;
                 let view = card
                     .tag
                     .full
@@ -77,7 +77,7 @@ fn a_card_shows_the_votes_slots_and_view() {
                 }
             }
             let correct = replicas(world).filter(|node| world.node_status(*node).honest);
-            let executed = correct.map(|node| world.sketch(node).done).max();
+            let executed = correct.map(|node| world.summary(node).done).max();
             let figures = world.visuals().headline().figures;
             assert_eq!(figures[1].value.full.parse().ok(), executed);
             assert_eq!(figures[2].value.full, "3 of 4");
@@ -128,7 +128,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
 fn the_opening_is_the_default_run_and_its_still_frame_has_votes_in_flight() {
     let opening = Opening::of("pbft");
     assert_eq!(opening.preset, None);
-    let world = at("normal-case", opening.still_ms);
+    let world = at("normal-case", opening.thumbnail_ms);
     assert!(labels(world.as_ref()).contains(&"PREPARE m1".into()));
     let world = at("normal-case", 300);
     let client = world.visuals().card(NodeId(4)).spoken();

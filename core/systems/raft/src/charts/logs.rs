@@ -18,9 +18,9 @@ const ROWS: u16 = 16;
 const COLUMNS: u64 = 16;
 
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let servers: Vec<(NodeId, NodeDetails)> = (0..membership.servers().min(ROWS))
-        .map(|server| (NodeId(server), world.portrait(NodeId(server))))
+        .map(|server| (NodeId(server), world.details(NodeId(server))))
         .collect();
     let last =
         |(_, details): &(NodeId, NodeDetails)| details.log.last().map_or(0, |cell| cell.slot);
@@ -28,11 +28,11 @@ fn plot(world: &dyn World) -> Plot {
     let first = (last + 1).saturating_sub(COLUMNS).max(1);
     let count = (last + 1 - first).max(8) as usize;
     // Of two leaders, use the one with the higher term.
-    let leaders = servers.iter().filter(|(_, details)| details.sketch.leads);
-    let leader = leaders.max_by_key(|(_, details)| details.sketch.round);
+    let leaders = servers.iter().filter(|(_, details)| details.summary.leads);
+    let leader = leaders.max_by_key(|(_, details)| details.summary.round);
     let rows = servers.iter().map(|(server, details)| {
         let known = leader.and_then(|(_, leader)| {
-            let mut knows = leader.knows.iter();
+            let mut knows = leader.follower_progress.iter();
             knows.find(|progress| progress.node == *server)
         });
         let head = Head {
@@ -46,14 +46,17 @@ fn plot(world: &dyn World) -> Plot {
                 .take(count)
                 .map(|index| record(&Operations::of(world), details, index))
                 .collect(),
-            known: known.map(|progress| (progress.has, progress.next)),
+            known: known.map(|progress| (progress.match_index, progress.next)),
         };
         (head, log)
     });
     let rows: Vec<(Head, Log)> = rows.collect();
-    let commit_index = servers.iter().map(|(_, details)| details.sketch.done).max();
+    let commit_index = servers
+        .iter()
+        .map(|(_, details)| details.summary.done)
+        .max();
     Plot {
-        says: match (last, commit_index.unwrap_or(0)) {
+        caption: match (last, commit_index.unwrap_or(0)) {
             (0, _) => t!("All logs are empty.").into(),
             (last, 0) => t!("{last:# entry|# entries}, none committed.", last),
             (last, commit_index) if last == commit_index => committed(last, &rows),
@@ -77,8 +80,10 @@ fn plot(world: &dyn World) -> Plot {
 fn committed(last: u64, rows: &[(Head, Log)]) -> String {
     let records = |log: &'_ Log| -> Vec<(usize, u32, bool)> {
         let all = log.records.iter().enumerate();
-        all.filter_map(|(position, one)| one.as_ref().map(|one| (position, one.round, one.firm)))
-            .collect()
+        all.filter_map(|(position, one)| {
+            one.as_ref().map(|one| (position, one.round, one.committed))
+        })
+        .collect()
     };
     let logs: Vec<_> = rows.iter().map(|(_, log)| records(log)).collect();
     let conflicts = |(position, term, is_committed): &(usize, u32, bool)| {
@@ -109,10 +114,10 @@ fn committed(last: u64, rows: &[(Head, Log)]) -> String {
 }
 
 fn note(world: &dyn World, server: NodeId, details: &NodeDetails) -> String {
-    let term = format!("T{}", details.sketch.round);
+    let term = format!("T{}", details.summary.round);
     match world.node_status(server).up {
         false => t!("down").into(),
-        true if details.sketch.leads => t!("leader, {term}", term),
+        true if details.summary.leads => t!("leader, {term}", term),
         true => term,
     }
 }
@@ -130,6 +135,6 @@ fn record(names: &Operations<'_>, details: &NodeDetails, index: u64) -> Option<R
         } else {
             names.compact(&name)
         },
-        firm: cell.stage == Some(super::super::server::APPLIED),
+        committed: cell.stage == Some(super::super::server::APPLIED),
     })
 }

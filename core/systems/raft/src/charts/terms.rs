@@ -37,7 +37,7 @@ struct Term {
 
 fn plot(world: &dyn World) -> Plot {
     let terms = terms(world);
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let mut rows = vec![(
         Head {
             name: t!("terms").into(),
@@ -59,7 +59,7 @@ fn plot(world: &dyn World) -> Plot {
         .filter(|term| term.elected_at.is_some())
         .count();
     Plot {
-        says: match (terms.len(), terms.len() - led) {
+        caption: match (terms.len(), terms.len() - led) {
             (0, _) => t!("No term has begun.").into(),
             (all, 0) => t!(
                 "{all:# term so far, with a leader|# terms so far, each with a leader}.",
@@ -83,7 +83,7 @@ fn plot(world: &dyn World) -> Plot {
 fn terms(world: &dyn World) -> Vec<Term> {
     let mut terms: Vec<Term> = Vec::new();
     for past in world.history() {
-        let (number, is_leader) = match ElectionEvent::decode(past.deed) {
+        let (number, is_leader) = match ElectionEvent::decode(past.annotation) {
             Some(ElectionEvent::BecameCandidate { term }) => (term, false),
             Some(ElectionEvent::BecameLeader { term }) => (term, true),
             _ => continue,
@@ -130,12 +130,12 @@ fn lane(world: &dyn World, server: NodeId) -> Vec<Piece> {
     let mut segments: Vec<Piece> = Vec::new();
     let mut open: Option<Piece> = None;
     for past in world.history().iter().filter(|past| past.node == server) {
-        let state = match ElectionEvent::decode(past.deed) {
+        let state = match ElectionEvent::decode(past.annotation) {
             Some(ElectionEvent::BecameLeader { term }) => Some((LEADER, term)),
             Some(ElectionEvent::BecameCandidate { term }) => Some((CANDIDATE, term)),
             Some(ElectionEvent::CandidacyEnded { .. } | ElectionEvent::SteppedDown { .. }) => None,
-            None if past.deed == Annotation::Down => Some((DOWN, 0)),
-            None if past.deed == Annotation::Up => None,
+            None if past.annotation == Annotation::Down => Some((DOWN, 0)),
+            None if past.annotation == Annotation::Up => None,
             _ => continue,
         };
         if let Some(mut segment) = open.take() {

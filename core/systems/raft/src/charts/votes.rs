@@ -27,7 +27,7 @@ const COLUMNS: usize = 12;
 const ROWS: u16 = 31;
 
 fn plot(world: &dyn World) -> Plot {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     // Each candidate of each term, and the answers that it got.
     let mut candidacies: Vec<(u32, NodeId)> = Vec::new();
     let mut replies: Vec<(usize, NodeId, VoteOutcome)> = Vec::new();
@@ -36,7 +36,7 @@ fn plot(world: &dyn World) -> Plot {
             term,
             candidate,
             outcome,
-        }) = ElectionEvent::decode(past.deed)
+        }) = ElectionEvent::decode(past.annotation)
         else {
             continue;
         };
@@ -72,7 +72,7 @@ fn plot(world: &dyn World) -> Plot {
         .count();
     let no = replies.len() - yes;
     Plot {
-        says: match candidacies.len() {
+        caption: match candidacies.len() {
             0 => t!("No candidate has requested votes yet.").into(),
             1 => t!(
                 "One candidacy: {yes:# vote|# votes} granted, {no} denied.",

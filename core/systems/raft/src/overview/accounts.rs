@@ -65,8 +65,8 @@ fn outage(world: &dyn World) -> Option<[&FaultInjection; 2]> {
 
 /// The label under which an event applies this rule.
 fn applied(event: &Event, rule: &Rule) -> Option<Label> {
-    match event.what {
-        EventKind::Because(own, label) if own.name == rule.name => Some(label),
+    match event.kind {
+        EventKind::RuleApplied(own, label) if own.name == rule.name => Some(label),
         _ => None,
     }
 }
@@ -88,11 +88,11 @@ fn by_leader(
     index: usize,
     template: &str,
 ) -> Option<Step> {
-    let EventKind::Because(_, label) = event.what else {
+    let EventKind::RuleApplied(_, label) = event.kind else {
         return None;
     };
     let scenario = world.scenario();
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .node("node", event.node)
         .number("round", label.view)
         .number("quorum", scenario.quorums()?.quorum)
@@ -105,7 +105,7 @@ fn by_leader(
 fn leader_crashes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let [(leader, _), _] = leaders(world)?;
     let [crash, _] = outage(world)?;
-    let fields = Fields::new(&world.scenario().cast).node("node", leader);
+    let fields = Fields::new(&world.scenario().membership).node("node", leader);
     let template = text!(
         "The leader ({node}) crashes. Its heartbeats stop, so nothing resets the followers' election timers."
     );
@@ -124,8 +124,8 @@ fn caught_up(world: &dyn World) -> Option<Step> {
     let is_whole = old != new
         && at > restart.at
         && log(old).eq(log(new))
-        && issued_requests(world).all(|request| request.answered.is_some());
-    let fields = Fields::new(&world.scenario().cast).node("node", old);
+        && issued_requests(world).all(|request| request.response.is_some());
+    let fields = Fields::new(&world.scenario().membership).node("node", old);
     let template = text!(
         "{Node} is back as a follower, and has caught up. No committed entry is lost: the majority that stores it overlaps any majority of voters."
     );

@@ -12,7 +12,7 @@ use quorumscope_engine::{t, text};
 pub(crate) const ALL: &[Voting] = &[
     Voting {
         subject: Subject::Named(text!("Votes"), |world, it| {
-            let candidate = world.scenario().cast.short(NodeId(it.digest as u16));
+            let candidate = world.scenario().membership.short(NodeId(it.digest as u16));
             (candidate, Hue::nth(it.view.into()))
         }),
         electorate: Some(electorate),
@@ -48,7 +48,7 @@ fn stored(_: &dyn World, _: &Event, vote: Option<Vote>) -> Option<Vote> {
 
 /// The label of a reply does not say whether it grants the vote, but its sender's claim does.
 fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
-    let claimed = |event: &Event| match event.what {
+    let claimed = |event: &Event| match event.kind {
         EventKind::Claimed(Claim::Voted { round, candidate }) => Some(Vote {
             voter: event.node,
             label: Label {
@@ -59,7 +59,7 @@ fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
         }),
         _ => None,
     };
-    match event.what {
+    match event.kind {
         EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::VOTE => {
             let events = &world.event_log().events;
             let earlier = events[..event_index(events, event.id)].iter().rev();

@@ -1,7 +1,7 @@
 //! Leader election [2-6] and PreVote [35].
 //!
 //! `on_election_timeout` calls `start_election`, after PreVote if that is on. Voters handle
-//! RequestVote (`Msg::Ask`) in `on_request_vote`. `on_vote_reply` counts the votes, and calls
+//! RequestVote (`Msg::RequestVote`) in `on_request_vote`. `on_vote_reply` counts the votes, and calls
 //! `become_leader` in `leader.rs` once it has a quorum.
 
 use super::{Role, Server};
@@ -35,12 +35,12 @@ impl Server {
     ) {
         let request = RequestVote {
             term,
-            last: self.log.last_index(),
-            last_term: self.log.last_term(),
-            pre: pre_vote,
-            told: is_transfer,
+            last_log_index: self.log.last_index(),
+            last_log_term: self.log.last_term(),
+            pre_vote,
+            is_transfer,
         };
-        out.send_to(self.broadcast_target(), Msg::Ask(request));
+        out.send_to(self.broadcast_target(), Msg::RequestVote(request));
     }
 
     /// Sends PreVote for the next term, without changing the current term or the vote [35].
@@ -79,9 +79,9 @@ impl Server {
         if !self.is_member() {
             out.because(rules::STILL_NEEDED, term_label(self.term));
         }
-        out.claim(Claim::GaveUp {
+        out.claim(Claim::RoundChangeRequested {
             round: self.term,
-            alone: !is_transfer,
+            timed_out: !is_transfer,
         });
         out.note(ElectionEvent::BecameCandidate { term: self.term }.encode());
         self.grant_vote(self.context.id(), out);
@@ -132,7 +132,7 @@ impl Server {
         let now = moment.monotonic();
         let recent = |at: i64| now < at.saturating_add_unsigned(settings.election.0.0);
         let has_live_leader = self.is_leader() || self.last_leader_contact.is_some_and(recent);
-        if request.pre {
+        if request.pre_vote {
             let granted =
                 request.term > self.term && !has_live_leader && self.is_up_to_date(from, request);
             // A denial carries the voter's term, so that a pre-candidate with a stale term adopts
@@ -141,11 +141,11 @@ impl Server {
             let vote = RequestVoteReply {
                 term,
                 granted,
-                pre: true,
+                pre_vote: true,
             };
-            return out.send(from, Msg::Vote(vote));
+            return out.send(from, Msg::RequestVoteReply(vote));
         }
-        if settings.check_quorum && has_live_leader && !request.told {
+        if settings.check_quorum && has_live_leader && !request.is_transfer {
             out.because(rules::LEADER_ALIVE, term_label(request.term));
             return self.annotate_vote(from, VoteOutcome::LeaderAlive, out);
         }
@@ -170,9 +170,9 @@ impl Server {
         let vote = RequestVoteReply {
             term: self.term,
             granted,
-            pre: false,
+            pre_vote: false,
         };
-        out.send(from, Msg::Vote(vote));
+        out.send(from, Msg::RequestVoteReply(vote));
     }
 
     /// The election restriction: whether the candidate's log is at least as up to date [3].
@@ -181,22 +181,22 @@ impl Server {
         let by_length = skips!(
             self.context,
             flaw::LONGER_WINS,
-            request.last >= last && request.last_term < term,
+            request.last_log_index >= last && request.last_log_term < term,
             [
                 from,
-                index = request.last,
-                term = request.last_term,
+                index = request.last_log_index,
+                term = request.last_log_term,
                 own_index = last,
                 own_term = term
             ]
         );
         if by_length {
-            return request.last >= last;
+            return request.last_log_index >= last;
         }
         if self.context.flawed(flaw::LENGTH_TOO) {
-            return request.last_term >= term && request.last >= last;
+            return request.last_log_term >= term && request.last_log_index >= last;
         }
-        (request.last_term, request.last) >= (term, last)
+        (request.last_log_term, request.last_log_index) >= (term, last)
     }
 
     /// Handles a reply to RequestVote or PreVote.
@@ -207,7 +207,7 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
-        if vote.pre && vote.granted {
+        if vote.pre_vote && vote.granted {
             let next = self.term.saturating_add(1);
             if let Role::PreCandidate(voters) = &mut self.role
                 && vote.term == next
@@ -250,7 +250,7 @@ impl Server {
                     from = from.sender(),
                     term = self.term,
                     count = voters.count(),
-                    all = self.members().now.len()
+                    all = self.members().current.len()
                 ]
             );
         if self.is_quorum(&voters) || counts_duplicate {

@@ -48,20 +48,20 @@ impl Server {
         out: &mut Out<Raft>,
     ) {
         let rejection = |term, conflict| {
-            Msg::Appended(AppendEntriesReply {
+            Msg::AppendEntriesReply(AppendEntriesReply {
                 term,
-                upto: None,
-                instead: conflict,
+                match_index: None,
+                conflict,
                 number: append.number,
             })
         };
         if !self.accept_leader(from, append.term, moment, out) {
             return out.send(from, rejection(self.term, (0, 0)));
         }
-        let prev_index = append.before;
+        let prev_index = append.prev_log_index;
         // Compacted entries were committed, so they match the leader's.
         let is_compacted = prev_index < self.log.snapshot_index();
-        if !is_compacted && self.log.term(prev_index) != Some(append.before_term) {
+        if !is_compacted && self.log.term(prev_index) != Some(append.prev_log_term) {
             if append.pipelined && self.hold(append, moment.monotonic()) {
                 return;
             }
@@ -82,14 +82,14 @@ impl Server {
     fn hold(&mut self, append: &AppendEntries, now: i64) -> bool {
         let place = self
             .held
-            .partition_point(|(_, it)| it.before <= append.before);
+            .partition_point(|(_, it)| it.prev_log_index <= append.prev_log_index);
         let since = self
             .held
             .front()
             .filter(|_| place > 0)
             .map_or(now, |it| it.0);
-        let waits = now.abs_diff(since) < self.context.settings.repeat.0 / 2;
-        if waits || append.log.last_index() > append.before {
+        let waits = now.abs_diff(since) < self.context.settings.rpc_timeout.0 / 2;
+        if waits || append.log.last_index() > append.prev_log_index {
             self.held.insert(place, (now, append.clone()));
         }
         waits
@@ -107,7 +107,7 @@ impl Server {
         while self
             .held
             .front()
-            .is_some_and(|(_, it)| it.before <= upto.min(self.log.last_index()))
+            .is_some_and(|(_, it)| it.prev_log_index <= upto.min(self.log.last_index()))
             && let Some((_, append)) = self.held.pop_front()
         {
             upto = upto.max(self.accept_entries(leader, &append, out));
@@ -116,11 +116,11 @@ impl Server {
         self.update_election_timer(could_campaign, moment, out);
         let reply = AppendEntriesReply {
             term: self.term,
-            upto: Some(upto),
-            instead: (0, 0),
+            match_index: Some(upto),
+            conflict: (0, 0),
             number,
         };
-        out.send(leader, Msg::Appended(reply));
+        out.send(leader, Msg::AppendEntriesReply(reply));
     }
 
     /// Stores and commits what a consistent message brings. Returns the index to acknowledge.
@@ -129,7 +129,7 @@ impl Server {
         let (length, covered, commit) = (
             self.log.last_index(),
             append.log.last_index(),
-            append.commit,
+            append.leader_commit,
         );
         let matched = |rule, matters| {
             let is_skipped = skips!(
@@ -152,7 +152,7 @@ impl Server {
     /// Truncates the log at the first conflict, and appends the missing entries.
     fn merge_entries(&mut self, append: &AppendEntries, out: &mut Out<Raft>) {
         let last = append.log.last_index();
-        let mut first = append.before.max(self.log.snapshot_index()) + 1;
+        let mut first = append.prev_log_index.max(self.log.snapshot_index()) + 1;
         while first <= last
             && self.log.term(first).is_some()
             && self.log.term(first) == append.log.get(first).map(|entry| entry.term)
@@ -206,7 +206,7 @@ impl Server {
         );
         let label = self.log.label(first);
         out.because(rules::OVERWRITE, label);
-        out.claim(Claim::Erased { label });
+        out.claim(Claim::Truncated { label });
         self.log.truncate(first - 1);
         self.configurations.retain(|(index, _)| *index < first);
     }

@@ -47,7 +47,9 @@ impl Server {
     /// Addresses all other members of the configuration. `To::Role(0)` means all other servers.
     pub(crate) fn broadcast_target(&self) -> To {
         let members = self.members();
-        if members.next.is_none() && members.now.len() == usize::from(self.context.cast.servers()) {
+        if members.next.is_none()
+            && members.current.len() == usize::from(self.context.membership.servers())
+        {
             return To::Role(0);
         }
         To::These(self.other_members())
@@ -81,7 +83,7 @@ impl Server {
         self.role = Role::Leader(Box::new(LeaderState {
             term: self.term,
             others: self.other_members(),
-            peers: vec![peer; self.context.cast.servers().into()],
+            peers: vec![peer; self.context.membership.servers().into()],
             last_rpc: 0,
             reads: Vec::new(),
             last_appended: LiteMap::new(),
@@ -95,7 +97,7 @@ impl Server {
         self.broadcast_append(moment, out);
         out.set_timer(Timer::Heartbeat, settings.tick_interval());
         if settings.check_quorum {
-            out.set_timer(Timer::Majority, settings.election.0);
+            out.set_timer(Timer::CheckQuorum, settings.election.0);
         }
         self.advance_commit_index(moment, out);
     }
@@ -152,7 +154,7 @@ impl Server {
                 // During a leadership transfer, requests are rejected without a leader hint.
                 let leader = leader.filter(|_| !matches!(role, Role::Leader(_)));
                 out.because(rules::REDIRECT, crate::label(op));
-                return out.send(from, Msg::Elsewhere(op, leader));
+                return out.send(from, Msg::Redirect(op, leader));
             }
         };
         leader_state.transferee = None;
@@ -190,7 +192,8 @@ impl Server {
     }
 
     fn extent(&self) -> Extent {
-        let repeats = CHEAP_REPEATS * SMALL_BACKLOG * u64::from(self.context.cast.servers() - 1);
+        let repeats =
+            CHEAP_REPEATS * SMALL_BACKLOG * u64::from(self.context.membership.servers() - 1);
         Extent {
             snapshot_index: self.log.snapshot_index(),
             snapshot_bytes: RECORD * self.snapshot.machine.records(),
@@ -224,16 +227,16 @@ impl Server {
                 before,
                 last,
                 pipelined,
-            } => Msg::Append(AppendEntries {
+            } => Msg::AppendEntries(AppendEntries {
                 term,
-                before,
-                before_term: self.log.term(before).unwrap_or(0),
+                prev_log_index: before,
+                prev_log_term: self.log.term(before).unwrap_or(0),
                 log: self.log.upto(last),
-                commit: self.commit_index,
+                leader_commit: self.commit_index,
                 number,
                 pipelined,
             }),
-            Payload::Snapshot => Msg::Install {
+            Payload::Snapshot => Msg::InstallSnapshot {
                 term,
                 snapshot: Rc::clone(&self.snapshot),
                 number,
@@ -325,7 +328,7 @@ impl Server {
             peer.acked_rpc = peer.acked_rpc.max(reply.number);
         }
         let is_current = reply.number > peer.outdated_rpc && !reply.rejects_sender();
-        match reply.upto {
+        match reply.match_index {
             Some(upto) => {
                 let upto = upto.min(extent.last_index);
                 let advanced = upto > peer.match_index;
@@ -350,13 +353,15 @@ impl Server {
                 }
             }
             // Only pipelined entries are missing, so nextIndex stays [16].
-            None if is_current && reply.instead.1 >= peer.next_index => {
+            None if is_current && reply.conflict.1 >= peer.next_index => {
                 peer.rewind(peer.next_index, leader_state.last_rpc);
                 self.send_append(Rc::new([from]), Occasion::Update, moment, out);
             }
             None if is_current => {
-                let (term, index) = reply.instead;
-                let last_of_term = settings.by_term.then(|| self.log.last_of_term(term));
+                let (term, index) = reply.conflict;
+                let last_of_term = settings
+                    .fast_backtracking
+                    .then(|| self.log.last_of_term(term));
                 let next = match last_of_term {
                     Some(last_of_term) => last_of_term.map_or(index, |last| last + 1),
                     None => peer.next_index - 1,
@@ -429,7 +434,7 @@ impl Server {
             );
             out.because(rules::COMMIT, self.log.label(quorum_index));
             self.commit_and_apply(quorum_index, out);
-            if self.context.settings.tell_commits {
+            if self.context.settings.broadcast_commit {
                 self.broadcast_append(moment, out);
             }
             self.advance_reconfiguration(moment, out);
@@ -451,7 +456,7 @@ impl Server {
 /// `HALF_IS_ENOUGH`.
 fn with_half_quorum(members: &Configuration) -> Configuration {
     Configuration {
-        enough: Some(members.now.len() as u32 / 2),
+        quorum_override: Some(members.current.len() as u32 / 2),
         ..members.clone()
     }
 }

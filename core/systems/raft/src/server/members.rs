@@ -9,44 +9,42 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Configuration {
     /// The members; during joint consensus, the old ones.
-    #[doc(alias = "current")]
-    pub now: Rc<[NodeId]>,
+    pub current: Rc<[NodeId]>,
     /// The new members, during joint consensus.
     pub next: Option<Rc<[NodeId]>>,
     /// A fixed quorum size that replaces the majority.
-    #[doc(alias = "quorum_override")]
-    pub enough: Option<u32>,
+    pub quorum_override: Option<u32>,
 }
 
 impl Configuration {
     pub(crate) fn groups(&self) -> impl Iterator<Item = &Rc<[NodeId]>> {
-        std::iter::once(&self.now).chain(&self.next)
+        std::iter::once(&self.current).chain(&self.next)
     }
 
     /// The members of the old and the new configuration, without duplicates.
     pub(crate) fn all(&self) -> Vec<NodeId> {
-        let mut all = self.now.to_vec();
+        let mut all = self.current.to_vec();
         let next = self.next.iter().flat_map(|next| next.iter());
-        all.extend(next.filter(|node| !self.now.contains(node)));
+        all.extend(next.filter(|node| !self.current.contains(node)));
         all
     }
 
     pub(crate) fn contains(&self, node: NodeId) -> bool {
         // Fast path: in the initial configuration, a member's position is its ID.
-        self.now.get(node.index()) == Some(&node)
+        self.current.get(node.index()) == Some(&node)
             || self.groups().any(|group| group.contains(&node))
     }
 
     pub(crate) fn quorum_size(&self, group: &[NodeId]) -> usize {
         let majority = group.len() / 2 + 1;
-        self.enough.map_or(majority, |quorum_override| {
+        self.quorum_override.map_or(majority, |quorum_override| {
             (quorum_override as usize).clamp(1, group.len().max(1))
         })
     }
 
     /// The quorum size of the current members.
     pub(crate) fn quorum(&self) -> u32 {
-        self.quorum_size(&self.now) as u32
+        self.quorum_size(&self.current) as u32
     }
 
     /// Whether a quorum satisfies `predicate`; during joint consensus, in both configurations.
@@ -82,9 +80,9 @@ mod tests {
     fn members(current: &[u16], next: Option<&[u16]>) -> Configuration {
         let nodes = |ids: &[u16]| ids.iter().copied().map(NodeId).collect();
         Configuration {
-            now: nodes(current),
+            current: nodes(current),
             next: next.map(nodes),
-            enough: None,
+            quorum_override: None,
         }
     }
 

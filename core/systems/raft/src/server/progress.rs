@@ -206,7 +206,7 @@ impl FollowerProgress {
 
     /// When unacknowledged entries are due for retransmission; `i64::MAX` if there are none.
     pub(crate) fn retransmit_at(&self, settings: &Settings) -> i64 {
-        let after = |sent: i64| sent.saturating_add_unsigned(settings.repeat.0);
+        let after = |sent: i64| sent.saturating_add_unsigned(settings.rpc_timeout.0);
         self.unacked_since.map_or(i64::MAX, after)
     }
 

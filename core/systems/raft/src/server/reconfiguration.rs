@@ -20,7 +20,7 @@ impl Server {
     ) {
         let timeout = self.context.settings.election.0;
         match on_command {
-            Command::HandOver(transferee) => {
+            Command::TransferLeadership(transferee) => {
                 if let Role::Leader(leader_state) = &mut self.role
                     && leader_state.others.contains(transferee)
                 {
@@ -49,7 +49,7 @@ impl Server {
         {
             transferee.timeout_now_sent = true;
             out.because(rules::TRANSFER_LEADERSHIP, term_label(self.term));
-            out.send(transferee.node, Msg::Stand { term: self.term });
+            out.send(transferee.node, Msg::TimeoutNow { term: self.term });
         }
     }
 
@@ -72,7 +72,7 @@ impl Server {
                 self.context,
                 flaw::CHANGES_AT_ONCE,
                 !in_progress,
-                [term = self.term, old = &*now.now, new = &**nodes]
+                [term = self.term, old = &*now.current, new = &**nodes]
             );
         if (in_progress || no_commit_in_term) && !self.context.flawed(flaw::CHANGES_EARLY) {
             out.because(rules::NO_CHANGE, term_label(self.term));
@@ -126,9 +126,9 @@ impl Server {
         }
         if let Some(next) = &members.next {
             let members = Configuration {
-                now: Rc::clone(next),
+                current: Rc::clone(next),
                 next: None,
-                enough: members.enough,
+                quorum_override: members.quorum_override,
             };
             return self.append_configuration(members, moment, out);
         }
@@ -159,7 +159,7 @@ impl Server {
             out.because(rules::CHECK_QUORUM, term_label(self.term));
             return self.become_follower(None, moment, out);
         }
-        out.set_timer(Timer::Majority, Span(remaining).max(MIN_TIMER));
+        out.set_timer(Timer::CheckQuorum, Span(remaining).max(MIN_TIMER));
     }
 }
 
@@ -183,8 +183,8 @@ pub(crate) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)
         }
     }
     let initial = &furthest.context.settings.members;
-    let fixed =
-        in_use == [initial] && initial.now.len() == usize::from(furthest.context.cast.servers());
+    let fixed = in_use == [initial]
+        && initial.current.len() == usize::from(furthest.context.membership.servers());
     let groups = in_use.into_iter().flat_map(|members| {
         let groups = members.groups();
         groups.map(move |group| (Rc::clone(group), members.quorum_size(group)))
@@ -194,10 +194,17 @@ pub(crate) fn configurations(nodes: &[Raft]) -> Option<Vec<(Rc<[NodeId]>, usize)
 
 /// The new configuration, if it adds or removes exactly one server.
 fn single_server_change(now: &Configuration, nodes: &Rc<[NodeId]>) -> Option<Configuration> {
-    let added = nodes.iter().filter(|node| !now.now.contains(node)).count();
-    let removed = now.now.iter().filter(|node| !nodes.contains(node)).count();
+    let added = nodes
+        .iter()
+        .filter(|node| !now.current.contains(node))
+        .count();
+    let removed = now
+        .current
+        .iter()
+        .filter(|node| !nodes.contains(node))
+        .count();
     (added + removed == 1).then(|| Configuration {
-        now: Rc::clone(nodes),
+        current: Rc::clone(nodes),
         ..now.clone()
     })
 }

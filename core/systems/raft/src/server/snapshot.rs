@@ -109,11 +109,11 @@ impl Server {
         }
         let reply = AppendEntriesReply {
             term: self.term,
-            upto: accepted.then_some(snapshot.last_index),
-            instead: (0, 0),
+            match_index: accepted.then_some(snapshot.last_index),
+            conflict: (0, 0),
             number,
         };
-        out.send(from, Msg::Appended(reply));
+        out.send(from, Msg::AppendEntriesReply(reply));
     }
 
     fn restore_snapshot(&mut self, snapshot: &Rc<Snapshot>, out: &mut Out<Raft>) {
@@ -123,7 +123,7 @@ impl Server {
         } else {
             if self.log.last_index() > last {
                 let label = self.log.label(last + 1);
-                out.claim(Claim::Erased { label });
+                out.claim(Claim::Truncated { label });
             }
             self.log = Log::after_snapshot(last, (snapshot.term, snapshot.digest));
             self.configurations.clear();
@@ -134,7 +134,7 @@ impl Server {
         self.machine = Rc::clone(&snapshot.machine);
         self.commit_index = last;
         self.snapshot = Rc::clone(snapshot);
-        out.claim(Claim::TookOver {
+        out.claim(Claim::StateTransferred {
             label: Label {
                 view: snapshot.term,
                 sequence: last,

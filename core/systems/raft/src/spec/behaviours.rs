@@ -30,7 +30,7 @@ const EVERY: Parameter = Parameter::new("every_ms", ParameterType::Period)
 /// periodically.
 fn with_repeated_elections(scope: &Scope<'_>, lie: &'static str) -> ByzantinePlan {
     ByzantinePlan {
-        provoke: Some(scope.args.span("every_ms").unwrap_or(Span::from_ms(1000))),
+        disruption_period: Some(scope.args.span("every_ms").unwrap_or(Span::from_ms(1000))),
         ..rule(scope, ByzantineAct::Lie(lie))
     }
 }

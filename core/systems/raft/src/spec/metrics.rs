@@ -32,7 +32,7 @@ pub(crate) const ALL: &[&Metric] = &[
 /// The term and time of each election that a server won.
 fn elections_won(world: &dyn World) -> impl Iterator<Item = (u32, Time)> {
     let history = world.history().iter();
-    history.filter_map(|entry| match ElectionEvent::decode(entry.deed)? {
+    history.filter_map(|entry| match ElectionEvent::decode(entry.annotation)? {
         ElectionEvent::BecameLeader { term } => Some((term, entry.at)),
         _ => None,
     })
@@ -41,7 +41,7 @@ fn elections_won(world: &dyn World) -> impl Iterator<Item = (u32, Time)> {
 /// The term of each candidacy.
 fn candidacies(world: &dyn World) -> impl Iterator<Item = u32> {
     let history = world.history().iter();
-    history.filter_map(|entry| match ElectionEvent::decode(entry.deed)? {
+    history.filter_map(|entry| match ElectionEvent::decode(entry.annotation)? {
         ElectionEvent::BecameCandidate { term } => Some(term),
         _ => None,
     })

@@ -35,7 +35,7 @@ pub(super) const ALL: &[&Property] = &[
 /// Withdraws the guarantee if any server is Byzantine.
 fn voided_by_byzantine(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let why = "Raft tolerates only crashes: a single Byzantine server can violate this property.";
-    (assumptions.liars > 0).then(|| Guarantee::NotNow(t(why).into()))
+    (assumptions.active_byzantine > 0).then(|| Guarantee::NotNow(t(why).into()))
 }
 
 /// Safety is guaranteed if any two quorums share a correct server that has kept its state.
@@ -44,10 +44,11 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let disjoint =
         "The quorum size is fixed, so quorums of a larger configuration need not intersect.";
     let fixed = assumptions.settings.number("quorum");
-    let too_small = fixed.is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.cast.servers()));
+    let too_small =
+        fixed.is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.membership.servers()));
     let unchanged = voided_by_byzantine(assumptions).unwrap_or_else(|| assumptions.agreement());
     match assumptions.changed {
-        true if assumptions.forgetful > 0 => Guarantee::NotNow(t(state_lost).into()),
+        true if assumptions.state_loss_count > 0 => Guarantee::NotNow(t(state_lost).into()),
         true if too_small && unchanged.is_guaranteed() => Guarantee::NotNow(t(disjoint).into()),
         _ => unchanged,
     }
@@ -76,7 +77,7 @@ const LINEARIZABLE: Property = ATOMIC
     .name(text!("linearizable"))
     .source("Raft (extended version) §8")
     .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.cast);
+        let settings = settings::read(&assumptions.settings, &assumptions.membership);
         match settings.reads {
             Reads::Local => Guarantee::Never(
                 t!(
@@ -103,9 +104,9 @@ fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     if !assumptions.changed && !quorate.is_guaranteed() {
         return quorate;
     }
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let (min, max) = settings.election;
-    let servers = u32::from(assumptions.cast.servers());
+    let servers = u32::from(assumptions.membership.servers());
     // After a membership change, any unreachable server may be needed for a quorum.
     let spare = match assumptions.changed {
         true => 0,
@@ -114,7 +115,7 @@ fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             .n
             .saturating_sub(assumptions.quorums.quorum),
     };
-    let why = if assumptions.together + spare < servers {
+    let why = if assumptions.largest_connected + spare < servers {
         "Some servers are unavailable, and the current configuration may need them for a quorum."
     } else if assumptions.changed && !settings.check_quorum && !settings.pre_vote {
         "After a membership change, a removed server can keep deposing the leader, unless \
@@ -122,7 +123,7 @@ fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     } else if servers > 1 && (min == max || settings.fixed_timeout_of(NodeId(0)).is_some()) {
         "Election timeouts are not randomized, so split votes can repeat indefinitely."
     } else if assumptions
-        .slowest
+        .max_latency
         .is_some_and(|delay| delay.times(2) >= max)
     {
         "A round trip can take longer than the election timeout, so elections may never finish."

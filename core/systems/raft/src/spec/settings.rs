@@ -33,16 +33,13 @@ pub struct Settings {
     /// The heartbeat interval.
     pub heartbeat: Span,
     /// The timeout after which unacknowledged entries are retransmitted.
-    #[doc(alias = "rpc_timeout")]
-    pub repeat: Span,
+    pub rpc_timeout: Span,
     /// Whether a new leader appends a no-op entry [15].
     pub no_op: bool,
     /// Fast backtracking: whether a leader skips a whole term after a rejection [12].
-    #[doc(alias = "fast_backtracking")]
-    pub by_term: bool,
+    pub fast_backtracking: bool,
     /// Whether the leader broadcasts a new commit index at once.
-    #[doc(alias = "broadcast_commit")]
-    pub tell_commits: bool,
+    pub broadcast_commit: bool,
     /// Whether PreVote precedes an election [35].
     pub pre_vote: bool,
     /// Whether CheckQuorum and leader stickiness are on [36].
@@ -68,7 +65,7 @@ impl Settings {
     /// The longest interval between a leader's checks for due heartbeats and retransmissions.
     #[must_use]
     pub fn tick_interval(&self) -> Span {
-        self.heartbeat.min(self.repeat)
+        self.heartbeat.min(self.rpc_timeout)
     }
 
     /// A server's election timeout, if it is not randomized.
@@ -297,10 +294,10 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
             .map(|ms| Span::from_ms(ms.unsigned_abs()))
             .collect(),
         heartbeat: span("heartbeat_ms"),
-        repeat: span("repeat_ms"),
+        rpc_timeout: span("repeat_ms"),
         no_op: args.flag("no_op"),
-        by_term: args.flag("by_term"),
-        tell_commits: args.flag("tell_commits"),
+        fast_backtracking: args.flag("by_term"),
+        broadcast_commit: args.flag("tell_commits"),
         pre_vote: args.flag("pre_vote"),
         check_quorum: args.flag("check_quorum"),
         reads: match args.name("reads") {
@@ -312,9 +309,9 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         snapshot_every: number("snapshot_every").unwrap_or(0),
         joint: args.name("change") != Some("single"),
         members: Rc::new(Configuration {
-            now: (0..voters as u16).map(NodeId).collect(),
+            current: (0..voters as u16).map(NodeId).collect(),
             next: None,
-            enough: number("quorum").map(|quorum| quorum as u32),
+            quorum_override: number("quorum").map(|quorum| quorum as u32),
         }),
         request_bytes: 0,
         logs: args.sequences("logs"),
@@ -415,7 +412,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
 /// The liveness bound with a quorum, if delays are short relative to the timeouts: twelve
 /// elections, to allow for split votes, plus the client's search for the leader (§5.6).
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
-    let settings = read(&scenario.settings, &scenario.cast);
+    let settings = read(&scenario.settings, &scenario.membership);
     let delay = scenario.latency.p999();
     let (min, max) = settings.election;
     let width = Span(max.0 - min.0);

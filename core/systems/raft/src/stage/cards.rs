@@ -201,7 +201,7 @@ fn tally(server: &Server, counts: &dyn Fn(NodeId) -> bool) -> (usize, usize) {
 /// The members as a server knows them; both configurations during joint consensus.
 fn configuration(server: &Server) -> Row {
     let members = server.members();
-    let now = members.now.len();
+    let now = members.current.len();
     Row::line(match &members.next {
         Some(next) => {
             let joint = t!("joint: {now} and {next} members", now, next = next.len());
@@ -216,9 +216,9 @@ fn configuration(server: &Server) -> Row {
 fn client_card(run: &Run<'_>, node: NodeId, client: &Identities<Client>) -> Card {
     let mut card = run.world.default_card(node);
     let summary = client.summary();
-    let asked = run.world.event_log().asked.get(node.index());
+    let asked = run.world.event_log().requests.get(node.index());
     let last = asked.and_then(|asked| asked.get((summary.done as usize).checked_sub(1)?));
-    let response = last.and_then(|last| Some(outcome(run, last.op, last.answered?.1)));
+    let response = last.and_then(|last| Some(outcome(run, last.op, last.response?.1)));
     let value = match (client.oldest().current, response) {
         (Some(op), _) => {
             let server = summary.leader.map(|node| run.membership().short(node));

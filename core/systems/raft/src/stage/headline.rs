@@ -48,9 +48,9 @@ fn quorum(members: &Configuration) -> Figure {
     match &members.next {
         Some(next) => Figure::new(
             t!("joint quorum"),
-            format!("{} + {}", of(&members.now), of(next)),
+            format!("{} + {}", of(&members.current), of(next)),
         ),
-        None => Figure::new(t!("quorum"), of(&members.now)),
+        None => Figure::new(t!("quorum"), of(&members.current)),
     }
 }
 

@@ -14,34 +14,38 @@ pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
         Msg::Request(op) => MessageLabel::new(Operations::of(run.world).name(*op)),
         Msg::Reply(op, result) if op.read => MessageLabel::new(outcome(run, *op, *result)),
         Msg::Reply(..) => MessageLabel::new("OK"),
-        Msg::Elsewhere(_, Some(leader)) => {
+        Msg::Redirect(_, Some(leader)) => {
             let name = run.membership().short(*leader);
             MessageLabel::new(Text::from(t!("leader is {name}", name)).or(format!("→ {name}")))
         }
-        Msg::Elsewhere(_, None) => MessageLabel::new(t!("no leader")),
-        Msg::Ask(ask) => {
-            let name = if ask.pre { "PreVote" } else { "RequestVote" };
+        Msg::Redirect(_, None) => MessageLabel::new(t!("no leader")),
+        Msg::RequestVote(ask) => {
+            let name = if ask.pre_vote {
+                "PreVote"
+            } else {
+                "RequestVote"
+            };
             MessageLabel::new(Text::from(format!("{name} T{}", ask.term)).or(t!("vote?")))
         }
-        Msg::Vote(vote) => vote_label(*vote),
-        Msg::Append(append) => append_label(append),
-        Msg::Appended(reply) => match reply.upto {
+        Msg::RequestVoteReply(vote) => vote_label(*vote),
+        Msg::AppendEntries(append) => append_label(append),
+        Msg::AppendEntriesReply(reply) => match reply.match_index {
             // `u64::MAX` is the false match index of a Byzantine follower.
             Some(0 | u64::MAX) => MessageLabel::faint("ack"),
             Some(index) => MessageLabel::faint(format!("ack {index}")),
-            None if reply.instead == (0, 0) => rejection(t!("stale term").into()),
+            None if reply.conflict == (0, 0) => rejection(t!("stale term").into()),
             None => rejection(t!("log mismatch").into()),
         },
-        Msg::Install { snapshot, .. } => {
+        Msg::InstallSnapshot { snapshot, .. } => {
             let full = Text::from(format!("InstallSnapshot ≤{}", snapshot.last_index));
             MessageLabel::new(full.or(format!("≤{}", snapshot.last_index)))
         }
-        Msg::Stand { .. } => MessageLabel::new("TimeoutNow"),
+        Msg::TimeoutNow { .. } => MessageLabel::new("TimeoutNow"),
     }
 }
 
 fn vote_label(vote: RequestVoteReply) -> MessageLabel {
-    let granted = match (vote.granted, vote.pre) {
+    let granted = match (vote.granted, vote.pre_vote) {
         (true, false) => t!("vote granted"),
         (true, true) => t!("would vote"),
         (false, _) => return rejection(Text::from(t!("vote denied")).or(t!("no"))),
@@ -50,7 +54,7 @@ fn vote_label(vote: RequestVoteReply) -> MessageLabel {
 }
 
 fn append_label(append: &AppendEntries) -> MessageLabel {
-    let (first, last) = (append.before + 1, append.log.last_index());
+    let (first, last) = (append.prev_log_index + 1, append.log.last_index());
     let Some(entry) = append.log.get(last).filter(|_| last >= first) else {
         return MessageLabel::faint(t!("heartbeat"));
     };
@@ -82,7 +86,7 @@ pub(super) fn outcome(run: &Run<'_>, op: Op, result: u64) -> String {
     let write = value_of(result);
     let (client, number) = (write >> 32, write as u32);
     let exists = client < run.membership().total().into()
-        && number as usize <= run.world.asked(NodeId(client as u16));
+        && number as usize <= run.world.request_count(NodeId(client as u16));
     let value = match number {
         0 => names.initial_value().into(),
         _ if exists => names.written(NodeId(client as u16), number).to_string(),

@@ -49,7 +49,7 @@ fn server_state(run: &Run<'_>, server: &Server) -> Value {
         "last_index": log.last_index(),
         "snapshot_index": log.snapshot_index(),
         "log": entries.collect::<Vec<_>>(),
-        "members": *members.now,
+        "members": *members.current,
         "next_members": members.next.as_deref(),
         "values": server.machine.values().map(stored).collect::<Map<_, _>>(),
         "followers": followers(server),

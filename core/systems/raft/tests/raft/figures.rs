@@ -24,7 +24,7 @@ fn at(scenario: &Scenario, ms: u64) -> Box<dyn World> {
 
 /// The terms in the log of a server.
 fn log(world: &dyn World, server: u16) -> String {
-    let log = world.portrait(NodeId(server)).log;
+    let log = world.details(NodeId(server)).log;
     log.iter().map(|cell| cell.round.to_string()).collect()
 }
 
@@ -34,7 +34,7 @@ fn rejections(world: &dyn World) -> Vec<usize> {
     let refused = |server| {
         let refuses = |event: &&quorumscope_engine::trace::Event| {
             event.node == NodeId(server)
-                && matches!(event.what, EventKind::Because(rule, _) if rule.name == "gap")
+                && matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == "gap")
         };
         events.iter().filter(refuses).count()
     };
@@ -73,11 +73,11 @@ fn figure_7_elects_only_up_to_date_candidates() {
         let world = at(&quorumscope_testkit::read(&document), 200);
         let votes = world.event_log().events.iter().filter(|event| {
             let voted = |claim: &Claim| matches!(claim, Claim::Voted { candidate, .. } if *candidate == NodeId(server));
-            matches!(&event.what, EventKind::Claimed(claim) if voted(claim))
+            matches!(&event.kind, EventKind::Claimed(claim) if voted(claim))
         });
         assert_eq!(votes.count(), expected, "server {server}");
         assert_eq!(
-            world.sketch(NodeId(server)).leads,
+            world.summary(NodeId(server)).leads,
             expected > 3,
             "server {server}"
         );
@@ -87,7 +87,7 @@ fn figure_7_elects_only_up_to_date_candidates() {
 /// The term of each server's entry at `index`; `None` where it is missing.
 fn entry(world: &dyn World, index: u64) -> Vec<Option<u32>> {
     let of = |server| {
-        let log = world.portrait(NodeId(server)).log;
+        let log = world.details(NodeId(server)).log;
         log.iter()
             .find(|cell| cell.slot == index)
             .map(|cell| cell.round)
@@ -103,7 +103,7 @@ fn figure_8_loses_an_entry_that_was_on_a_majority() {
         entry(&*world, 2),
         [Some(2), Some(2), Some(2), None, Some(3)]
     );
-    assert!((0..5).all(|server| world.sketch(NodeId(server)).done <= 1));
+    assert!((0..5).all(|server| world.summary(NodeId(server)).done <= 1));
     let world = at(&lost, 1500);
     assert_eq!(entry(&*world, 2)[1..], [Some(3); 4]);
 }
@@ -112,10 +112,10 @@ fn figure_8_loses_an_entry_that_was_on_a_majority() {
 fn figure_8_keeps_it_once_an_entry_of_its_term_is_committed() {
     let kept = preset("figure-8-committed").scenario();
     let world = at(&kept, 740);
-    assert_eq!(world.sketch(NodeId(0)).done, 3);
+    assert_eq!(world.summary(NodeId(0)).done, 3);
     let world = at(&kept, 1500);
     assert_eq!(entry(&*world, 2)[..3], [Some(2); 3]);
-    assert!(!world.sketch(NodeId(4)).leads);
+    assert!(!world.summary(NodeId(4)).leads);
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn a_server_starts_with_the_configured_state() {
         "settings": { "logs": [112, 11], "terms": [3, 2, 2], "votes": [2, -1, 1] } });
     let world = run(&fields);
     assert_eq!(log(&*world, 0), "112");
-    assert_eq!(world.sketch(NodeId(0)).round, 3);
-    assert_eq!(world.portrait(NodeId(2)).fact("voted for"), Some("S1"));
+    assert_eq!(world.summary(NodeId(0)).round, 3);
+    assert_eq!(world.details(NodeId(2)).fact("voted for"), Some("S1"));
     let _ = scenario(&fields);
 }

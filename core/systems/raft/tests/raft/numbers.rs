@@ -20,10 +20,10 @@ fn with_leader(nodes: u16, more: &Value) -> Value {
 
 /// The latency of each completed request of a client.
 fn latencies(world: &dyn World, client: u16) -> Vec<f64> {
-    let asked = &world.event_log().asked[usize::from(client)];
+    let asked = &world.event_log().requests[usize::from(client)];
     asked
         .iter()
-        .filter_map(|asked| Some(asked.answered?.0.since(asked.at).ms()))
+        .filter_map(|asked| Some(asked.response?.0.since(asked.at).ms()))
         .collect()
 }
 
@@ -85,7 +85,7 @@ fn read_index_takes_four_delays_and_no_entry() {
         "script": [{ "at_ms": 500, "do": "request", "read": true }] });
     let world = run(&with_leader(5, &more));
     assert_eq!(latencies(&*world, 5), [(4 * D) as f64]);
-    assert_eq!(world.portrait(NodeId(0)).log.len(), 1);
+    assert_eq!(world.details(NodeId(0)).log.len(), 1);
     let more = json!({ "settings": { "reads": "local" }, "until_ms": 600,
         "script": [{ "at_ms": 500, "do": "request", "read": true }] });
     assert_eq!(
@@ -98,7 +98,7 @@ fn read_index_takes_four_delays_and_no_entry() {
 fn the_next_leader_comes_after_the_last_heartbeat_the_timeout_and_two_delays() {
     let more = json!({ "until_ms": 2000, "script": [{ "at_ms": 600, "do": "crash", "node": 0 }] });
     let mut world = open(&scenario(&with_leader(5, &more)));
-    let leader = |world: &dyn World| (1..5).find(|node| world.sketch(NodeId(*node)).leads);
+    let leader = |world: &dyn World| (1..5).find(|node| world.summary(NodeId(*node)).leads);
     while leader(&*world).is_none() {
         assert!(world.step());
     }
@@ -122,7 +122,7 @@ fn followers_apply_with_the_next_message_or_at_once_if_asked_to() {
         let events = &world.event_log().events;
         let applied = events.iter().find(|event| {
             event.node == NodeId(2)
-                && matches!(event.what, EventKind::Claimed(Claim::Applied { .. }))
+                && matches!(event.kind, EventKind::Claimed(Claim::Applied { .. }))
         });
         let at = applied.unwrap().at.since(Time::ZERO + Span::from_ms(500));
         assert!(at <= Span::from_ms(after + D), "{tells}: {at}");

@@ -9,14 +9,14 @@ use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, metri
 fn converged(world: &dyn World) -> bool {
     let up = (0..world.scenario().servers()).map(NodeId);
     let up = up.filter(|node| world.node_status(*node).up);
-    let states: Vec<u64> = up.map(|node| world.sketch(node).state).collect();
+    let states: Vec<u64> = up.map(|node| world.summary(node).state).collect();
     states.windows(2).all(|pair| pair[0] == pair[1])
 }
 
 /// Whether the run has the behaviour that the named preset demonstrates.
 fn shows(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
-    let leads = |node| world.sketch(NodeId(node)).leads;
+    let leads = |node| world.summary(NodeId(node)).leads;
     match name {
         "one-leader-one-log" | "every-fifth-is-lost" => converged(world),
         "raft-failover" | "the-leader-crashes" => {
@@ -32,9 +32,9 @@ fn shows(name: &str, world: &dyn World) -> bool {
         "back-with-a-later-term" => value("leaders") > 1.0 && converged(world),
         "ask-before-you-stand" => value("leaders") == 1.0 && converged(world),
         "a-leader-that-hears-nobody" => value("leaders") >= 2.0 && converged(world),
-        "one-server-at-a-time" => converged(world) && world.portrait(NodeId(4)).log.len() > 10,
+        "one-server-at-a-time" => converged(world) && world.details(NodeId(4)).log.len() > 10,
         "too-late-for-the-log" => sent(world, "install-snapshot") > 0 && converged(world),
-        "three-become-five" => converged(world) && world.portrait(NodeId(4)).log.len() > 10,
+        "three-become-five" => converged(world) && world.details(NodeId(4)).log.len() > 10,
         "the-leader-is-to-go" => leads(1) && value("leaders") == 2.0,
         "removed-leader-still-needed" => leads(1) && value("leaders") == 3.0,
         "election-restriction" => leads(0) && converged(world) && value("elections_lost") == 1.0,

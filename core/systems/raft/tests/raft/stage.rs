@@ -17,8 +17,8 @@ fn a_card_shows_the_log_role_and_term() {
     ] {
         watch(preset, |world| {
             for node in replicas(world) {
-                let (card, details) = (card(world, node.0), world.portrait(node));
-                let (cells, summary) = (slots(&card), details.sketch);
+                let (card, details) = (card(world, node.0), world.details(node));
+                let (cells, summary) = (slots(&card), details.summary);
                 assert_eq!(cells.len(), details.log.len().min(16));
                 for (cell, entry) in cells.iter().rev().zip(details.log.iter().rev()) {
                     assert_eq!(cell.key, Some(entry.slot));
@@ -32,8 +32,8 @@ fn a_card_shows_the_log_role_and_term() {
                 assert!(tag.ends_with(&format!("term {}", summary.round)) || tag == "not a member");
             }
             let figures = world.visuals().headline().figures;
-            let term = replicas(world).map(|node| world.sketch(node).round).max();
-            let commit = replicas(world).map(|node| world.sketch(node).done).max();
+            let term = replicas(world).map(|node| world.summary(node).round).max();
+            let commit = replicas(world).map(|node| world.summary(node).done).max();
             assert_eq!(figures[0].value.full.parse().ok(), term);
             let shown = figures.iter().find(|figure| figure.label == "commit index");
             assert_eq!(shown.unwrap().value.full.parse().ok(), commit);
@@ -47,20 +47,20 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
     let mut seen = [0; 4];
     watch("three-of-five-are-down", |world| {
         for node in replicas(world) {
-            let details = world.portrait(node);
+            let details = world.details(node);
             let Row::Meter { level, note, .. } = &card(world, node.0).rows[1] else {
                 panic!("a meter");
             };
             let open = details.log.iter().find(|entry| {
-                entry.slot > details.sketch.done && entry.round == details.sketch.round
+                entry.slot > details.summary.done && entry.round == details.summary.round
             });
             if !world.node_status(node).up {
                 assert_eq!(*level, None);
                 seen[0] += 1;
-            } else if let Some(votes) = details.sketch.votes {
+            } else if let Some(votes) = details.summary.votes {
                 assert_eq!(note.full, format!("{} of 3 votes", votes.held));
                 seen[1] += 1;
-            } else if let Some(entry) = open.filter(|_| details.sketch.leads) {
+            } else if let Some(entry) = open.filter(|_| details.summary.leads) {
                 assert_eq!(note.full, format!("{} of 3 copies", entry.votes[0].1.len()));
                 seen[2] += 1;
             } else if let Some(vote) = note.full.strip_prefix("voted ") {
@@ -117,16 +117,16 @@ fn labels_name_the_entries_that_a_message_carries() {
 fn only_the_observer_sees_that_an_entry_conflicts_with_the_leader() {
     let mut flagged = 0;
     watch("figure-7", |world| {
-        let Some(leader) = replicas(world).find(|node| world.sketch(*node).leads) else {
+        let Some(leader) = replicas(world).find(|node| world.summary(*node).leads) else {
             return;
         };
-        let standard = world.portrait(leader).log;
+        let standard = world.details(leader).log;
         for node in replicas(world) {
             let mut card = card(world, node.0);
             for (cell, entry) in slots(&card)
                 .iter()
                 .rev()
-                .zip(world.portrait(node).log.iter().rev())
+                .zip(world.details(node).log.iter().rev())
             {
                 let theirs = standard.iter().find(|theirs| theirs.slot == entry.slot);
                 let conflicts = theirs.is_some_and(|theirs| theirs.round != entry.round);

@@ -123,7 +123,7 @@ impl Balancer {
             return;
         };
         let settings = &self.context.settings;
-        let window = settings.cool.0.div_ceil(interval.0.max(1)).max(1) as usize;
+        let window = settings.cooldown.0.div_ceil(interval.0.max(1)).max(1) as usize;
         let scale = &mut self.autoscaler;
         let current = scale.provisioned;
         scale.billed = scale.billed + interval.times(current.into());
@@ -157,8 +157,8 @@ impl Balancer {
     /// crashed while booting.
     fn retry_overdue_starts(&mut self, interval: Span, out: &mut Out<Service>) {
         let timeout = self.context.settings.boot + self.context.settings.timeout;
-        let first = self.context.cast.nodes_of(SERVERS).start;
-        for index in 0..self.context.cast.count(SERVERS) {
+        let first = self.context.membership.nodes_of(SERVERS).start;
+        for index in 0..self.context.membership.count(SERVERS) {
             if !self.has_provisioned(index) || self.autoscaler.is_running(index) {
                 continue;
             }
@@ -174,7 +174,10 @@ impl Balancer {
     /// Rents as many servers as are wanted, the healthy ones first, so that a spare replaces one
     /// that is out of rotation. A released server finishes its requests.
     fn choose_servers(&mut self, out: &mut Out<Service>) {
-        let (servers, scale) = (self.context.cast.nodes_of(SERVERS), &mut self.autoscaler);
+        let (servers, scale) = (
+            self.context.membership.nodes_of(SERVERS),
+            &mut self.autoscaler,
+        );
         let (before, mut wanted) = (scale.rented.clone(), scale.provisioned);
         for (is_healthy, was_rented) in [(true, true), (true, false), (false, true), (false, false)]
         {

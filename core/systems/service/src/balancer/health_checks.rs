@@ -80,7 +80,7 @@ impl Balancer {
         self.probes.round += 1;
         let beat = self.probes.round;
         out.because(rules::PROBE, probe_label(beat));
-        out.send_to(To::Role(SERVERS as u8), Msg::Probe { beat });
+        out.send_to(To::Role(SERVERS as u8), Msg::Probe { round: beat });
         out.set_timer(Timer::Probe, interval);
     }
 
@@ -123,7 +123,7 @@ impl Balancer {
         out: &mut Out<Service>,
     ) {
         out.because(rule, NO_LABEL);
-        let node = NodeId(self.context.cast.nodes_of(SERVERS).start + index);
+        let node = NodeId(self.context.membership.nodes_of(SERVERS).start + index);
         out.claim(Claim::Suspects {
             node,
             on: suspected,

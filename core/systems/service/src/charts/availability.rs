@@ -14,8 +14,8 @@ use quorumscope_engine::scenario::Scenario;
 /// A request fails exactly if all servers are down.
 pub(crate) const PARALLEL: ClosedForm = ClosedForm::new("service_availability", |scenario| {
     let wear = Wear::of_each_server(scenario)?;
-    let own = settings(&scenario.settings, &scenario.cast);
-    let servers = scenario.cast.nodes_of(SERVERS);
+    let own = settings(&scenario.settings, &scenario.membership);
+    let servers = scenario.membership.nodes_of(SERVERS);
     // Neither do retries outlast a repair, nor does a repaired server stay unused for long.
     let is_prompt = own.retry_window() <= own.timeout.max(Span(wear.mttr.0 / 2))
         && own
@@ -51,7 +51,7 @@ impl Wear {
         let script = &scenario.script;
         let wear = Self::of(script.first()?)?;
         let is_as_assumed = |node: u16| {
-            let is_server = scenario.cast.nodes_of(SERVERS).contains(&node);
+            let is_server = scenario.membership.nodes_of(SERVERS).contains(&node);
             let hits = script
                 .iter()
                 .filter(|action| match action.args.node("node") {
@@ -77,7 +77,7 @@ fn one_server_suffices(scenario: &Scenario, own: &Settings, wear: Wear) -> Optio
     let (Arrivals::Even(rate) | Arrivals::Poisson(rate)) = workload.arrivals else {
         return None;
     };
-    let servers = 0..usize::from(scenario.cast.count(SERVERS));
+    let servers = 0..usize::from(scenario.membership.count(SERVERS));
     let speed = servers.map(|index| own.speed(index)).min()?;
     let work = Span(scenario.workload.span("work_ms")?.times(1000).0 / u64::from(speed.max(1)));
     let round_trip = scenario.latency.p999().times(2);
@@ -88,7 +88,7 @@ fn one_server_suffices(scenario: &Scenario, own: &Settings, wear: Wear) -> Optio
             && round_trip.times(2) + work.times(2) <= own.timeout
             && own.probe.is_none_or(|probe| round_trip <= probe)
             && own.scale_every.is_none()
-            && scenario.cast.count(PROVIDERS) == 0,
+            && scenario.membership.count(PROVIDERS) == 0,
     )
 }
 

@@ -51,8 +51,8 @@ const PARTS: &[Key] = &[
     key(text!("Failed switch"), Look::Bad),
 ];
 
-const fn key(name: &'static str, look: Look) -> Key {
-    Key { name, look }
+const fn key(name: &'static str, style: Look) -> Key {
+    Key { name, style }
 }
 
 /// The state of the network between these running machines.
@@ -67,7 +67,7 @@ fn switch(network: &Connectivity<'_>, running: &[NodeId]) -> Part {
 
 fn layers(world: &dyn World) -> Plot {
     let (scenario, network) = (world.scenario(), Connectivity::of(world));
-    let membership = &scenario.cast;
+    let membership = &scenario.membership;
     let nodes = |role| membership.nodes_of(role).map(NodeId);
     let is_up = |node: &NodeId| world.node_status(*node).up;
     let machines = Vec::from_iter(nodes(BALANCERS).chain(nodes(SERVERS)).take(MAX_MACHINES));
@@ -103,7 +103,7 @@ fn layers(world: &dyn World) -> Plot {
     };
     let all = nodes(BALANCERS).count() + nodes(SERVERS).count();
     Plot {
-        says: describe(view, switch, machines.len(), all),
+        caption: describe(view, switch, machines.len(), all),
         shape: Shape::Matrix(Matrix {
             of: (text!("layer"), text!("machine")),
             states: PARTS,

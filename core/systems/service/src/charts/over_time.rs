@@ -24,15 +24,15 @@ const MAX_POINTS: u64 = 200;
 
 /// One curve over the time of the run.
 fn curve(name: &'static str, y: Axis, stroke: Stroke, points: Vec<(f64, f64)>) -> Shape {
-    let look = Look::Main;
-    let key = Key { name, look };
+    let style = Look::Main;
+    let key = Key { name, style };
     Shape::Curves(Curves {
         x: Axis {
             title: text!("time"),
             unit: Unit::Ms,
         },
         y,
-        tenfold: false,
+        logarithmic: false,
         curves: vec![Curve {
             key,
             stroke,
@@ -48,13 +48,13 @@ fn latency(world: &dyn World) -> Plot {
     let interval = step(now.0.max(1), MAX_POINTS);
     let mut slowest: Vec<Option<(Span, Time)>> = vec![None; (now.0 / interval + 1) as usize];
     for request in issued_requests(world) {
-        if let Some((at, _)) = request.answered.filter(|(at, _)| *at <= now) {
+        if let Some((at, _)) = request.response.filter(|(at, _)| *at <= now) {
             let known = &mut slowest[(at.0 / interval) as usize];
             *known = (*known).max(Some((at.since(request.at), at)));
         }
     }
     let responses = || slowest.iter().flatten();
-    let says = match responses().max() {
+    let caption = match responses().max() {
         Some((latency, at)) => t!(
             "The slowest response takes {latency}, and arrives at {time}.",
             latency = duration(*latency),
@@ -70,7 +70,7 @@ fn latency(world: &dyn World) -> Plot {
         Stroke::Joined,
         points.collect(),
     );
-    Plot { says, shape }
+    Plot { caption, shape }
 }
 
 /// Plots the servers that the first load balancer pays for; the area below the curve is the bill.
@@ -80,7 +80,7 @@ fn rented(world: &dyn World) -> Plot {
         _ => Vec::new(),
     };
     if sizes.is_empty() {
-        sizes.push((Span::ZERO, world.scenario().cast.count(SERVERS)));
+        sizes.push((Span::ZERO, world.scenario().membership.count(SERVERS)));
     }
     let now = world.now().since(Time::ZERO);
     sizes.extend(sizes.last().map(|(_, size)| (now, *size)));
@@ -90,7 +90,7 @@ fn rented(world: &dyn World) -> Plot {
     let (title, unit) = (text!("servers"), Unit::Count);
     let billed = (RENTED.measure)(world).unwrap_or_default();
     Plot {
-        says: t!(
+        caption: t!(
             "The area below the curve is the bill: {count:# server-second|# server-seconds}.",
             count = (billed / 1000.0 + 0.5) as u64
         ),

@@ -12,9 +12,9 @@ use quorumscope_engine::{t, text};
 pub(super) const SCALING: Chart = Chart::new(
     "scaling",
     Source::Sweep(Sweep {
-        turn: None,
+        adjustable: None,
         runs,
-        enough: |_| false,
+        can_stop: |_| false,
         measure: |world| (THROUGHPUT.measure)(world).unwrap_or(0.0),
         plot,
     }),
@@ -35,8 +35,8 @@ fn sizes(current: u16) -> impl Iterator<Item = u16> {
 /// The scenario at each cluster size. The script is removed, because its node IDs would shift with
 /// the size.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
-    let sized = sizes(scenario.cast.count(SERVERS)).map(|servers| Scenario {
-        cast: scenario.cast.with(SERVERS, servers),
+    let sized = sizes(scenario.membership.count(SERVERS)).map(|servers| Scenario {
+        membership: scenario.membership.with(SERVERS, servers),
         script: Vec::new(),
         ..scenario.clone()
     });
@@ -46,14 +46,14 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 fn plot(scenario: &Scenario, runs: &[Scenario], rates: &[f64]) -> Plot {
     let sizes: Vec<f64> = runs
         .iter()
-        .map(|run| run.cast.count(SERVERS).into())
+        .map(|run| run.membership.count(SERVERS).into())
         .collect();
     let points: Vec<(f64, f64)> = sizes.iter().copied().zip(rates.iter().copied()).collect();
-    let current = scenario.cast.count(SERVERS);
+    let current = scenario.membership.count(SERVERS);
     Plot {
-        says: describe(&points, sizes.len()),
+        caption: describe(&points, sizes.len()),
         shape: Shape::Curves(Curves {
-            tenfold: false,
+            logarithmic: false,
             x: Axis {
                 title: text!("servers"),
                 unit: Unit::Count,
@@ -65,7 +65,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], rates: &[f64]) -> Plot {
             curves: vec![Curve {
                 key: Key {
                     name: text!("answered"),
-                    look: Look::Main,
+                    style: Look::Main,
                 },
                 stroke: Stroke::Joined,
                 points,

@@ -39,7 +39,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 /// Whether the servers answer by themselves, and call no procedure and no provider.
 fn is_plain(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    scenario.settings.name("procedure") == Some("none") && scenario.cast.count(PROVIDERS) == 0
+    scenario.settings.name("procedure") == Some("none") && scenario.membership.count(PROVIDERS) == 0
 }
 
 fn is_faultless(world: &dyn World) -> bool {
@@ -49,7 +49,7 @@ fn is_faultless(world: &dyn World) -> bool {
 /// About when the last request reaches a server.
 pub(super) fn last_arrival(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
-    let hops = 1 + u64::from(!settings(&scenario.settings, &scenario.cast).by_name);
+    let hops = 1 + u64::from(!settings(&scenario.settings, &scenario.membership).by_name);
     let issued = issued_requests(world).map(|request| request.at).max()?;
     Some(issued + scenario.latency.sampled_mean().times(hops))
 }
@@ -77,8 +77,8 @@ fn round_trip(world: &dyn World) -> Option<Step> {
 fn image(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
     let requests = Requests::of(world);
-    let machines = scenario.cast.count(SERVERS) + scenario.cast.count(BALANCERS);
-    let sentence = match settings(&scenario.settings, &scenario.cast).by_name {
+    let machines = scenario.membership.count(SERVERS) + scenario.membership.count(BALANCERS);
+    let sentence = match settings(&scenario.settings, &scenario.membership).by_name {
         true => t!(
             "Under a network operating system, users see {machines} machines, and each runs its own system.",
             machines
@@ -88,16 +88,17 @@ fn image(world: &dyn World) -> Option<Step> {
             machines
         ),
     };
-    let is_apt = (requests.asked, requests.answered) == (1, 1) && scenario.cast.count(SERVERS) > 2;
+    let is_apt =
+        (requests.asked, requests.answered) == (1, 1) && scenario.membership.count(SERVERS) > 2;
     is_apt.then_some(Step::new(requests.last_response?, sentence))
 }
 
 /// One client with work for several servers, which it names or leaves to the system.
 fn one_user(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.cast);
-    let servers = scenario.cast.count(SERVERS);
-    let is_about_placement = scenario.cast.clients() == 1
+    let own = settings(&scenario.settings, &scenario.membership);
+    let servers = scenario.membership.count(SERVERS);
+    let is_about_placement = scenario.membership.clients() == 1
         && servers > 1
         && own.queue.is_some()
         && (own.by_name || own.policy == Policy::RoundRobin);
@@ -139,14 +140,14 @@ fn outage(world: &dyn World) -> Option<Step> {
         failed
     );
     let mut meanwhile = issued_requests(world).filter(|request| request.at >= from);
-    let is_total = !meanwhile.any(|request| request.answered.is_some_and(|(end, _)| end < to));
+    let is_total = !meanwhile.any(|request| request.response.is_some_and(|(end, _)| end < to));
     let is_cause = is_total && failed > 0 && failed_by(world, from) == 0 && to <= world.now();
     is_cause.then_some(Step::new(at, sentence))
 }
 
 /// The availability and the reliability of two servers that each have their own clients, and crash.
 fn two_servers(world: &dyn World) -> Option<Step> {
-    let cast = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let has_other_faults = (world.scenario().script.iter()).any(|action| {
         !matches!(
             action.fault.name,
@@ -154,12 +155,17 @@ fn two_servers(world: &dyn World) -> Option<Step> {
         )
     });
     let is_worn = world.scenario().script.first()?.fault.name == names::WEAR;
-    if !is_worn || cast.count(BALANCERS) > 0 || cast.count(SERVERS) != 2 || has_other_faults {
+    if !is_worn
+        || membership.count(BALANCERS) > 0
+        || membership.count(SERVERS) != 2
+        || has_other_faults
+    {
         return None;
     }
     let at = world.now();
     let records = Vec::from_iter(
-        cast.nodes_of(SERVERS)
+        membership
+            .nodes_of(SERVERS)
             .map(|server| Record::of(world, server)),
     );
     let sentence = contrast(&records[0], &records[1]).unwrap_or_else(|| {

@@ -72,8 +72,8 @@ fn short_timeout(world: &dyn World) -> Option<String> {
     let Latency::Constant(delay) = scenario.latency else {
         return None;
     };
-    let own = settings(&scenario.settings, &scenario.cast);
-    let has = |role| scenario.cast.count(role) > 0;
+    let own = settings(&scenario.settings, &scenario.membership);
+    let has = |role| scenario.membership.count(role) > 0;
     let round_trip = delay.times(2);
     let call = has(PROVIDERS).then(|| round_trip + own.provider_work);
     let request = round_trip.times(1 + u64::from(has(BALANCERS)))
@@ -103,7 +103,7 @@ fn short_timeout(world: &dyn World) -> Option<String> {
     ];
     let missed = waits.into_iter().find_map(|(template, wait)| {
         let (time, limit) = wait.filter(|(time, limit)| time > limit)?;
-        let fields = Fields::new(&scenario.cast)
+        let fields = Fields::new(&scenario.membership)
             .text("time", duration(time))
             .text("limit", duration(limit));
         Some(say(template, &fields).text)
@@ -127,7 +127,7 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
         (failed > 0).then(|| {
             t!(
                 "{servers:The server's|Every server's} messages are lost or late: {failed} of {asked} requests {failed:fails|fail}",
-                servers = world.scenario().cast.count(SERVERS),
+                servers = world.scenario().membership.count(SERVERS),
                 failed,
                 asked
             )
@@ -170,10 +170,10 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
 
 /// Whether no server was left when a load balancer was struck, so that its fault changed nothing.
 fn lost_servers_first(world: &dyn World, struck: &Struck<'_>) -> bool {
-    let cast = &world.scenario().cast;
-    let balancers = cast.nodes_of(BALANCERS).map(NodeId);
+    let membership = &world.scenario().membership;
+    let balancers = membership.nodes_of(BALANCERS).map(NodeId);
     let since = balancers.filter_map(|node| struck.since(node)).min();
-    cast.nodes_of(SERVERS).map(NodeId).all(|server| {
+    membership.nodes_of(SERVERS).map(NodeId).all(|server| {
         // A server that is only slow or lossy may still answer.
         !world.node_status(server).up && struck.since(server).is_some_and(|at| Some(at) < since)
     })
@@ -189,18 +189,22 @@ fn has_only_network_faults(world: &dyn World, struck: &Struck<'_>) -> bool {
         names::PARTITION,
     ];
     let scenario = world.scenario();
-    scenario.cast.nodes_of(SERVERS).map(NodeId).all(|server| {
-        scenario.script.iter().any(|action| {
-            NETWORK.contains(&action.fault.name)
-                && Some(action.at) == struck.since(server)
-                && action.subjects().contains(&server)
+    scenario
+        .membership
+        .nodes_of(SERVERS)
+        .map(NodeId)
+        .all(|server| {
+            scenario.script.iter().any(|action| {
+                NETWORK.contains(&action.fault.name)
+                    && Some(action.at) == struck.since(server)
+                    && action.subjects().contains(&server)
+            })
         })
-    })
 }
 
 /// Whether a request has failed since the first server was struck.
 fn fails_after_fault(world: &dyn World, struck: &Struck<'_>) -> bool {
-    let servers = world.scenario().cast.nodes_of(SERVERS).map(NodeId);
+    let servers = world.scenario().membership.nodes_of(SERVERS).map(NodeId);
     let since = servers.filter_map(|server| struck.since(server)).min();
     let mut failures = issued_requests(world).filter_map(|request| request.failed);
     failures.any(|(at, _)| Some(at) >= since)
@@ -210,5 +214,7 @@ fn fails_after_fault(world: &dyn World, struck: &Struck<'_>) -> bool {
 fn is_blind(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.settings.name("policy") == Some("round-robin")
-        && settings(&scenario.settings, &scenario.cast).probe.is_none()
+        && settings(&scenario.settings, &scenario.membership)
+            .probe
+            .is_none()
 }

@@ -101,7 +101,7 @@ impl Server {
             return self.fall_back(job, out);
         };
         self.calls.next += 1;
-        let to = NodeId(self.context.cast.nodes_of(PROVIDERS).start + provider);
+        let to = NodeId(self.context.membership.nodes_of(PROVIDERS).start + provider);
         let line = self.dedup.next(to);
         out.because(rules::CALL, label(job.op));
         out.send(
@@ -109,7 +109,7 @@ impl Server {
             Msg::Call {
                 call: number,
                 op: job.op,
-                line,
+                sequence: line,
             },
         );
         let span = self.context.settings.call_timeout;

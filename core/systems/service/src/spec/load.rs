@@ -41,7 +41,7 @@ impl Load {
         servers: u16,
     ) -> Self {
         let settings = settings::read(args, membership);
-        let clients = membership.matching(NodeFilter::Asking).count() as u32;
+        let clients = membership.matching(NodeFilter::Requesting).count() as u32;
         let arrivals = Workload::new(workload, &[], clients, 0).arrivals;
         let rate = match arrivals {
             Arrivals::Closed(_) => None,
@@ -56,7 +56,7 @@ impl Load {
             _ if settings.hedge.is_some() => 2.0 * work,
             _ => work,
         };
-        let coordination = match (settings.tells_all, settings.tells) {
+        let coordination = match (settings.relays_updates, settings.shares_updates) {
             (true, _) => n * (n - 1.0) * update_cost,
             (_, true) => (n - 1.0) * update_cost,
             _ => 0.0,

@@ -49,7 +49,7 @@ pub(crate) const FAILED: Metric = Metric::new("failed", Unit::Count, |world| {
 const OPEN: Metric = Metric::new("open", Unit::Count, |world| {
     let open = issued_requests(world).filter(|request| {
         let by_now = |at| at <= world.now();
-        let answered = request.answered.is_some_and(|(at, _)| by_now(at));
+        let answered = request.response.is_some_and(|(at, _)| by_now(at));
         !answered && !request.failed.is_some_and(|(at, _)| by_now(at))
     });
     Some(open.count() as f64)
@@ -83,7 +83,7 @@ const IN_SYSTEM: Metric = Metric::new("in_system", Unit::Count, |world| {
     let (now, all) = (world.now(), world.now().0);
     let residence = |request: &quorumscope_engine::trace::event_log::RequestRecord| {
         let ends = [
-            request.answered.map(|end| end.0),
+            request.response.map(|end| end.0),
             request.failed.map(|end| end.0),
         ];
         let end = ends.into_iter().flatten().min().unwrap_or(now).min(now);
@@ -99,13 +99,13 @@ const IN_SYSTEM: Metric = Metric::new("in_system", Unit::Count, |world| {
 
 pub(crate) const RENTED: Metric = Metric::new("rented_ms", Unit::Ms, |world| {
     let scenario = world.scenario();
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let now = world.now().ms();
-    let all = f64::from(scenario.cast.count(SERVERS));
+    let all = f64::from(scenario.membership.count(SERVERS));
     let Some(interval) = settings.scale_every else {
         return Some(all * now);
     };
-    let details = world.portrait(NodeId(0));
+    let details = world.details(NodeId(0));
     let fact = |name| details.fact(name).and_then(parse_number);
     let since = now - fact("looks")? * interval.ms();
     Some(fact("paid, µs")? / 1000.0 + fact("rented")? * since.max(0.0))
@@ -122,7 +122,7 @@ pub(crate) const CRASHES: Metric = Metric::new("crashes", Unit::Count, |world| {
 .description("How often a machine of the service crashed.");
 
 const AVAILABILITY: Metric = Metric::new("availability", Unit::Share, |world| {
-    let servers = world.scenario().cast.nodes_of(SERVERS);
+    let servers = world.scenario().membership.nodes_of(SERVERS);
     let time = world.now().ms() * servers.len() as f64;
     let down = servers.map(|node| world.node_status(NodeId(node)).down.ms());
     (time > 0.0).then(|| 1.0 - down.sum::<f64>() / time)
@@ -155,7 +155,7 @@ fn degraded_or_failed(world: &dyn World, degraded: bool) -> f64 {
 
 /// The sum of a counter over all nodes.
 fn sum_of(world: &dyn World, name: &str) -> f64 {
-    let nodes = (0..world.nodes()).map(|index| world.portrait(NodeId(index as u16)));
+    let nodes = (0..world.nodes()).map(|index| world.details(NodeId(index as u16)));
     let counts = nodes.filter_map(|node| node.fact(name).and_then(parse_number));
     counts.fold(0.0, |sum, count| sum + count)
 }

@@ -46,11 +46,9 @@ pub struct Settings {
     /// The delay before a hedged request, if any [16].
     pub hedge: Option<Span>,
     /// Whether servers send each other state updates [17].
-    #[doc(alias = "shares_updates")]
-    pub tells: bool,
+    pub shares_updates: bool,
     /// Whether recipients relay each update to all others [17].
-    #[doc(alias = "relays_updates")]
-    pub tells_all: bool,
+    pub relays_updates: bool,
     /// The service time of an update [17].
     pub share_work: Span,
     /// The autoscaling interval, if any [18].
@@ -60,8 +58,7 @@ pub struct Settings {
     /// A new server's boot time [18].
     pub boot: Span,
     /// The stabilization window before scaling in [18].
-    #[doc(alias = "cooldown")]
-    pub cool: Span,
+    pub cooldown: Span,
     /// The initial number of servers under autoscaling [18].
     pub start_servers: u16,
     /// How long a call keeps a provider busy [19].
@@ -324,13 +321,13 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         fall: count("fall").max(1),
         rise: count("rise").max(1),
         hedge: nonzero("hedge_ms"),
-        tells: share != "none",
-        tells_all: share == "tell-all",
+        shares_updates: share != "none",
+        relays_updates: share == "tell-all",
         share_work: span("share_ms"),
         scale_every: nonzero("scale_every_ms"),
         target: count("target").max(1),
         boot: span("boot_ms"),
-        cool: span("cool_ms"),
+        cooldown: span("cool_ms"),
         start_servers: count("start_servers").max(1) as u16,
         provider_work: span("provider_ms"),
         call_timeout: span("call_timeout_ms"),

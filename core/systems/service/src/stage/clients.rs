@@ -18,7 +18,7 @@ pub(super) fn has_few_requests(run: &Run<'_>) -> bool {
     let planned = workload.number(REQUESTS.name).unwrap_or(0).unsigned_abs() as usize;
     let mut total = 0;
     (membership.servers()..membership.total()).all(|node| {
-        total += run.world.asked(NodeId(node)).max(planned);
+        total += run.world.request_count(NodeId(node)).max(planned);
         total < MIN_REQUESTS_FOR_RATES
     })
 }
@@ -52,7 +52,7 @@ impl Traffic {
             sum.retries += client.recent.rate(Count::Retry, now);
             sum.goodput += client.recent.rate(Count::Answered, now);
             sum.failures += client.recent.rate(Count::Failed, now);
-            sum.asked += run.world.asked(node);
+            sum.asked += run.world.request_count(node);
             sum.outstanding += if status.up { client.pending_count() } else { 0 };
             sum.total.answered += client.stats.answered;
             sum.total.degraded += client.stats.degraded;

@@ -58,7 +58,7 @@ pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
     if world.now().0 < FIRST_RATE.0 {
         return Some(t!("No rates yet.").into());
     }
-    let (run, membership) = (Run { world, nodes }, &world.scenario().cast);
+    let (run, membership) = (Run { world, nodes }, &world.scenario().membership);
     let clients = Vec::from_iter((membership.servers()..membership.total()).map(NodeId));
     let traffic = Traffic::of(&run, &clients);
     let rates = [

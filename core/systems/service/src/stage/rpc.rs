@@ -61,7 +61,10 @@ pub(super) fn title(run: &Run<'_>) -> Text {
 
 /// The headline's figures, which compare calls with executions.
 pub(super) fn figures(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Vec<Figure> {
-    let calls: usize = clients.iter().map(|node| run.world.asked(*node)).sum();
+    let calls: usize = clients
+        .iter()
+        .map(|node| run.world.request_count(*node))
+        .sum();
     let executions = run.nodes.iter().map(|node| match node {
         Service::Server(server) => server.counters.processed,
         _ => 0,

@@ -192,14 +192,14 @@ fn working<T>(
         .collect();
     machine.cores = Vec::from_iter((0..).zip(&cores.running).map(|(core, task)| {
         let (hue, work) = describe(task.as_ref()?);
-        let left = run.work_left(node, Timer::Piece(core))?;
+        let left = run.work_left(node, Timer::Work(core))?;
         Some((hue, 1.0 - left.0 as f32 / work.0.max(1) as f32))
     }));
     machine
 }
 
 fn results(run: &Run<'_>, node: NodeId, client: &Client) -> Results {
-    let (requests, stats) = (&run.world.event_log().asked[node.index()], client.stats);
+    let (requests, stats) = (&run.world.event_log().requests[node.index()], client.stats);
     let mut results = Results::default();
     results.count = (stats.answered + stats.degraded + stats.failed) as usize;
     results.latest = Vec::from_iter(client.recent.completed().filter_map(|number| {
@@ -207,7 +207,7 @@ fn results(run: &Run<'_>, node: NodeId, client: &Client) -> Results {
         Some(match request.failed {
             Some((at, true)) => (at, Ending::Fallback),
             Some((at, false)) => (at, Ending::Failed),
-            None => (request.answered?.0, Ending::Served),
+            None => (request.response?.0, Ending::Served),
         })
     }));
     results

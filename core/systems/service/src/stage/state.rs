@@ -33,7 +33,7 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
 }
 
 fn balancer(balancer: &Balancer, now: i64) -> Value {
-    let first = balancer.context.cast.nodes_of(SERVERS).start;
+    let first = balancer.context.membership.nodes_of(SERVERS).start;
     let server = |(index, outstanding): (u16, u32)| {
         let status = match balancer.rotation(index) {
             Rotation::In => "in-rotation",

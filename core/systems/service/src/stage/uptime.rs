@@ -37,7 +37,7 @@ pub(super) fn of(run: &Run<'_>) -> Option<Uptime> {
 /// Whether random crashes last for about the whole run, and all requests take one way to the servers.
 fn is_about_availability(run: &Run<'_>) -> bool {
     let scenario = run.world.scenario();
-    let cast = &scenario.cast;
+    let membership = &scenario.membership;
     let lasts = |action: &FaultInjection| {
         let crashes = |mttf: u64| scenario.until.0 / mttf.max(1);
         let mttf = action.args.span("mttf_ms");
@@ -47,10 +47,10 @@ fn is_about_availability(run: &Run<'_>) -> bool {
     };
     let each = scenario.workload.number(REQUESTS.name).unwrap_or(0);
     scenario.script.iter().any(lasts)
-        && cast.count(SERVERS) <= MAX_SERVERS
-        && cast.count(BALANCERS) == u16::from(!settings(run).by_name)
-        && cast.count(PROVIDERS) == 0
-        && each.unsigned_abs() * u64::from(cast.clients()) <= MAX_REQUESTS
+        && membership.count(SERVERS) <= MAX_SERVERS
+        && membership.count(BALANCERS) == u16::from(!settings(run).by_name)
+        && membership.count(PROVIDERS) == 0
+        && each.unsigned_abs() * u64::from(membership.clients()) <= MAX_REQUESTS
 }
 
 /// When a server was down.
@@ -59,7 +59,7 @@ pub(crate) fn outages(world: &dyn World, server: NodeId) -> Vec<(Time, Time)> {
     let mut is_down = false;
     let history = world.history().iter();
     for change in history.filter(|change| change.node == server) {
-        match (change.deed, outages.last_mut()) {
+        match (change.annotation, outages.last_mut()) {
             (Annotation::Down, _) if !is_down => {
                 outages.push((change.at, world.now()));
                 is_down = true;

@@ -15,7 +15,7 @@ fn a_dead_server_is_replaced_and_is_the_first_to_be_released() {
             "workload": { "requests": 40, "arrivals": "even", "rate_per_s": 4 },
             "script": [{ "at_ms": 100, "do": "crash", "node": 1 }] }));
         let later = Vec::from_iter(issued_requests(&*world).filter(|it| it.at > Time(3_000_000)));
-        assert!(later.len() > 20 && later.iter().all(|it| it.answered.is_some()));
+        assert!(later.len() > 20 && later.iter().all(|it| it.response.is_some()));
     }
 }
 
@@ -25,7 +25,8 @@ fn the_initial_servers_stay_for_the_first_cooldown() {
         "settings": { "scale_every_ms": 1000, "cool_ms": 30_000, "target": 10, "start_servers": 3 },
         "workload": { "requests": 100, "arrivals": "even", "rate_per_s": 10, "work_ms": 20 } }));
     let mut events = world.event_log().events.iter();
-    let first = events
-        .find(|event| matches!(event.what, EventKind::Because(rule, _) if rule.name == "shrink"));
+    let first = events.find(
+        |event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == "shrink"),
+    );
     assert_eq!(first.map(|event| event.at.ms()), Some(30_000.0));
 }

@@ -114,7 +114,7 @@ fn shares(settings: &Value, script: &Value) -> [u64; 3] {
         "workload": even(200, 10.0), "settings": settings, "script": script })));
     let mut done = |at| {
         world.run_until(Time::ZERO + Span::from_ms(at), u64::MAX);
-        [1, 2, 3].map(|server| world.sketch(NodeId(server)).done)
+        [1, 2, 3].map(|server| world.summary(NodeId(server)).done)
     };
     let (before, after) = (done(4100), done(7100));
     [0, 1, 2].map(|index| after[index] - before[index])

@@ -212,11 +212,11 @@ fn a_retry_storm_persists_if_attempts_exceed_capacity() {
             json!({ "timeout_ms": 100, "attempts": attempts }),
             json!(slow),
         ]);
-        let late = world.event_log().asked.iter().flatten();
+        let late = world.event_log().requests.iter().flatten();
         let late: Vec<_> = late.filter(|request| request.at.ms() > 20_000.0).collect();
         let got = late
             .iter()
-            .filter(|request| request.answered.is_some())
+            .filter(|request| request.response.is_some())
             .count();
         got as f64 / late.len() as f64
     };

@@ -54,7 +54,7 @@ fn event_times(world: &dyn World, predicate: impl Fn(&Event) -> bool) -> Vec<f64
 fn rule_times(world: &dyn World, name: &str) -> Vec<f64> {
     event_times(
         world,
-        |event| matches!(event.what, EventKind::Because(rule, _) if rule.name == name),
+        |event| matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == name),
     )
 }
 
@@ -63,7 +63,7 @@ fn send_times(world: &dyn World, kind: &str) -> Vec<f64> {
     let kinds = world.kinds();
     event_times(
         world,
-        |event| matches!(event.what, EventKind::Sent { kind: index, .. } if kinds[usize::from(index)].name == kind),
+        |event| matches!(event.kind, EventKind::Sent { kind: index, .. } if kinds[usize::from(index)].name == kind),
     )
 }
 

@@ -18,20 +18,20 @@ const ALL: &[&Preset] = service::SYSTEM.presets;
 
 /// The fraction of the requests issued between `from` and `to` seconds that succeeded.
 fn success_rate(world: &dyn World, from: f64, to: f64) -> f64 {
-    let issued = world.event_log().asked.iter().flatten();
+    let issued = world.event_log().requests.iter().flatten();
     let within: Vec<_> = issued
         .filter(|issued| (from * 1000.0..to * 1000.0).contains(&issued.at.ms()))
         .collect();
-    let answered = within.iter().filter(|issued| issued.answered.is_some());
+    let answered = within.iter().filter(|issued| issued.response.is_some());
     answered.count() as f64 / within.len() as f64
 }
 
 /// The mean latency of the successful requests issued between `from` and `to` seconds.
 fn latency(world: &dyn World, from: f64, to: f64) -> f64 {
-    let issued = world.event_log().asked.iter().flatten();
+    let issued = world.event_log().requests.iter().flatten();
     let within = issued.filter(|issued| (from * 1000.0..to * 1000.0).contains(&issued.at.ms()));
     let spans: Vec<f64> = within
-        .filter_map(|issued| Some(issued.answered?.0.since(issued.at).ms()))
+        .filter_map(|issued| Some(issued.response?.0.since(issued.at).ms()))
         .collect();
     spans.iter().sum::<f64>() / spans.len() as f64
 }
@@ -41,7 +41,7 @@ fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
     let value = |name| metric(world, name);
     let within = |name, min: f64, max: f64| (min..=max).contains(&value(name));
     match name {
-        "one-slow-server" => value("retries") > 50.0 && world.sketch(NodeId(3)).waiting > 30,
+        "one-slow-server" => value("retries") > 50.0 && world.summary(NodeId(3)).waiting > 30,
         "four-tills" => {
             let others = [4, 6, 7].map(|client| failed(world, client));
             failed(world, 5) >= 3 && others == [0, 0, 0]

@@ -19,7 +19,7 @@ fn guarantee(world: &dyn World, name: &str) -> Guarantee {
     let assumptions = FaultAssumptions::of(world);
     let mut all = world.properties().iter();
     let state = all.find(|state| state.promise.name == name);
-    (state.expect(name).promise.given)(&assumptions)
+    (state.expect(name).promise.guarantee)(&assumptions)
 }
 
 /// A redundant service under open-loop load, with one transient outage.
@@ -231,7 +231,7 @@ fn a_lasting_retry_storm_is_named_and_a_pause_of_the_clients_ends_it() {
             ));
             let mut all = world.properties().iter();
             let state = all.find(|it| it.promise.name == "recovery").unwrap();
-            assert!(state.judged, "{arrivals} {script}");
+            assert!(state.checked, "{arrivals} {script}");
             state.witnesses.first().map(|it| it.says.clone())
         };
         assert_eq!(witness(json!([])), None);

@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 
 /// The balance of node 0, and its number of executions.
 pub(super) fn outcome(world: &dyn World) -> (u64, u64) {
-    let details = world.portrait(NodeId(0));
+    let details = world.details(NodeId(0));
     let balance = details
         .fact("balance")
         .expect("a balance")
         .parse()
         .expect("a number");
-    (balance, details.sketch.done)
+    (balance, details.summary.done)
 }
 
 fn one_call(table: &str) -> Value {
@@ -30,7 +30,7 @@ fn one_call(table: &str) -> Value {
 }
 
 fn is_guaranteed(world: &dyn World) -> bool {
-    let mut properties = world.scenario().spec.promises.iter();
+    let mut properties = world.scenario().spec.properties.iter();
     let property = properties
         .find(|it| it.name == "done-once")
         .expect("the service has it");
@@ -90,7 +90,7 @@ fn slow_call(table: &str) -> Value {
 fn retries_wait_for_a_call_in_progress_and_all_finished_work_counts() {
     for (table, pieces, waits) in [("memory", 1, 2), ("disk", 1, 2), ("none", 3, 0)] {
         let world = &*recorded(&slow_call(table));
-        let finished = event_times(world, |it| matches!(it.what, EventKind::WorkDone { .. }));
+        let finished = event_times(world, |it| matches!(it.kind, EventKind::WorkDone { .. }));
         assert_eq!(finished.len() as u64, pieces, "{table}");
         assert_eq!(outcome(world), (10 * pieces, pieces), "{table}");
         assert_eq!(rule_times(world, "await-call").len(), waits, "{table}");
@@ -134,7 +134,7 @@ fn arguments_may_repeat_and_pass_through_a_load_balancer() {
         "settings": { "procedure": "add" }, "script": script,
     }));
     let balance = (24 + u64::from(u32::MAX)).to_string();
-    assert_eq!(world.portrait(NodeId(1)).fact("balance"), Some(&*balance));
+    assert_eq!(world.details(NodeId(1)).fact("balance"), Some(&*balance));
 }
 
 #[test]

@@ -25,14 +25,14 @@ fn rounded(mut spans: Vec<f64>) -> Vec<u64> {
 }
 
 fn processed(world: &dyn World, node: u16) -> u64 {
-    world.sketch(NodeId(node)).done
+    world.summary(NodeId(node)).done
 }
 
 /// The times at which a balancer took a server out of rotation (`on`) or put one back.
 fn suspicion_times(world: &dyn World, on: bool) -> Vec<f64> {
     super::event_times(
         world,
-        |event| matches!(event.what, EventKind::Claimed(Claim::Suspects { on: is, .. }) if is == on),
+        |event| matches!(event.kind, EventKind::Claimed(Claim::Suspects { on: is, .. }) if is == on),
     )
 }
 
@@ -97,7 +97,7 @@ fn arrivals_in_phase_with_round_robin_pin_each_client_to_one_server() {
         let world = recorded(&json!({ "cast": { "servers": servers }, "workload": even(100, 40) }));
         let mut pairs = std::collections::BTreeSet::new();
         for event in &world.event_log().events {
-            if let EventKind::Claimed(Claim::Worked { op }) = &event.what {
+            if let EventKind::Claimed(Claim::Worked { op }) = &event.kind {
                 pairs.insert((op.client, event.node));
             }
         }

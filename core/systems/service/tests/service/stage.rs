@@ -64,7 +64,7 @@ fn queues_have_the_length_that_the_nodes_report() {
                 let card = card(world.as_ref(), node);
                 let row = cells(&card);
                 let taken = row.cells.iter().filter(|cell| cell.fill == Fill::Solid);
-                let waiting = world.sketch(NodeId(node)).waiting as usize;
+                let waiting = world.summary(NodeId(node)).waiting as usize;
                 assert_eq!(taken.count() + row.more, waiting, "{preset} at {ms}");
                 longest = longest.max(waiting);
             }
@@ -77,11 +77,11 @@ fn queues_have_the_length_that_the_nodes_report() {
 fn a_request_is_abandoned_once_it_has_completed_and_only_the_observer_knows() {
     let world = at("one-slow-server", 2410);
     let completed =
-        |request: &&RequestRecord| request.answered.is_some() || request.failed.is_some();
+        |request: &&RequestRecord| request.response.is_some() || request.failed.is_some();
     let completed = issued_requests(world.as_ref()).filter(completed);
     let completed: Vec<String> = completed.map(|request| request.op.to_string()).collect();
     // The node's details list the request in service first.
-    let queue = world.portrait(NodeId(3)).waiting.split_off(1);
+    let queue = world.details(NodeId(3)).waiting.split_off(1);
     let expected: Vec<bool> = queue.iter().map(|op| completed.contains(op)).collect();
     let mut card = card(world.as_ref(), 3);
     let flags = cells(&card).cells.iter().map(|cell| cell.flag.is_some());
@@ -255,10 +255,10 @@ fn one_slow_server_shows_a_queue_retries_and_abandoned_requests_within_ten_secon
     assert!(labels.contains(&("request".into(), Some(Hue::BLUE))));
     let surge = json!({ "script": [{ "do": "surge", "per_mille": 3000 }] });
     let surged = modified_at(preset, &surge, 2000);
-    assert!(surged.sketch(NodeId(1)).waiting > 5, "a load spike shows");
+    assert!(surged.summary(NodeId(1)).waiting > 5, "a load spike shows");
     let settings = json!({ "policy": "least-loaded", "speeds_per_mille": [1000, 1000, 100] });
     let balanced = modified_at(preset, &json!({ "settings": settings }), 8000);
-    assert!(balanced.sketch(NodeId(3)).waiting < 5);
+    assert!(balanced.summary(NodeId(3)).waiting < 5);
 }
 
 #[test]

@@ -23,7 +23,7 @@ const STEPS: &[WrittenStep] = &[
         |Moment { world, event, .. }| {
             let mut events = world.event_log().events.iter();
             let balance = events.find_map(|recording| amount_at(recording, RECORDED))?;
-            let fields = Fields::new(&world.scenario().cast)
+            let fields = Fields::new(&world.scenario().membership)
                 .node("node", event.node)
                 .text("balance", money(balance));
             let template = text!(
@@ -47,7 +47,7 @@ const STEPS: &[WrittenStep] = &[
 /// Whether the run has one transfer, then one Chandy-Lamport snapshot, and no fault.
 fn has_one_transfer(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let actions = scenario.script.iter().map(|action| action.fault.name);
     actions.eq(["transfer", "snapshot"])
         && settings.transfers == 0
@@ -59,7 +59,7 @@ fn has_one_transfer(world: &dyn World) -> bool {
 /// The fields `from`, `to` and `amount` of the transfer.
 fn transfer(world: &dyn World) -> Option<Fields<'_>> {
     let args = &world.scenario().script.first()?.args;
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("from", args.node("node")?)
         .node("to", args.node("to")?)
         .text("amount", money(args.number("amount")?.unsigned_abs()));
@@ -87,7 +87,7 @@ fn other_markers(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
 }
 
 const fn message(event: &Event) -> Option<MessageId> {
-    match event.what {
+    match event.kind {
         EventKind::Sent { message, .. } => Some(message),
         _ => None,
     }
@@ -95,7 +95,7 @@ const fn message(event: &Event) -> Option<MessageId> {
 
 /// The amount with which an event reaches this stage.
 fn amount_at(event: &Event, wanted: u8) -> Option<u64> {
-    let EventKind::Claimed(claim) = &event.what else {
+    let EventKind::Claimed(claim) = &event.kind else {
         return None;
     };
     let (stage, label) = claimed(claim)?;

@@ -38,7 +38,7 @@ const CONSERVATION: Property = CONSISTENT_CUT
     )
     .severity(8)
     .checker(|scenario| {
-        let balances = settings::read(&scenario.settings, &scenario.cast).balances;
+        let balances = settings::read(&scenario.settings, &scenario.membership).balances;
         Box::new(Conservation {
             total: balances.iter().sum(),
             ..Conservation::default()
@@ -94,10 +94,10 @@ impl Checker for ConsistentCut {
     }
 
     /// Transfers alone make no cut.
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: !self.open.is_empty() || !self.closed.is_empty(),
-            breaks: Vec::new(),
+            checked: !self.open.is_empty() || !self.closed.is_empty(),
+            violations: Vec::new(),
         })
     }
 
@@ -110,7 +110,7 @@ impl Checker for ConsistentCut {
         match claimed(claim) {
             Some((RECORDED, label)) if !self.closed.contains_key(&snapshot_in(label)) => {
                 let mut sent = (self.open.remove(&snapshot_in(label)))
-                    .unwrap_or_else(|| vec![None; context.cast.total().into()]);
+                    .unwrap_or_else(|| vec![None; context.membership.total().into()]);
                 sent[node.index()].get_or_insert(transfers_in(label));
                 match sent.contains(&None) {
                     true => drop(self.open.insert(snapshot_in(label), sent)),
@@ -126,7 +126,7 @@ impl Checker for ConsistentCut {
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
                     let ([by, node], some) = (
-                        nodes.map(|it| context.cast.name(it)),
+                        nodes.map(|it| context.membership.name(it)),
                         money(amount_in(label)),
                     );
                     let says = t!(
@@ -209,7 +209,7 @@ impl Checker for Conservation {
             COMPLETE => drop(snapshot.complete.insert(context.sender())),
             _ => {}
         }
-        if snapshot.complete.count() < context.cast.total().into() {
+        if snapshot.complete.count() < context.membership.total().into() {
             return;
         }
         snapshot.ended = Some(context.now);
@@ -228,10 +228,10 @@ impl Checker for Conservation {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.complete().next().is_some(),
-            breaks: Vec::new(),
+            checked: self.complete().next().is_some(),
+            violations: Vec::new(),
         })
     }
 
@@ -277,8 +277,8 @@ impl Checker for Termination {
         self.status = *status;
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let nodes = present.cast.total();
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let nodes = present.membership.total();
         let open = self
             .complete
             .iter()
@@ -290,7 +290,7 @@ impl Checker for Termination {
                     .map(NodeId)
                     .filter(|node| !complete.contains(*node));
                 let waiting: Vec<NodeId> = waiting.collect();
-                let fields = Fields::new(&present.cast)
+                let fields = Fields::new(&present.membership)
                     .nodes("who", &waiting)
                     .number("id", *id);
                 let says = say(
@@ -300,8 +300,8 @@ impl Checker for Termination {
                 witness(present.now, &waiting, &[], says.text)
             });
         Some(Evaluation {
-            judged: violation.is_some() || open.is_none() && !self.complete.is_empty(),
-            breaks: Vec::from_iter(violation),
+            checked: violation.is_some() || open.is_none() && !self.complete.is_empty(),
+            violations: Vec::from_iter(violation),
         })
     }
 

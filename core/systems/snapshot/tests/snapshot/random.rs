@@ -49,7 +49,7 @@ fn sum(value: &Value) -> u64 {
 fn crossing(world: &dyn World, how: Crossing) -> u64 {
     let events = &world.event_log().events;
     let cuts = Cuts::of(events, world.scenario());
-    let amounts = events.iter().map(|event| match &event.what {
+    let amounts = events.iter().map(|event| match &event.kind {
         EventKind::Delivered(it) if cuts.crossing(it.message) == Some(how) => it.label.digest,
         _ => 0,
     });

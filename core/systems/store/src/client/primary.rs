@@ -26,7 +26,7 @@ impl Client {
                     Msg::Write {
                         op,
                         stored,
-                        line: sequence,
+                        sequence,
                     }
                     .into(),
                 );
@@ -40,7 +40,7 @@ impl Client {
 
     /// Handles a redirect to the primary.
     pub(super) fn on_redirect(&mut self, primary: NodeId, op: Op, out: &mut Out<Store>) {
-        let max_redirects = self.context.settings.homes;
+        let max_redirects = self.context.settings.replicas;
         let pending = self.pending.get_mut(op.number);
         // A duplicated redirect must not send the write twice.
         let new = |pending: &&mut Pending| {

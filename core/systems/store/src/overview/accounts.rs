@@ -48,13 +48,13 @@ fn crash(world: &dyn World) -> Option<&FaultInjection> {
 /// A sentence about the replica that crashes.
 fn about_crashed(Moment { world, .. }: Moment<'_>, template: &str) -> Option<String> {
     let node = crash(world)?.args.node("node")?;
-    let fields = Fields::new(&world.scenario().cast).node("node", node);
+    let fields = Fields::new(&world.scenario().membership).node("node", node);
     Some(say(template, &fields).text)
 }
 
 /// Claims that the request which ends is a successful write that began after the crash.
 fn write_without_it(moment: Moment<'_>) -> Option<Step> {
-    let EventKind::Claimed(Claim::Answered { op, .. }) = moment.event.what else {
+    let EventKind::Claimed(Claim::Answered { op, .. }) = moment.event.kind else {
         return None;
     };
     let request = issued_requests(moment.world).find(|request| request.op == op)?;
@@ -76,7 +76,7 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
     let read = reads.next()?;
     let writes = issued_requests(world).filter(|request| !request.op.read);
     let write = writes.max_by_key(|write| write.at)?;
-    let (written, _) = write.answered?;
+    let (written, _) = write.response?;
     let node = crash.args.node("node")?;
     let has_missed_last_write = (crash.fault.name, restart.fault.name)
         == (names::CRASH, names::RESTART)
@@ -90,13 +90,13 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
     if !has_missed_last_write || !is_alone || quorums.written.contains(&node) {
         return None;
     }
-    let (at, result) = read.answered?;
-    let fields = Fields::new(&scenario.cast)
+    let (at, result) = read.response?;
+    let fields = Fields::new(&scenario.membership)
         .node("node", node)
         .nodes("who", &quorums.read)
         .text("value", Operations::of(world).result(read.op, result)?);
     let mut properties = world.properties().iter();
-    let fresh = properties.find(|status| status.promise.name == "fresh" && status.judged)?;
+    let fresh = properties.find(|status| status.promise.name == "fresh" && status.checked)?;
     let template = match fresh.holds() {
         true => text!(
             "{Node} was down during the last write. A read from {who} returns the latest value, {value}."

@@ -28,7 +28,7 @@ impl Replica {
                 out.send(from, Msg::Ack { op, home }.into());
             }
             Msg::Repair { .. } => self.merge_versions(versions, out),
-            Msg::Compare { .. } => {
+            Msg::AntiEntropy { .. } => {
                 self.merge_versions(versions, out);
                 let missing = self.missing_from(versions);
                 if !missing.is_empty() {
@@ -92,7 +92,7 @@ impl Replica {
         for old in superseded {
             if old.stored.write.0 != op.client {
                 let label = label(old.stored.op(key));
-                out.claim(Claim::Erased { label });
+                out.claim(Claim::Truncated { label });
             }
         }
     }

@@ -26,18 +26,23 @@ pub(super) const ALL: &[&Property] = &[
 /// Withdraws the guarantee if a replica is Byzantine, because its contents cannot be checked.
 fn why_unobservable(assumptions: &FaultAssumptions) -> Option<Guarantee> {
     let why = "The contents of a Byzantine replica cannot be checked.";
-    (assumptions.traitors > 0).then(|| Guarantee::NotNow(t(why).into()))
+    (assumptions.byzantine > 0).then(|| Guarantee::NotNow(t(why).into()))
 }
 
 /// The reason why a read could miss an acknowledged write, or `None` if it cannot.
 fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let never = |why: String| Some(Guarantee::Never(why));
-    let Settings { homes, r, w, .. } = *settings;
-    if assumptions.liars > 0 {
+    let Settings {
+        replicas: homes,
+        r,
+        w,
+        ..
+    } = *settings;
+    if assumptions.active_byzantine > 0 {
         return why_unobservable(assumptions);
     }
-    if assumptions.forgetful > 0 {
+    if assumptions.state_loss_count > 0 {
         let why = "A replica has lost writes that it had acknowledged.";
         return Some(Guarantee::NotNow(t(why).into()));
     }
@@ -53,7 +58,7 @@ fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
             homes
         ));
     }
-    if settings.stand_ins > 0 {
+    if settings.fallbacks > 0 {
         return never(
             t!(
                 "In a sloppy quorum, a fallback replica counts towards W, but reads never query it."
@@ -67,8 +72,8 @@ fn why_stale(assumptions: &FaultAssumptions) -> Option<Guarantee> {
 /// The reason why a later write could get a lower version than an earlier one, or `None` if it
 /// cannot.
 fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
-    let overlap = (settings.r + settings.w).saturating_sub(settings.homes);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
+    let overlap = (settings.r + settings.w).saturating_sub(settings.replicas);
     let why = match settings.versioning {
         Versioning::Timestamp => {
             t!(
@@ -76,7 +81,9 @@ fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
             )
         }
         Versioning::Vector => return None,
-        Versioning::Counter if settings.primary || assumptions.cast.clients() <= 1 => return None,
+        Versioning::Counter if settings.primary || assumptions.membership.clients() <= 1 => {
+            return None;
+        }
         Versioning::Counter if !settings.read_first => {
             t!(
                 "Each client uses its own version counter, so a later write may get a lower version."
@@ -91,7 +98,7 @@ fn why_misordered(assumptions: &FaultAssumptions) -> Option<Guarantee> {
             let why = t!(
                 "A replica has lost its disk, so a write may miss the latest version and get a lower one."
             );
-            return (assumptions.forgetful >= overlap.into())
+            return (assumptions.state_loss_count >= overlap.into())
                 .then(|| Guarantee::NotNow(why.into()));
         }
     };

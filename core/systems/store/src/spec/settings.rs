@@ -26,11 +26,9 @@ pub enum Acks {
 #[derive(Clone, Debug)]
 pub struct Settings {
     /// N, the number of regular replicas. Fallback replicas have the node IDs after them [23].
-    #[doc(alias = "replicas")]
-    pub homes: u16,
+    pub replicas: u16,
     /// The number of fallback replicas.
-    #[doc(alias = "fallbacks")]
-    pub stand_ins: u16,
+    pub fallbacks: u16,
     /// R, the read quorum [20].
     pub r: u16,
     /// W, the write quorum [20].
@@ -46,8 +44,7 @@ pub struct Settings {
     /// Whether a read writes its result back before it returns [22].
     pub write_back: bool,
     /// The anti-entropy interval, if any [22].
-    #[doc(alias = "anti_entropy_interval")]
-    pub compare: Option<Span>,
+    pub anti_entropy_interval: Option<Span>,
     /// The timeout before a fallback is used, if there are any [23].
     pub hint: Option<Span>,
     /// Whether replication is primary-backup [24].
@@ -55,13 +52,11 @@ pub struct Settings {
     /// When the primary acknowledges a write.
     pub acks: Acks,
     /// The replication interval; 0 replicates at once.
-    #[doc(alias = "replication_interval")]
-    pub ship: Span,
+    pub replication_interval: Span,
     /// The failover timeout, if any.
     pub failover: Option<Span>,
     /// The primary's heartbeat interval.
-    #[doc(alias = "heartbeat_interval")]
-    pub beat: Span,
+    pub heartbeat_interval: Span,
 }
 
 impl Settings {
@@ -69,8 +64,8 @@ impl Settings {
     pub(crate) const fn required_replicas(&self) -> u16 {
         match self.acks {
             Acks::One => 1,
-            Acks::Majority => self.homes / 2 + 1,
-            Acks::All => self.homes,
+            Acks::Majority => self.replicas / 2 + 1,
+            Acks::All => self.replicas,
         }
     }
 }
@@ -109,17 +104,17 @@ impl Setup {
 
     /// The order of versions. A client may use a timestamp twice: then its later write wins.
     pub(crate) fn rank(&self, stored: Stored) -> (i32, NodeId, u32) {
-        let Version { counter, by } = stored.version;
+        let Version { counter, writer } = stored.version;
         let timed = self.versioning == Versioning::Timestamp;
         let number = if timed { stored.write.1 } else { 0 };
-        (counter.cast_signed(), by, number)
+        (counter.cast_signed(), writer, number)
     }
 
     /// How many replicas must reply and how many must ack, for a read or for a write.
     pub(crate) fn quorums(&self, read: bool) -> (u16, u16) {
         match read {
             true => (self.r, if self.write_back { self.w } else { 0 }),
-            false if self.read_first && self.stand_ins == 0 => (self.r, self.w),
+            false if self.read_first && self.fallbacks == 0 => (self.r, self.w),
             false => (0, self.w),
         }
     }
@@ -268,8 +263,8 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     let majority = replicas / 2 + 1;
     let is = |name, value| args.name(name) == Some(value);
     let settings = Settings {
-        homes: replicas,
-        stand_ins: fallbacks,
+        replicas,
+        fallbacks,
         r: number("r").unwrap_or(majority).clamp(1, replicas),
         w: number("w").unwrap_or(majority).clamp(1, replicas),
         exact: is("ask", "exact"),
@@ -277,7 +272,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
         read_first: is("stamp", "read-first"),
         repair: args.flag("repair"),
         write_back: args.flag("write_back"),
-        compare: nonzero("anti_entropy_ms"),
+        anti_entropy_interval: nonzero("anti_entropy_ms"),
         hint: Some(span("hint_ms")).filter(|_| fallbacks > 0),
         primary: is("mode", "primary"),
         acks: match args.name("ack") {
@@ -285,9 +280,9 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
             Some("all") => Acks::All,
             _ => Acks::Majority,
         },
-        ship: span("ship_ms"),
+        replication_interval: span("ship_ms"),
         failover: Some(span("failover_ms")).filter(|_| is("failover", "timeout")),
-        beat: span("beat_ms"),
+        heartbeat_interval: span("beat_ms"),
     };
     let versioning = match args.name("stamp") {
         Some("clock") => Versioning::Timestamp,
@@ -343,7 +338,10 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         let message = t!("applies only to mode {mode}", mode = format!("{mode:?}"));
         return Err(ValidationError::new(name, message));
     }
-    let (replicas, nodes) = (i64::from(settings.homes), i64::from(membership.servers()));
+    let (replicas, nodes) = (
+        i64::from(settings.replicas),
+        i64::from(membership.servers()),
+    );
     let fallbacks = args.number("sloppy").unwrap_or(0);
     if fallbacks >= nodes {
         let message = t!(
@@ -382,7 +380,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     }
     if settings
         .failover
-        .is_some_and(|timeout| settings.beat.times(2) > timeout)
+        .is_some_and(|timeout| settings.heartbeat_interval.times(2) > timeout)
     {
         let message = "must be at most half of failover_ms, or a live primary will be suspected";
         return Err(ValidationError::new("beat_ms", t(message)));

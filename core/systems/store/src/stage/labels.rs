@@ -12,7 +12,9 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, packet: &Packet) -> Messag
     let carried = match &packet.msg {
         Msg::Value { stored, .. } => *stored,
         Msg::Write { stored, .. } | Msg::Hint { stored, .. } => Some(*stored),
-        Msg::Repair { news } | Msg::Append { news, .. } if news.len() == 1 => Some(news[0].1),
+        Msg::Repair { updates } | Msg::Append { updates, .. } if updates.len() == 1 => {
+            Some(updates[0].1)
+        }
         _ => None,
     };
     MessageLabel {
@@ -61,13 +63,11 @@ fn uncoloured(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel
             let (entry, home) = (entry(run, op.key, *stored), run.membership().short(*home));
             with_short(t!("{entry} for {home}", entry, home), entry)
         }
-        Msg::Repair { news: updates } | Msg::Append { news: updates, .. }
-            if !updates.is_empty() =>
-        {
+        Msg::Repair { updates } | Msg::Append { updates, .. } if !updates.is_empty() => {
             let updates = summary(run, updates);
             with_short(format!("{kind} {updates}"), updates)
         }
-        Msg::Elsewhere { primary, .. } => with_short(
+        Msg::Redirect { primary, .. } => with_short(
             t!(
                 "primary is {primary}",
                 primary = run.membership().short(*primary)
@@ -78,7 +78,7 @@ fn uncoloured(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel
             with_short(t!("{role} · epoch {epoch}", role = kind, epoch), kind)
         }
         Msg::Ack { .. } | Msg::Appended { .. } => MessageLabel::faint(t!("ack")),
-        Msg::Beat { .. } => MessageLabel::faint(kind),
+        Msg::Heartbeat { .. } => MessageLabel::faint(kind),
         _ => MessageLabel::new(kind),
     }
 }

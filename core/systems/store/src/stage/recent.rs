@@ -43,7 +43,7 @@ impl Recent {
             let first = record.len().saturating_sub(per_client);
             complete &= first == 0;
             let single = |record: &&RequestRecord| {
-                record.answered.is_none_or(|(_, read)| !has_siblings(read))
+                record.response.is_none_or(|(_, read)| !has_siblings(read))
             };
             let latest = record[first..].iter().filter(single);
             let latest = latest.map(|record| Operation::of(record, run.now()));
@@ -86,7 +86,7 @@ impl Recent {
 
 /// The operations that a client has issued so far.
 fn issued<'a>(run: &Run<'a>, client: NodeId) -> &'a [RequestRecord] {
-    &run.world.event_log().asked[client.index()][..run.world.asked(client)]
+    &run.world.event_log().requests[client.index()][..run.world.request_count(client)]
 }
 
 fn write(run: &Run<'_>, (client, number): (NodeId, u32)) -> Option<Operation> {

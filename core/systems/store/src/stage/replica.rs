@@ -83,7 +83,8 @@ fn is_older(replica: &Replica, one: Option<Stored>, other: Option<Stored>) -> bo
     let (Some(one), Some(other)) = (one, other) else {
         return other.is_some();
     };
-    let is_tie = one.version.counter == other.version.counter && one.version.by != other.version.by;
+    let is_tie =
+        one.version.counter == other.version.counter && one.version.writer != other.version.writer;
     settings.rank(one) < settings.rank(other) && (settings.primary || !is_tie)
 }
 
@@ -218,7 +219,7 @@ fn hints(run: &Run<'_>, replica: &Replica) -> Row {
 fn replication_status(run: &Run<'_>, node: NodeId, replica: &Replica) -> Text {
     if !replica.is_primary() {
         let primary = run.membership().short(replica.replication.primary);
-        return match run.world.node_status(node).waits {
+        return match run.world.node_status(node).pending_timeout {
             _ if replica.replication.primary == node => {
                 Text::from(t!("collecting state")).toned(Tone::Active)
             }

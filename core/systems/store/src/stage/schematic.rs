@@ -17,13 +17,13 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Quorums> {
     let settings = settings(run);
     if settings.primary
         || settings.vectors()
-        || settings.stand_ins > 0
-        || u32::from(settings.homes) > u32::BITS
+        || settings.fallbacks > 0
+        || u32::from(settings.replicas) > u32::BITS
     {
         return None;
     }
     let members = |quorum: Quorum| {
-        (0..settings.homes)
+        (0..settings.replicas)
             .filter(|node| quorum.members >> node & 1 == 1)
             .map(NodeId)
             .collect()
@@ -52,7 +52,7 @@ fn last<'a>(
     run: &Run<'a>,
     test: impl Fn(&RequestRecord) -> bool,
 ) -> Option<(&'a RequestRecord, Quorum)> {
-    let clients = run.nodes.iter().zip(&run.world.event_log().asked);
+    let clients = run.nodes.iter().zip(&run.world.event_log().requests);
     let all = clients.flat_map(|(node, requests)| {
         let quorums = match node {
             Store::Client(client) => &client.quorums[..],

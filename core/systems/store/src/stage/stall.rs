@@ -53,7 +53,7 @@ struct Cause {
 
 fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
     let number = |name| run.world.scenario().workload.number(name).unwrap_or(0);
-    let more = run.world.asked(node) < requests::planned(run.world, node);
+    let more = run.world.request_count(node) < requests::planned(run.world, node);
     let share = number(workload::READS.name);
     let pending = |read| {
         client
@@ -76,12 +76,12 @@ fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
 
 /// How many of the replicas that store keys a node reaches.
 fn reachable_replicas(run: &Run<'_>, from: NodeId) -> u16 {
-    let replicas = (0..settings(run).homes).map(NodeId);
+    let replicas = (0..settings(run).replicas).map(NodeId);
     replicas.filter(|to| reaches(run, from, *to)).count() as u16
 }
 
 fn no_quorum(run: &Run<'_>, what: &'static str, count: u16, needed: u16) -> Cause {
-    let all = settings(run).homes;
+    let all = settings(run).replicas;
     Cause {
         what,
         why: t!(
@@ -96,7 +96,7 @@ fn no_quorum(run: &Run<'_>, what: &'static str, count: u16, needed: u16) -> Caus
 
 fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
     let (settings, count) = (settings(run), reachable_replicas(run, client));
-    let mut fallbacks = (settings.homes..run.membership().servers()).map(NodeId);
+    let mut fallbacks = (settings.replicas..run.membership().servers()).map(NodeId);
     let to_store = match fallbacks.any(|node| reaches(run, client, node)) {
         true => 0,
         false => settings.w,

@@ -161,7 +161,7 @@ fn the_properties_agree_with_the_check_of_the_whole_history() {
             "settings": { "r": r, "w": r, "ask": ask },
             "workload": { "requests": 6, "gap_ms": 1 } }));
         let history = consistency::of_run(&*world);
-        let pairs = [("fresh", Model::Regular), ("atomic", Model::Atomic)];
+        let pairs = [("fresh", Model::Regular), ("atomic", Model::Linearizable)];
         for ((name, model), count) in pairs.into_iter().zip(&mut violated) {
             let fails = consistency::check(&history, model) != Conformance::Holds;
             assert_eq!(broken(&*world).contains(&name), fails, "{name}, {seed}");
@@ -225,7 +225,7 @@ fn setting_a_clock_moves_no_timeout() {
     let set = json!({ "at_ms": 150, "do": "set-clock", "node": 3, "offset_ms": 60_000 });
     let script = [crash(1), crash(2), write(100, 3), set, write(200, 3)];
     let world = scripted(3, &json!({ "stamp": "clock" }), &script);
-    let request = world.event_log().asked[3].iter();
+    let request = world.event_log().requests[3].iter();
     let ends: Vec<Time> = request.map(|request| request.failed.unwrap().0).collect();
     assert_eq!(ends, [Time(1_100_000), Time(1_200_000)]);
 }

@@ -7,7 +7,7 @@ use quorumscope_testkit::assertions::{assert_counterparts, assert_presets, faile
 
 /// Whether all regular replicas have the same state.
 fn converged(world: &dyn World, replicas: u16) -> bool {
-    let state = |node| world.sketch(NodeId(node)).state;
+    let state = |node| world.summary(NodeId(node)).state;
     (1..replicas).all(|node| state(node) == state(0))
 }
 
@@ -35,7 +35,7 @@ fn has_expected_outcome(name: &str, world: &dyn World) -> bool {
         // At least one round trip to Virginia.
         "near-and-far" => value("latency_p50_ms") > 80.0,
         "dies-with-the-primary" | "outlives-the-primary" | "two-primaries" => {
-            world.sketch(NodeId(1)).round > 0
+            world.summary(NodeId(1)).round > 0
         }
         other => panic!("nobody says what {other} shows"),
     }

@@ -34,7 +34,7 @@ fn a_replica_card_matches_its_details_and_flags_stale_values() {
     let mut flagged = 0;
     for (preset, row) in [("majority-answers", 1), ("it-will-be-there-soon", 0)] {
         for_each_instant(preset, |world| {
-            let logs = [0, 1, 2].map(|node| world.portrait(NodeId(node)).log);
+            let logs = [0, 1, 2].map(|node| world.details(NodeId(node)).log);
             for (node, log) in (0..).zip(&logs) {
                 for (slot, cell) in (1..).zip(cells(world, node, row).cells) {
                     let own = log.iter().find(|stored| stored.slot == slot);
@@ -73,15 +73,15 @@ fn a_client_shows_its_operation_and_its_quorum() {
         "written-back",
     ] {
         for_each_instant(preset, |world| {
-            for node in (3..6).filter(|node| world.asked(NodeId(*node)) > 0) {
-                let request =
-                    world.event_log().asked[usize::from(node)][world.asked(NodeId(node)) - 1];
+            for node in (3..6).filter(|node| world.request_count(NodeId(*node)) > 0) {
+                let request = world.event_log().requests[usize::from(node)]
+                    [world.request_count(NodeId(node)) - 1];
                 let (names, text) = (Operations::of(world), card_text(world, node));
                 assert!(text.contains(&names.name(request.op)), "{text}");
                 let cells = cells(world, node, 1).cells;
                 let held = cells.iter().filter(|cell| cell.fill == Fill::Solid).count();
-                let answered = request.answered.filter(|(at, _)| *at <= world.now());
-                if let Some(votes) = world.sketch(NodeId(node)).votes {
+                let answered = request.response.filter(|(at, _)| *at <= world.now());
+                if let Some(votes) = world.summary(NodeId(node)).votes {
                     assert_eq!(
                         (held, cells.len()),
                         (votes.held as usize, votes.needed as usize)
@@ -177,7 +177,7 @@ fn a_fallback_replica_shows_its_hints() {
     for_each_instant("stand-ins", |world| {
         let hints = cells(world, 3, 0);
         let count = hints.cells.len() + hints.more;
-        assert_eq!(count, world.sketch(NodeId(3)).waiting as usize);
+        assert_eq!(count, world.summary(NodeId(3)).waiting as usize);
         max = max.max(count);
     });
     assert!(max > 1);
@@ -248,7 +248,7 @@ fn the_opening_completes_a_write_and_a_read_within_ten_seconds() {
     let mut history = of_run(world.as_ref());
     history.retain(|op| op.returned.is_some() && op.value != 0);
     assert!(history.iter().any(|op| op.writes) && history.iter().any(|op| !op.writes));
-    assert!(at(opening.preset.unwrap(), opening.still_ms).in_flight_count() > 0);
+    assert!(at(opening.preset.unwrap(), opening.thumbnail_ms).in_flight_count() > 0);
 }
 
 #[test]

@@ -69,8 +69,8 @@ impl Reader {
         {
             self.contests.count(vote);
         }
-        match event.what {
-            EventKind::Because(rule, label)
+        match event.kind {
+            EventKind::RuleApplied(rule, label)
                 if rule.name == rules::REFUSE.name
                     && past.node_status(event.node).honest
                     && *self.lock.get_or_insert(label) == label =>

@@ -28,7 +28,7 @@ pub(super) async fn explain(
     let mut decisions: Vec<(NodeId, Decided)> = Vec::new();
     let past = replay(world, &mut |past, events| {
         for event in events.iter().filter(|it| witness.nodes.contains(&it.node)) {
-            if matches!(event.what, EventKind::Claimed(Claim::Applied { label, .. }) if label.sequence == slot)
+            if matches!(event.kind, EventKind::Claimed(Claim::Applied { label, .. }) if label.sequence == slot)
             {
                 let holder = validators(past).nth(event.node.index());
                 let decided = holder.and_then(|it| it.decisions.get(slot as usize - 1));

@@ -67,7 +67,7 @@ const fn position(label: Label) -> (u64, u32) {
 
 /// The label of the proposal that an event delivers, if it does.
 const fn proposal(event: &Event) -> Option<Label> {
-    match &event.what {
+    match &event.kind {
         EventKind::Delivered(transit) if transit.kind == PROPOSAL => Some(transit.label),
         _ => None,
     }
@@ -86,14 +86,14 @@ fn sent_until(
     }: Moment<'_>,
     template: &str,
 ) -> Option<Step> {
-    let EventKind::Because(_, round) = event.what else {
+    let EventKind::RuleApplied(_, round) = event.kind else {
         return None;
     };
     let log = world.event_log();
     let request = log
         .value(round.digest)
         .map(|batch| batch_name(world, batch));
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("node", event.node)
         .maybe("request", request);
     let step = Step::new(at, say(template, &fields).text);
@@ -108,7 +108,7 @@ fn sent_until(
 fn lost(moment: Moment<'_>) -> Option<Step> {
     let mut events = moment.world.event_log().events.iter();
     let is_lost = events.any(|event| {
-        matches!(&event.what, EventKind::Dropped(transit, _) if transit.kind == PROPOSAL
+        matches!(&event.kind, EventKind::Dropped(transit, _) if transit.kind == PROPOSAL
             && position(transit.label) == FAILED
             && transit.sent == moment.event.at)
     });
@@ -120,7 +120,7 @@ fn lost(moment: Moment<'_>) -> Option<Step> {
 
 /// Two heights take one round each, and in the third only the proposal of round 1 arrives.
 fn replaced(world: &dyn World) -> Option<Step> {
-    let (at, _) = issued_requests(world).nth(2)?.answered?;
+    let (at, _) = issued_requests(world).nth(2)?.response?;
     let events = world.event_log().events.iter();
     let proposals = events.filter(|event| event.at < at).filter_map(proposal);
     let mut rounds = Vec::from_iter(proposals.map(position));
@@ -131,6 +131,6 @@ fn replaced(world: &dyn World) -> Option<Step> {
     );
     let scenario = world.scenario();
     let node = proposer(FAILED.0, FAILED.1, scenario.servers().into());
-    let fields = Fields::new(&scenario.cast).node("node", node);
+    let fields = Fields::new(&scenario.membership).node("node", node);
     is_replaced.then(|| Step::new(at, say(template, &fields).text))
 }

@@ -39,7 +39,8 @@ fn suffices(settings: &Settings, spread: Span) -> bool {
 
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings);
-    let spread = (assumptions.slowest).map(|it| spread(&settings, it, assumptions.traitors > 0));
+    let spread =
+        (assumptions.max_latency).map(|it| spread(&settings, it, assumptions.byzantine > 0));
     if settings.gossip.is_none() {
         let why = t!("Without gossip, a validator that misses a vote can wait forever.");
         Guarantee::Never(why.into())
@@ -48,7 +49,7 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     {
         let why = t!("The timeouts do not grow, and may be too short for any round to succeed.");
         Guarantee::NotNow(why.into())
-    } else if assumptions.adrift > 0 {
+    } else if assumptions.faulty_clocks > 0 {
         let why = t!("A validator with a faulty clock may be early or late for every round.");
         Guarantee::NotNow(why.into())
     } else {

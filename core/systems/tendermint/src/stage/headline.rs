@@ -59,7 +59,8 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     if let Some(alert) = no_quorum(world, needed) {
         return Some(alert);
     }
-    let mut clients = (membership.servers()..membership.total()).map(|it| world.sketch(NodeId(it)));
+    let mut clients =
+        (membership.servers()..membership.total()).map(|it| world.summary(NodeId(it)));
     if validator.step == Step::Idle || !clients.any(|it| it.phase != "idle") {
         return None;
     }

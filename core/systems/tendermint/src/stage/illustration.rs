@@ -23,13 +23,13 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
     let refuses = |it: &&Validator| last_refusal(Height::shown(it).log).is_some();
     let validator = all.clone().find(refuses).or_else(|| all.next())?;
     let (mut table, id) = (VoteTable::default(), validator.context.id());
-    let (cast, reader) = (&world.scenario().cast, Reader { world, validator });
-    table.title = Text::from(t!("Votes held by {node}", node = cast.name(id)))
-        .or(t!("Votes held by {node}", node = cast.short(id)));
+    let (membership, reader) = (&world.scenario().membership, Reader { world, validator });
+    table.title = Text::from(t!("Votes held by {node}", node = membership.name(id)))
+        .or(t!("Votes held by {node}", node = membership.short(id)));
     (table.node, table.quorum) = (id, validator.quorum());
     table.description = vec![t!(
         "The table shows the votes that {node} holds.",
-        node = cast.name(id)
+        node = membership.name(id)
     )];
     if let Some(Polka { value, round }) = &validator.locked {
         let (named, value) = (named(world, value), batch_name(world, &value.batch));
@@ -142,7 +142,7 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn proposer(&self, height: u64, round: u32) -> String {
         let node = proposer(height, round, self.validator.context.quorums.n);
-        self.world.scenario().cast.short(node)
+        self.world.scenario().membership.short(node)
     }
 
     fn round(&self, height: Height<'_>, round: u32) -> VoteRound {
@@ -306,7 +306,7 @@ impl Reader<'_> {
             for (value, voters) in &tally.votes {
                 let is_quorum = value.is_some() && voters.len() >= self.validator.quorum() as usize;
                 let value = value.as_ref().map_or("nil", |it| &it.name);
-                let from = names(voters, &self.world.scenario().cast);
+                let from = names(voters, &self.world.scenario().membership);
                 sentences.push(match index {
                     0 if is_quorum => t!("A polka for {value}: {from}.", value, from),
                     0 => t!("Prevotes for {value}: {from}.", value, from),

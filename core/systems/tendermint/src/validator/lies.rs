@@ -62,7 +62,7 @@ impl Validator {
                 .iter()
                 .find(|it| it.0 == behaviour)
                 .map(|it| it.1),
-            splits_clients: args.flag(SPLIT_CLIENTS) && self.context.cast.clients() > 1,
+            splits_clients: args.flag(SPLIT_CLIENTS) && self.context.membership.clients() > 1,
             ..Strategy::default()
         };
     }

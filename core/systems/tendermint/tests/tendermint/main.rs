@@ -54,8 +54,8 @@ fn decision(value: &str, round: u32) -> Option<(String, u32)> {
 /// Each use of a rule: the time in milliseconds, the node, and the round in its label.
 fn uses(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
     let events = world.event_log().events.iter();
-    let found = events.filter_map(|event| match event.what {
-        EventKind::Because(rule, label) if rule.name == name => {
+    let found = events.filter_map(|event| match event.kind {
+        EventKind::RuleApplied(rule, label) if rule.name == name => {
             Some((event.at.0 / 1000, event.node.0, label.view))
         }
         _ => None,

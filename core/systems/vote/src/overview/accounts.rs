@@ -16,13 +16,13 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 /// A run without faults. The picture of its end lacks the initial values.
 fn split_start(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
-    let settings = settings::read(&scenario.settings, &scenario.cast);
-    let nodes = (0..scenario.cast.total()).map(NodeId);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
+    let nodes = (0..scenario.membership.total()).map(NodeId);
     let all = nodes.len();
     let ones = nodes.clone().filter(|node| settings.initial_value(*node));
     let ones = ones.count();
     // A process's state is 0 until it decides, and then one more than its decision.
-    let mut decisions = nodes.map(|node| world.sketch(node).state.checked_sub(1));
+    let mut decisions = nodes.map(|node| world.summary(node).state.checked_sub(1));
     let value = decisions.next()??;
     let is_agreed = decisions.all(|other| other == Some(value));
     let is_split = (1..all).contains(&ones);

@@ -23,11 +23,13 @@ pub(crate) const ALL: &[Voting] = &[
 ];
 
 pub(super) fn voters(world: &dyn World) -> Vec<NodeId> {
-    (0..world.scenario().cast.total()).map(NodeId).collect()
+    (0..world.scenario().membership.total())
+        .map(NodeId)
+        .collect()
 }
 
 pub(super) fn tolerated(world: &dyn World) -> usize {
-    settings(&world.scenario().settings, &world.scenario().cast).f as usize
+    settings(&world.scenario().settings, &world.scenario().membership).f as usize
 }
 
 pub(super) fn awaited(world: &dyn World) -> usize {

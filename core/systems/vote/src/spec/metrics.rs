@@ -7,16 +7,16 @@ use quorumscope_engine::model::protocol::NodeId;
 pub(crate) const ALL: &[&Metric] = &[&ROUNDS, &DECIDED, &MESSAGES, &DROPPED];
 
 const ROUNDS: Metric = Metric::new("rounds", Unit::Count, |world| {
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    let rounds = nodes.map(|node| world.portrait(node).log.len());
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
+    let rounds = nodes.map(|node| world.details(node).log.len());
     rounds.max().map(|rounds| rounds as f64)
 })
 .title("Rounds")
 .description("The highest round that any process has started.");
 
 const DECIDED: Metric = Metric::new("decided", Unit::Count, |world| {
-    let nodes = (0..world.scenario().cast.total()).map(NodeId);
-    Some(nodes.filter(|node| world.sketch(*node).done > 0).count() as f64)
+    let nodes = (0..world.scenario().membership.total()).map(NodeId);
+    Some(nodes.filter(|node| world.summary(*node).done > 0).count() as f64)
 })
 .title("Decided")
 .description("Processes that have decided.");

@@ -41,7 +41,7 @@ const VALIDITY: Property = Property::builder(text!("validity"))
     .claims(&[ClaimFilter::Reached])
     .checker(|scenario| {
         let says = "all started with {wanted}, but {who} decided {other}";
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let all = (0..scenario.total_nodes()).map(NodeId);
         let inputs: Vec<usize> = all
             .map(|node| settings.initial_value(node).into())
@@ -54,7 +54,7 @@ const TERMINATION: Property = Property::builder(text!("termination"))
     .source(FLP)
     .severity(1)
     .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.cast);
+        let settings = settings::read(&assumptions.settings, &assumptions.membership);
         Guarantee::Never(match settings.coin {
             true => t!(
                 "With coin tosses the algorithm terminates with probability 1, but within no \
@@ -73,7 +73,7 @@ const TERMINATION: Property = Property::builder(text!("termination"))
 
 /// Safety is guaranteed unless a process is Byzantine or has lost its state.
 fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    match (assumptions.liars, assumptions.forgetful) {
+    match (assumptions.active_byzantine, assumptions.state_loss_count) {
         (0, 0) => Guarantee::Promised,
         (_, 0) => {
             Guarantee::NotNow(t!("The algorithm does not tolerate Byzantine processes.").into())
@@ -107,7 +107,7 @@ impl Termination {
                 && action.args.name("behaviour") != Some("delay")
         });
         Self {
-            settings: settings::read(&scenario.settings, &scenario.cast),
+            settings: settings::read(&scenario.settings, &scenario.membership),
             decided: vec![false; scenario.total_nodes().into()],
             down: Vec::new(),
             byzantine: Vec::new(),
@@ -153,11 +153,11 @@ impl Checker for Termination {
         self.byzantine.push(node);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         self.now = present.now;
         Some(Evaluation {
-            judged: self.decided.contains(&true) && self.waiting() == 0,
-            breaks: Vec::new(),
+            checked: self.decided.contains(&true) && self.waiting() == 0,
+            violations: Vec::new(),
         })
     }
 

@@ -33,7 +33,8 @@ fn run(fields: &Value) -> Box<dyn World> {
 
 /// The common decision, if all processes have decided.
 fn outcome(world: &dyn World) -> Option<u64> {
-    let nodes = (0..world.scenario().cast.total()).map(quorumscope_engine::model::protocol::NodeId);
-    let states: Vec<u64> = nodes.map(|node| world.sketch(node).state).collect();
+    let nodes =
+        (0..world.scenario().membership.total()).map(quorumscope_engine::model::protocol::NodeId);
+    let states: Vec<u64> = nodes.map(|node| world.summary(node).state).collect();
     (states[0] > 0 && states.iter().all(|state| *state == states[0])).then(|| states[0] - 1)
 }

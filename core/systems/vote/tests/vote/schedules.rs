@@ -21,8 +21,8 @@ fn after_one_round(late: &[Value]) -> Vec<(bool, u64)> {
     world.run_until(Time::NEVER, u64::MAX);
     let of = |node: u16| {
         let (log, done) = (
-            world.portrait(NodeId(node)).log,
-            world.sketch(NodeId(node)).done,
+            world.details(NodeId(node)).log,
+            world.summary(NodeId(node)).done,
         );
         (done > 0, log[1].stage.map_or(9, u64::from))
     };

@@ -26,7 +26,7 @@ fn at(preset: &str, ms: u64) -> Box<dyn World> {
 fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Vec<u8> {
     let (mut own, mut other) = (None, None);
     for event in world.event_log().events.iter().filter(|e| e.node == node) {
-        let (first, kind, label) = match &event.what {
+        let (first, kind, label) = match &event.kind {
             EventKind::Sent { kind, label, .. } => (&mut own, *kind, *label),
             EventKind::Delivered(transit) => (&mut other, transit.kind, transit.label),
             _ => continue,
@@ -44,10 +44,10 @@ fn cards_and_figures_follow_the_events_of_every_preset() {
         for ms in [0, 15, 25, 54, 75, 130, 555] {
             let world = at(preset.name, ms);
             for node in replicas(&*world) {
-                let (card, portrait) = (world.visuals().card(node), world.portrait(node));
-                let round = portrait.log.len() as u32;
+                let (card, details) = (world.visuals().card(node), world.details(node));
+                let round = details.log.len() as u32;
                 assert_eq!(card.tag.full, format!("round {round}"));
-                let state = portrait.sketch.phase.replace("for", "estimate");
+                let state = details.summary.phase.replace("for", "estimate");
                 assert!(card.rows[0].spoken().starts_with(&state));
                 for (row, proposals) in card.rows[1..].iter().zip([false, true]) {
                     let Row::Cells(row) = row else {
@@ -77,7 +77,7 @@ fn the_only_possible_value_is_the_one_that_is_decided_and_no_healthy_run_stalls(
         let (nodes, coin) = (3 + seed % 3, seed % 2 == 0);
         let scenario = read(&json!({ "protocol": "vote", "nodes": nodes, "seed": seed,
             "settings": { "coin": coin, "starts": [0, 1] } }));
-        let decided = run(&scenario).sketch(NodeId(0)).phase;
+        let decided = run(&scenario).summary(NodeId(0)).phase;
         let mut world = open(&scenario);
         loop {
             let figures = figures(&*world);
@@ -126,7 +126,7 @@ fn the_opening_stays_bivalent_round_after_round() {
     assert!(!later.ended());
     assert_eq!(figures(&*later), ["241", "0 or 1", "0 of 3"]);
 
-    let world = at(preset, opening.still_ms);
+    let world = at(preset, opening.thumbnail_ms);
     let mut late = 0;
     world.in_flight(&mut |flight| {
         let (transit, label) = (flight.transit, world.visuals().label(&flight.transit));

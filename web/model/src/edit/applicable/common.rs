@@ -92,7 +92,7 @@ impl List<'_> {
     /// Two groups of nodes, in the form's syntax.
     fn groups(&self, apart: &dyn Fn(u16) -> bool) -> String {
         let mut groups = [String::new(), String::new()];
-        for node in 0..self.scenario.cast.total() {
+        for node in 0..self.scenario.membership.total() {
             groups[usize::from(!apart(node))] += &format!("{node} ");
         }
         groups.join("|")
@@ -128,7 +128,10 @@ impl List<'_> {
     fn link(&mut self, from: NodeId, to: NodeId) {
         let (sender, recipient) = (from.to_string(), to.to_string());
         let both = [("from", &*sender), ("to", &recipient), ("both", "true")];
-        let (from, to) = (self.scenario.cast.short(from), self.scenario.cast.short(to));
+        let (from, to) = (
+            self.scenario.membership.short(from),
+            self.scenario.membership.short(to),
+        );
         let description = t!("No message passes in either direction.");
         self.add(title("cut"), description, "cut", &both);
         let description = t!("All messages from {from} to {to} are lost.", from, to);
@@ -173,7 +176,7 @@ impl List<'_> {
     }
 
     fn run(&mut self) {
-        let servers = self.scenario.cast.servers();
+        let servers = self.scenario.membership.servers();
         if servers > 1 {
             let groups = self.groups(&|node| (servers.div_ceil(2)..servers).contains(&node));
             let description = t!("About half of the cluster is cut off.");
@@ -218,7 +221,7 @@ mod tests {
     fn every_common_fault_can_be_applied_in_every_system() {
         for spec in systems::known() {
             let scenario = Scenario::of(spec);
-            let last = NodeId(scenario.cast.total() - 1);
+            let last = NodeId(scenario.membership.total() - 1);
             for (target, count) in [
                 (None, 4),
                 (Some(Target::Link(NodeId(0), last)), 4),

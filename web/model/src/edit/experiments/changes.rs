@@ -55,7 +55,7 @@ fn new_value(field: Field, before: &Scenario, after: &Scenario) -> Option<String
             })
         }
         _ if !field.differs(before, after) => None,
-        Field::Count(role) => Some(after.cast.count(role).to_string()),
+        Field::Count(role) => Some(after.membership.count(role).to_string()),
         Field::Workload(_) => Some(value_of(name, &after.workload, after)),
         Field::System(_) => Some(value_of(name, &after.settings, after)),
         _ => None,
@@ -70,7 +70,7 @@ fn value_of(name: &str, values: &Args, run: &Scenario) -> String {
         Some(Value::Flag(true)) => t!("on").into(),
         Some(Value::Flag(false)) => t!("off").into(),
         Some(Value::Nodes(nodes)) => {
-            Vec::from_iter(nodes.iter().map(|node| run.cast.short(*node))).join(", ")
+            Vec::from_iter(nodes.iter().map(|node| run.membership.short(*node))).join(", ")
         }
         _ => t!("Default").into(),
     }

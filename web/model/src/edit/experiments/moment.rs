@@ -77,7 +77,11 @@ impl Addition<'_> {
         let Some(unready) = unready else {
             return trial(&busy?, from).advance_until(|world| self.if_it_hits(world));
         };
-        let has_clients = scenario.cast.matching(NodeFilter::Asking).next().is_some();
+        let has_clients = scenario
+            .membership
+            .matching(NodeFilter::Requesting)
+            .next()
+            .is_some();
         let may_go_back = !(has_clients && self.gains_from_work());
         let earlier = may_go_back.then(|| self.search(scenario, Time::ZERO));
         earlier.flatten().or(Some(unready))

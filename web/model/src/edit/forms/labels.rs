@@ -93,7 +93,10 @@ pub fn label(parameter: &Parameter) -> String {
         "sequence" => t!("Sequence number").into(),
         name => t(&capital(name.trim_end_matches("_ms")).replace('_', " ")).to_string(),
     };
-    let unit = if matches!(parameter.takes, ParameterType::Span | ParameterType::Period) {
+    let unit = if matches!(
+        parameter.value_type,
+        ParameterType::Span | ParameterType::Period
+    ) {
         ", ms"
     } else {
         ""
@@ -138,7 +141,7 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
 /// A parameter's choices; an optional parameter's default is omitted.
 #[must_use]
 pub fn choices(parameter: &Parameter, spec: &Spec) -> Vec<(String, String)> {
-    let names = match parameter.takes {
+    let names = match parameter.value_type {
         ParameterType::Kinds | ParameterType::Behaviour => Vec::new(),
         takes => spec.names(takes),
     };
@@ -156,7 +159,7 @@ fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
         "keeps" => "everything",
         "direction" => "send",
         "tail" => "even",
-        _ => match parameter.takes {
+        _ => match parameter.value_type {
             // A behaviour that offers several of the system's lies tells the first.
             ParameterType::Choice([first, ..])
                 if spec.choices.iter().any(|it| it.name == *first) =>
@@ -180,10 +183,10 @@ pub fn flag_options(parameter: &Parameter) -> [(&'static str, &'static str); 2] 
 /// The text of an unset field.
 #[must_use]
 pub fn placeholder(parameter: &Parameter, spec: &Spec) -> String {
-    match (parameter.takes, parameter.name) {
+    match (parameter.value_type, parameter.name) {
         (ParameterType::NodeOrAll | ParameterType::Kinds, _) => t!("All").into(),
         (_, "cause") => t!("Queue overflow (default)").into(),
-        (ParameterType::Node(NodeFilter::Asking), _) if !parameter.is_required() => {
+        (ParameterType::Node(NodeFilter::Requesting), _) if !parameter.is_required() => {
             t!("The first (default)").into()
         }
         (ParameterType::Choice([_, ..]) | ParameterType::Disk, _) if !parameter.is_required() => {
@@ -211,7 +214,7 @@ pub fn prefix(spec: &Spec) -> String {
 /// The error message for an empty required field.
 #[must_use]
 pub fn required_message(parameter: &Parameter, spec: &Spec) -> String {
-    match (parameter.takes, parameter.name) {
+    match (parameter.value_type, parameter.name) {
         (_, "message") => t!("Choose a message that is in flight.").into(),
         (ParameterType::Node(NodeFilter::Corruptible), _) => {
             let mut roles = spec.roles.iter().filter(|role| role.corruptible);
@@ -259,8 +262,11 @@ mod tests {
     #[test]
     fn every_choice_has_a_title_and_every_field_a_placeholder() {
         let spec = systems::first();
-        let parameters = actions::ALL.iter().flat_map(|fault| fault.knobs);
-        let more = spec.behaviours.iter().flat_map(|behaviour| behaviour.knobs);
+        let parameters = actions::ALL.iter().flat_map(|fault| fault.parameters);
+        let more = spec
+            .behaviours
+            .iter()
+            .flat_map(|behaviour| behaviour.parameters);
         for parameter in parameters.chain(more) {
             for (name, title) in choices(parameter, spec) {
                 // Only the name of a message has a hyphen.
@@ -280,11 +286,11 @@ mod tests {
 
     #[test]
     fn field_labels_are_listed_for_translation() {
-        let faults = actions::ALL.iter().flat_map(|fault| fault.knobs);
+        let faults = actions::ALL.iter().flat_map(|fault| fault.parameters);
         let behaviours = systems::known()
             .into_iter()
             .flat_map(|spec| spec.behaviours);
-        for parameter in faults.chain(behaviours.flat_map(|behaviour| behaviour.knobs)) {
+        for parameter in faults.chain(behaviours.flat_map(|behaviour| behaviour.parameters)) {
             let label = label(parameter);
             let name = label.trim_end_matches(", ms");
             assert!(FIELDS.contains(&name) || name.ends_with('%'), "{name}");
@@ -295,7 +301,7 @@ mod tests {
     fn default_is_offered_once() {
         let restart = actions::find("restart").unwrap();
         let keeps = restart
-            .knobs
+            .parameters
             .iter()
             .find(|parameter| parameter.name == "keeps");
         let keeps = keeps.unwrap();

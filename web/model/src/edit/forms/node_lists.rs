@@ -12,7 +12,7 @@ const MAX_CANDIDATES: usize = 32;
 /// The nodes that can be clicked to fill a parameter; `None` if it is not a node list or has too
 /// many candidates.
 pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<NodeId>> {
-    let among = match parameter.takes {
+    let among = match parameter.value_type {
         ParameterType::Nodes => NodeFilter::Any,
         ParameterType::Members => NodeFilter::Serving,
         _ => return None,
@@ -20,9 +20,13 @@ pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<Node
     let is_valid = |node: &NodeId| {
         let mut args = Args::default();
         args.0.insert(parameter.name, Value::Nodes(vec![*node]));
-        (scenario.spec.extensions().check_action)(&args, &scenario.cast).is_ok()
+        (scenario.spec.extensions().check_action)(&args, &scenario.membership).is_ok()
     };
-    let nodes: Vec<NodeId> = scenario.cast.matching(among).filter(is_valid).collect();
+    let nodes: Vec<NodeId> = scenario
+        .membership
+        .matching(among)
+        .filter(is_valid)
+        .collect();
     (nodes.len() <= MAX_CANDIDATES).then_some(nodes)
 }
 
@@ -34,7 +38,7 @@ pub fn active(
     scenario: &Scenario,
 ) -> Option<&'static Parameter> {
     let mut lists = fault
-        .knobs
+        .parameters
         .iter()
         .filter(|it| candidates(it, scenario).is_some());
     lists.find(|it| chosen.is_none_or(|name| name == it.name))

@@ -13,7 +13,12 @@ pub(super) fn applies(fault: &Fault, parameter: &Parameter, draft: &Draft, spec:
     match parameter.name {
         // These are derived from the selected message.
         "to" | "from" | "kinds" | "view" | "sequence" if fault.targets_message() => false,
-        "extra_ms" if fault.knobs.iter().any(|parameter| parameter.name == "how") => {
+        "extra_ms"
+            if fault
+                .parameters
+                .iter()
+                .any(|parameter| parameter.name == "how") =>
+        {
             draft.get("how") == "delay"
         }
         "lost_writes" => draft.get("keeps") == "stale",
@@ -35,7 +40,10 @@ pub(super) fn entry_parameters(
 ) -> Vec<&'static Parameter> {
     let mut all = parameters(fault, draft, spec);
     if fault.targets_message() {
-        let recipient = fault.knobs.iter().find(|parameter| parameter.name == "to");
+        let recipient = fault
+            .parameters
+            .iter()
+            .find(|parameter| parameter.name == "to");
         all.extend(recipient);
     }
     all

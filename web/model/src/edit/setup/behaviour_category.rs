@@ -17,7 +17,7 @@ pub fn behaviour_menu(scenario: &Scenario) -> Vec<(&'static str, &'static Behavi
         menu.extend(spec.behaviour(name).map(|behaviour| ("", behaviour)));
     }
     for &behaviour in spec.behaviours {
-        if behaviour.by != NodeFilter::Asking && !first.contains(&behaviour.name) {
+        if behaviour.by != NodeFilter::Requesting && !first.contains(&behaviour.name) {
             let heading = behaviour_category(behaviour, scenario);
             let last = menu.iter().rposition(|(other, _)| *other == heading);
             menu.insert(last.map_or(menu.len(), |it| it + 1), (heading, behaviour));
@@ -31,8 +31,8 @@ fn behaviour_category(behaviour: &Behaviour, scenario: &Scenario) -> &'static st
     let args = Args::default();
     let plan = (behaviour.plan)(&Scope {
         args: &args,
-        order: 0,
-        cast: &scenario.cast,
+        action_index: 0,
+        membership: &scenario.membership,
         now: Time::ZERO,
         spec: scenario.spec,
     });
@@ -59,7 +59,7 @@ mod tests {
             let of_servers = spec
                 .behaviours
                 .iter()
-                .filter(|it| it.by != NodeFilter::Asking);
+                .filter(|it| it.by != NodeFilter::Requesting);
             assert_eq!(menu.len(), of_servers.count());
             let groups: Vec<_> = menu.chunk_by(|a, b| a.0 == b.0).map(|it| it[0].0).collect();
             assert!((0..groups.len()).all(|at| !groups[..at].contains(&groups[at])));

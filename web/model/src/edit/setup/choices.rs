@@ -8,9 +8,12 @@ use quorumscope_core::engine::scenario::Scenario;
 #[must_use]
 pub fn can_run(changed: Scenario, edited: &str) -> bool {
     // Every render asks this of every choice, so the parser judges only the doubtful ones.
-    let (spec, settings, cast) = (changed.spec, &changed.settings, &changed.cast);
+    let (spec, settings, membership) = (changed.spec, &changed.settings, &changed.membership);
     let mut own = (changed.script.iter()).filter(|action| spec.owns(action.fault));
-    (spec.check)(settings, cast).is_ok()
-        && own.all(|action| spec.check_own_action(&action.args, settings, cast).is_ok())
+    (spec.check)(settings, membership).is_ok()
+        && own.all(|action| {
+            spec.check_own_action(&action.args, settings, membership)
+                .is_ok()
+        })
         || check(&reconciled(changed, edited)).is_ok()
 }

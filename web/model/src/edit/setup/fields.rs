@@ -55,7 +55,7 @@ impl Field {
             }
         }
         all.extend((0..spec.workload.len()).map(Self::Workload));
-        for (index, parameter) in spec.knobs.iter().enumerate() {
+        for (index, parameter) in spec.parameters.iter().enumerate() {
             if has_field(spec, parameter) && parameter.name != demo::SETTING {
                 all.push(Self::System(index));
             }
@@ -114,11 +114,11 @@ impl Field {
         let Self::System(index) = self else {
             return true;
         };
-        let (spec, parameter) = (scenario.spec, &scenario.spec.knobs[index]);
+        let (spec, parameter) = (scenario.spec, &scenario.spec.parameters[index]);
         let mut probe = scenario.clone();
         probe.settings = spec.with(&scenario.settings, parameter.name, None);
         // A setting without a value is never found to be ignored.
-        if let ParameterType::Number { min, .. } = parameter.takes
+        if let ParameterType::Number { min, .. } = parameter.value_type
             && !probe.settings.0.contains_key(parameter.name)
         {
             probe.settings.0.insert(parameter.name, Value::Number(min));
@@ -141,8 +141,8 @@ impl Field {
             without.settings.0.remove(text.name);
             has_effect(&without, name)
         };
-        let parameters = scenario.spec.knobs.iter();
-        let mut texts = parameters.filter(|parameter| parameter.takes == ParameterType::TEXT);
+        let parameters = scenario.spec.parameters.iter();
+        let mut texts = parameters.filter(|parameter| parameter.value_type == ParameterType::TEXT);
         texts.any(|text| !has_effect(scenario, name) && has_effect_without(text))
     }
 
@@ -176,7 +176,7 @@ impl Field {
     pub(crate) fn differs(self, one: &Scenario, other: &Scenario) -> bool {
         let name = self.name(one.spec);
         match self {
-            Self::Count(index) => one.cast.count(index) != other.cast.count(index),
+            Self::Count(index) => one.membership.count(index) != other.membership.count(index),
             Self::Workload(_) => one.workload.0.get(name) != other.workload.0.get(name),
             Self::System(_) => one.settings.0.get(name) != other.settings.0.get(name),
             Self::Script(field) => field.value(one) != field.value(other),
@@ -190,7 +190,7 @@ impl Field {
         match self {
             Self::Count(index) => t(spec.roles[index].title),
             Self::Workload(index) => t(spec.workload[index].title),
-            Self::System(index) => t(spec.knobs[index].title),
+            Self::System(index) => t(spec.parameters[index].title),
             Self::Loss => t!("Message loss"),
             Self::Byzantine => t!("Byzantine nodes"),
             Self::Script(field) => field.fault_title(),
@@ -204,7 +204,7 @@ impl Field {
         match self {
             Self::Count(index) => spec.roles[index].plural,
             Self::Workload(index) => spec.workload[index].name,
-            Self::System(index) => spec.knobs[index].name,
+            Self::System(index) => spec.parameters[index].name,
             Self::Latency => "latency",
             Self::Loss => "loss",
             Self::Fifo => "fifo",
@@ -221,7 +221,7 @@ fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
     declared::means(spec.name, parameter.name, Meaning::Identifiers)
         || declared::means(spec.name, parameter.name, Meaning::Weights)
         || matches!(
-            parameter.takes,
+            parameter.value_type,
             ParameterType::Votes
                 | ParameterType::Number { .. }
                 | ParameterType::Span

@@ -34,9 +34,9 @@ pub(crate) fn of(field: Field, scenario: &Scenario, servers: u32) -> Option<[f64
         Field::Script(own) => return Some(own.bounds()),
         Field::Fifo => return None,
         Field::Workload(index) => &spec.workload[index],
-        Field::System(index) => &spec.knobs[index],
+        Field::System(index) => &spec.parameters[index],
     };
-    match parameter.takes {
+    match parameter.value_type {
         ParameterType::Number { min, max } => {
             let (parts, _) = scale(parameter.name);
             Some([min, max].map(|limit| limit as f64 / parts))

@@ -34,7 +34,7 @@ pub const SPREADS: [Spread; 4] = [
 #[must_use]
 pub fn spread_of(scenario: &Scenario) -> Option<usize> {
     match &scenario.latency {
-        Latency::Regions(regions) => SPREADS.iter().position(|it| regions.places == it.1),
+        Latency::Regions(regions) => SPREADS.iter().position(|it| regions.names == it.1),
         _ => Some(0),
     }
 }
@@ -59,7 +59,7 @@ pub fn with_spread(scenario: &Scenario, (_, places): Spread) -> Scenario {
 pub fn moved(scenario: &Scenario, node: NodeId, region: usize) -> Scenario {
     let mut changed = scenario.clone();
     if let Latency::Regions(regions) = &mut changed.latency
-        && region < regions.places.len()
+        && region < regions.names.len()
     {
         Rc::make_mut(regions).assign(node, region as u16);
     }

@@ -26,8 +26,12 @@ impl ScriptField {
         let mut all = Vec::new();
         for action in &scenario.script {
             let fault = action.fault.name;
-            let names = action.fault.knobs.iter().map(|parameter| parameter.name);
-            for parameter in names.chain(action.fault.lasts.then_some(DURATION)) {
+            let names = action
+                .fault
+                .parameters
+                .iter()
+                .map(|parameter| parameter.name);
+            for parameter in names.chain(action.fault.has_duration.then_some(DURATION)) {
                 let field = Self { fault, parameter };
                 if field.value(scenario).is_some() && !all.contains(&field) {
                     all.push(field);
@@ -84,7 +88,7 @@ impl ScriptField {
     /// Its least and its greatest value.
     #[must_use]
     pub fn bounds(self) -> [f64; 2] {
-        let bounds = match self.declaration().map(|parameter| parameter.takes) {
+        let bounds = match self.declaration().map(|parameter| parameter.value_type) {
             Some(ParameterType::Number { min, max }) => [min, max],
             Some(ParameterType::Span) => [0, MAX_MS],
             _ => [1, MAX_MS],
@@ -101,7 +105,7 @@ impl ScriptField {
             return Some(end.since(action.at).ms());
         }
         match (
-            self.declaration()?.takes,
+            self.declaration()?.value_type,
             action.args.0.get(self.parameter)?,
         ) {
             (ParameterType::Number { .. }, Value::Number(number)) => Some(*number as f64),
@@ -139,12 +143,12 @@ impl ScriptField {
     }
 
     fn is_time(self) -> bool {
-        let takes = self.declaration().map(|parameter| parameter.takes);
+        let takes = self.declaration().map(|parameter| parameter.value_type);
         !matches!(takes, Some(ParameterType::Number { .. }))
     }
 
     fn declaration(self) -> Option<&'static Parameter> {
-        let mut parameters = actions::find(self.fault)?.knobs.iter();
+        let mut parameters = actions::find(self.fault)?.parameters.iter();
         parameters.find(|parameter| parameter.name == self.parameter)
     }
 }

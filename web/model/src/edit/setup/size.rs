@@ -60,14 +60,14 @@ mod tests {
         assert_eq!(byzantine_nodes(&four), last, "there are as many as before");
         assert!(
             check(&four).is_ok()
-                && script_losses(&seven, seven.cast.with(0, 4).with(1, 1)).is_empty()
+                && script_losses(&seven, seven.membership.with(0, 4).with(1, 1)).is_empty()
         );
         let ten = with_nodes(&seven, 10);
         assert_eq!(byzantine_nodes(&ten), byzantine_nodes(&seven));
         assert!(check(&ten).is_ok());
         assert_eq!(byzantine_nodes(&with_nodes(&seven, 1)).len(), 1);
         assert_eq!(
-            script_losses(&seven, seven.cast.with(0, 1).with(1, 1)).len(),
+            script_losses(&seven, seven.membership.with(0, 1).with(1, 1)).len(),
             1
         );
     }
@@ -76,7 +76,7 @@ mod tests {
     fn an_occasion_that_follows_the_size_is_no_loss() {
         let own = with(7, &[json!({ "do": "crash", "node": 5 })]);
         let seven = with_traitors(&own, 1, "lying-state");
-        let lost = script_losses(&seven, seven.cast.with(0, 4));
+        let lost = script_losses(&seven, seven.membership.with(0, 4));
         assert_eq!(lost, [ScriptLoss::Dropped(2)]);
     }
 
@@ -92,7 +92,7 @@ mod tests {
                 json!({ "do": "request", "client": 7 }),
             ],
         );
-        let lost = script_losses(&seven, seven.cast.with(0, 4).with(1, 1));
+        let lost = script_losses(&seven, seven.membership.with(0, 4).with(1, 1));
         assert_eq!(
             lost,
             [
@@ -106,7 +106,7 @@ mod tests {
         assert_eq!(four.script[2].args.node("client"), Some(NodeId(4)));
         assert!(check(&four).is_ok());
         assert_eq!(
-            script_losses(&seven, seven.cast.with(0, 7).with(1, 0)),
+            script_losses(&seven, seven.membership.with(0, 7).with(1, 0)),
             [ScriptLoss::Dropped(4)]
         );
     }
@@ -124,7 +124,10 @@ mod tests {
     #[test]
     fn existing_single_group_partition_is_kept() {
         let alone = with(4, &[json!({ "do": "partition", "groups": [[0, 1]] })]);
-        assert_eq!(script_losses(&alone, alone.cast.with(0, 7).with(1, 1)), []);
+        assert_eq!(
+            script_losses(&alone, alone.membership.with(0, 7).with(1, 1)),
+            []
+        );
     }
 
     #[test]

@@ -31,7 +31,7 @@ pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
 
 fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     let behaviour = scenario.spec.behaviour(behaviour_for(scenario, node))?;
-    let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.cast);
+    let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
     let mut alone = with_traitors(scenario, 1, behaviour.name);
     let mut models = scenario.script.iter().chain(&alone.script);
     let model =
@@ -40,9 +40,9 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     action.args.0.insert("node", Value::Node(node));
     // Paths name their sender, so they do not fit another node.
     for parameter in behaviour
-        .knobs
+        .parameters
         .iter()
-        .filter(|it| it.takes == ParameterType::Paths)
+        .filter(|it| it.value_type == ParameterType::Paths)
     {
         action.args.0.remove(parameter.name);
     }
@@ -64,8 +64,9 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
 
 fn without(scenario: &Scenario, node: NodeId) -> Scenario {
     let mut changed = tolerance::lowered(scenario);
-    (changed.script)
-        .retain(|it| !is_initial_corruption(it, &scenario.cast) || it.corrupts(node).is_none());
+    (changed.script).retain(|it| {
+        !is_initial_corruption(it, &scenario.membership) || it.corrupts(node).is_none()
+    });
     let (others, attacks) = (byzantine_nodes(&changed), attacks(scenario.spec.name));
     let has_lost_leader = others.iter().any(|&(other, behaviour)| {
         attacks.behaviour_for(&changed, other, behaviour)

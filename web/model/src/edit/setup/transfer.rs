@@ -65,7 +65,7 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
     let (name, mut next) = (field.name(from.spec), to.clone());
     let among = |all: &[Parameter]| all.iter().any(|it| it.name == name).then_some(name);
     match field {
-        Field::Count(role) => next = with_count(to, role, from.cast.count(role)),
+        Field::Count(role) => next = with_count(to, role, from.membership.count(role)),
         Field::Workload(_) => {
             let value = from.workload.0.get(name).cloned();
             next.workload = knob::with(
@@ -78,7 +78,7 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
         Field::System(_) => {
             next.settings = to.spec.with(
                 &to.settings,
-                among(to.spec.knobs)?,
+                among(to.spec.parameters)?,
                 from.settings.0.get(name).cloned(),
             );
         }

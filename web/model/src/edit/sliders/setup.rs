@@ -195,7 +195,7 @@ impl Setup {
 }
 
 fn size_of(run: &Scenario) -> u16 {
-    run.cast.count(run.spec.main_role())
+    run.membership.count(run.spec.main_role())
 }
 
 /// Applies a size and then further parameters to a run.

@@ -115,7 +115,7 @@ fn unsupported_actions_have_plain_reasons() {
 #[test]
 fn comparable_behaviours_exist_and_all_are_mapped_or_explained() {
     for spec in systems::known() {
-        for lie in Comparable::of(spec).lies {
+        for lie in Comparable::of(spec).behaviours {
             assert!(spec.behaviour(lie.behaviour).is_some(), "{lie:?}");
         }
         for behaviour in spec.behaviours {

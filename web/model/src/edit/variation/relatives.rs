@@ -8,9 +8,9 @@ use quorumscope_core::systems::declared::attacks;
 /// Copies each setting that `first` has changed, if `other` has one of that name and type.
 pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Scenario {
     let defaults = first.spec.defaults();
-    for ours in first.spec.knobs {
-        let mut theirs = other.spec.knobs.iter();
-        let is_shared = theirs.any(|it| (it.name, it.takes) == (ours.name, ours.takes));
+    for ours in first.spec.parameters {
+        let mut theirs = other.spec.parameters.iter();
+        let is_shared = theirs.any(|it| (it.name, it.value_type) == (ours.name, ours.value_type));
         let value = first.settings.0.get(ours.name);
         if is_shared && value != defaults.0.get(ours.name) {
             let changed = Scenario {
@@ -44,7 +44,7 @@ pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack
         return None;
     }
     let class = Comparable::of(first.spec).classify(ours)?.attack;
-    let mut all = Comparable::of(other.spec).lies.iter();
+    let mut all = Comparable::of(other.spec).behaviours.iter();
     let theirs = all.find(|it| it.attack == class)?.behaviour;
     let scenario = with_traitors(other, traitors, theirs);
     let rest = attacks(first.spec.name).without_traitors(first).script;

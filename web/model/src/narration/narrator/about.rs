@@ -29,7 +29,7 @@ impl Narrator<'_> {
 
     /// The introductory sentence for messages of this kind, if there is one.
     pub(super) fn beginner_template(&self, kind: u8) -> Option<&'static str> {
-        let template = self.kind(kind)?.news;
+        let template = self.kind(kind)?.narration;
         (!template.is_empty()).then_some(template)
     }
 
@@ -45,7 +45,7 @@ impl Narrator<'_> {
 
     /// An empty set of template fields.
     pub(super) const fn fields(&self) -> Fields<'_> {
-        Fields::new(&self.scenario.cast)
+        Fields::new(&self.scenario.membership)
     }
 
     /// The `who` and `to` fields of a group of events.
@@ -63,8 +63,10 @@ impl Narrator<'_> {
         label: Label,
         ends: &[NodeId],
     ) -> Fields<'b> {
-        let membership = &self.scenario.cast;
-        let requester = ends.iter().find(|node| membership.role(**node).asks);
+        let membership = &self.scenario.membership;
+        let requester = ends
+            .iter()
+            .find(|node| membership.role(**node).issues_requests);
         let op = requester
             .filter(|_| about == About::Request)
             .map(|client| Op::plain(*client, label.sequence as u32, false));

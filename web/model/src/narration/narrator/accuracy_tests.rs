@@ -44,7 +44,7 @@ fn with_run(scenario: &Scenario, read: impl FnOnce(Narrator<'_>)) {
             scenario: &scenario,
             properties: &present.properties,
             event_log: Some(event_log),
-            no_effect_actions: &event_log.idle,
+            no_effect_actions: &event_log.no_effect,
             repeats: marks.repeats.repeated(),
         });
     });
@@ -130,7 +130,7 @@ fn seeking_to_a_line_preserves_its_time_and_text(
         let there = then.iter().find(|other| other.id == line.id);
         assert_eq!(there.map(|other| &other.text), Some(&line.text), "{at}");
         for node in &line.nodes {
-            let membership = narrator.scenario.cast;
+            let membership = narrator.scenario.membership;
             let found = Search::new(&membership.short(*node), membership).retarget(line.clone());
             let event = &narrator.events()[found.target as usize];
             assert_eq!((event.node, event.at), (*node, found.at), "{at}");
@@ -175,15 +175,11 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
             "{at}: {name} is {arg:?}, not {expected:?}"
         );
     }
-    for role in narrator.scenario.cast.roles() {
+    for role in narrator.scenario.membership.roles() {
         let one = format!(" 1 {} ", role.nouns());
         assert!(!format!(" {} ", line.text).contains(&one), "{at}");
     }
-    if let EventKind::Broken {
-        promise: property,
-        witness,
-    } = first.what
-    {
+    if let EventKind::Violated { property, witness } = first.kind {
         return check_violation(narrator, line, property, witness, &at);
     }
     // Every number must be a field value.
@@ -191,7 +187,7 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
     let args = line
         .args
         .iter()
-        .map(|(_, arg)| arg.text(&narrator.scenario.cast));
+        .map(|(_, arg)| arg.text(&narrator.scenario.membership));
     let mut args: Vec<String> = args.flat_map(|one| [capital(&one), one]).collect();
     args.sort_by_key(|one| std::cmp::Reverse(one.len()));
     // Stage names may end in a numeric value.
@@ -210,8 +206,9 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
 fn check_violation(narrator: &Narrator<'_>, line: &Line, property: u8, witness: u32, at: &str) {
     let witness = &narrator.properties[usize::from(property)].witnesses[witness as usize];
     let text = line.why.as_deref().unwrap_or_default().to_lowercase();
-    let all = names(&witness.nodes, &narrator.scenario.cast).to_lowercase();
-    let one = |node: &NodeId| text.contains(&narrator.scenario.cast.name(*node).to_lowercase());
+    let all = names(&witness.nodes, &narrator.scenario.membership).to_lowercase();
+    let one =
+        |node: &NodeId| text.contains(&narrator.scenario.membership.name(*node).to_lowercase());
     assert!(text.contains(&all) || witness.nodes.iter().all(one), "{at}");
     let slot = narrator.scenario.spec.words.slot.unwrap_or_default();
     let mut slots = ["sequence", "position", slot].into_iter();
@@ -230,10 +227,13 @@ fn rule_templates_have_plural_forms() {
     let specs = presets::known()
         .into_iter()
         .map(|preset| preset.scenario().spec);
-    for rule in specs.flat_map(|spec| spec.rules).filter(|rule| rule.news) {
-        let (_, verb) = rule.says.split_once("{Who} ").expect("who does it");
+    for rule in specs
+        .flat_map(|spec| spec.rules)
+        .filter(|rule| rule.narrated)
+    {
+        let (_, verb) = rule.description.split_once("{Who} ").expect("who does it");
         let verb = verb.replace("no longer ", "").replace("already ", "");
         let past = verb.split(' ').next().is_some_and(|v| v.ends_with("ed"));
-        assert!(past || verb.starts_with("{who:"), "{}", rule.says);
+        assert!(past || verb.starts_with("{who:"), "{}", rule.description);
     }
 }

@@ -43,7 +43,7 @@ fn find_send(events: &[Event], number: u64) -> Option<Sending> {
         let middle = low + (high - low) / 2;
         let mut nearest = (low..=middle).rev().filter_map(|index| {
             let event = &events[index];
-            match event.what {
+            match event.kind {
                 EventKind::Sent {
                     message,
                     kind,

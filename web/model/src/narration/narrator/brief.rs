@@ -34,20 +34,20 @@ impl Narrator<'_> {
     pub(super) fn topic(&self, event: &Event, viewer: Viewer) -> Option<Topic> {
         let spec = self.scenario.spec;
         let action = |index: u32| Some(self.scenario.script.get(index as usize)?.fault.name);
-        Some(match &event.what {
+        Some(match &event.kind {
             EventKind::Sent { .. } if viewer.knows_traitors() && self.is_byzantine_at(event) => LIE,
             EventKind::Sent { kind, .. } => (MESSAGE, self.kind(*kind)?.name, 0),
-            EventKind::Because(rule, _) => ("rule:", rule.name, 0),
+            EventKind::RuleApplied(rule, _) => ("rule:", rule.name, 0),
             EventKind::TimerFired { timer } => ("timer:", timer, 0),
             EventKind::WorkBegun { piece, .. } => ("work:", piece, 0),
             EventKind::Dropped(_, reason) => ("lost:", reason.name(), 0),
             // A scripted request is told when its client sends it.
-            EventKind::Ordered(index)
+            EventKind::ActionStarted(index)
                 if matches!(action(*index)?, names::REQUEST | names::READ | names::WRITE) =>
             {
                 return None;
             }
-            EventKind::Ordered(index) => {
+            EventKind::ActionStarted(index) => {
                 // The last action may be the user's, which is never a repeat.
                 let is_last = *index as usize + 1 == self.scenario.script.len();
                 (
@@ -56,8 +56,8 @@ impl Narrator<'_> {
                     if is_last { event.at.0 + 1 } else { 0 },
                 )
             }
-            EventKind::Lifted(index) => ("lifted:", action(*index)?, 0),
-            EventKind::Broken { promise, .. } => ("violation:", "", u64::from(*promise)),
+            EventKind::ActionEnded(index) => ("lifted:", action(*index)?, 0),
+            EventKind::Violated { property, .. } => ("violation:", "", u64::from(*property)),
             EventKind::Claimed(Claim::Reached { .. }) if self.is_byzantine_at(event) => {
                 return None;
             }
@@ -65,9 +65,9 @@ impl Narrator<'_> {
                 ("stage:", spec.stages.get(usize::from(*stage))?.name, 0)
             }
             EventKind::Claimed(claim) => ("event:", claim_name(claim), 0),
-            EventKind::Asked { .. } => ("event:", "asked", 0),
-            EventKind::Happened => ("event:", "happened", 0),
-            EventKind::WornOut => ("event:", "crashed", 0),
+            EventKind::Requested { .. } => ("event:", "asked", 0),
+            EventKind::Scripted => ("event:", "happened", 0),
+            EventKind::RandomCrash => ("event:", "crashed", 0),
             EventKind::Repaired => ("event:", "repaired", 0),
             _ => return None,
         })
@@ -114,7 +114,7 @@ impl Narrator<'_> {
         let moment = later.take_while(|it| it.at == first.at);
         let mut events = Vec::from_iter(moment.filter(|it| is_similar(it)));
         let mut line = Line::summary((first.id, first.at), Tone::Step, String::new());
-        let kind_of = |it: &Event| match it.what {
+        let kind_of = |it: &Event| match it.kind {
             EventKind::Sent { kind, .. } => Some(kind),
             _ => None,
         };
@@ -150,18 +150,18 @@ impl Narrator<'_> {
                 .filter(|it| !it.is_empty())
                 .or(shared(topic)),
         };
-        let told = std::mem::take(&mut line.args);
+        let values = std::mem::take(&mut line.args);
         line.text = self.with_counts(match template {
             Some(template) => say(template, &fields),
             None if line.tone == Tone::Violation => Rendered {
                 text: line.text,
-                told,
+                values,
             },
             None => Rendered {
                 text: self
                     .action(first)
                     .unwrap_or_else(|| first_clause(&line.text)),
-                told,
+                values,
             },
         });
         // Other words need their own time to be read.
@@ -171,9 +171,9 @@ impl Narrator<'_> {
 
     /// The few words for a fault's start or end, unless they need a message from the event log.
     fn action(&self, event: &Event) -> Option<String> {
-        let (index, is_over) = match event.what {
-            EventKind::Ordered(index) => (index, false),
-            EventKind::Lifted(index) => (index, true),
+        let (index, is_over) = match event.kind {
+            EventKind::ActionStarted(index) => (index, false),
+            EventKind::ActionEnded(index) => (index, true),
             _ => return None,
         };
         let action = self.scenario.script.get(index as usize)?;
@@ -184,7 +184,7 @@ impl Narrator<'_> {
     /// A sentence in which each long list of nodes is their number.
     fn with_counts(&self, sentence: Rendered) -> String {
         let is_long = sentence.text.split(' ').count() > MAX_WORDS;
-        let text = sentence.counting(&self.scenario.cast, if is_long { 1 } else { 2 });
+        let text = sentence.counting(&self.scenario.membership, if is_long { 1 } else { 2 });
         self.operations().with_keys(text)
     }
 
@@ -193,14 +193,14 @@ impl Narrator<'_> {
         let participants = Participants::of(events);
         let ends: Vec<NodeId> = [&participants.nodes[..], &participants.to].concat();
         let fields = self.who(&participants);
-        match events.first().map(|it| &it.what) {
+        match events.first().map(|it| &it.kind) {
             Some(&EventKind::Sent { kind, label, .. }) => {
                 let fields = self
                     .message(fields, kind)
                     .maybe("kind", self.kind(kind).map(|it| it.title));
                 self.labelled(fields, self.label_meaning(kind, label), label, &ends)
             }
-            Some(&EventKind::Because(rule, label)) => {
+            Some(&EventKind::RuleApplied(rule, label)) => {
                 self.labelled(fields, rule.about, label, &ends)
             }
             _ => fields,
@@ -316,8 +316,8 @@ impl Narrator<'_> {
             .iter()
             .rev();
         let mut step = earlier.take_while(|it| (it.at, it.node) == (first.at, first.node));
-        step.find_map(|it| match (&it.what, &first.what) {
-            (EventKind::Because(rule, about), EventKind::Sent { label, .. })
+        step.find_map(|it| match (&it.kind, &first.kind) {
+            (EventKind::RuleApplied(rule, about), EventKind::Sent { label, .. })
                 if about.sequence == label.sequence =>
             {
                 self.declared(("rule:", rule.name, 0))
@@ -369,7 +369,7 @@ impl Narrator<'_> {
     /// Whether an event ends the synchronous round that was under way at an instant.
     pub(super) fn ends_round(&self, event: &Event, at: Time) -> bool {
         let cause = self.event_log.and_then(|log| log.event(event.cause));
-        matches!(event.what, EventKind::TimerFired { timer: "round" })
+        matches!(event.kind, EventKind::TimerFired { timer: "round" })
             && cause.is_none_or(|cause| cause.at <= at)
     }
 
@@ -379,7 +379,7 @@ impl Narrator<'_> {
             return t!("Nothing new happens.").into();
         };
         let fields = self.fields().node("who", awaited.node);
-        let (template, fields) = match awaited.what {
+        let (template, fields) = match awaited.kind {
             EventKind::TimerFired { timer } => (
                 text!("Waiting for the {timer} timer of {who}."),
                 fields.text("timer", self.word(timer)),
@@ -389,7 +389,7 @@ impl Narrator<'_> {
                 self.message(fields, it.kind).node("from", it.from),
             ),
             EventKind::WorkDone { .. } => (text!("Waiting for {who} to finish its work."), fields),
-            EventKind::Asked { .. } => (text!("Waiting for the next request."), fields),
+            EventKind::Requested { .. } => (text!("Waiting for the next request."), fields),
             _ => (text!("Nothing new happens."), fields),
         };
         say(template, &fields).text
@@ -427,12 +427,12 @@ const fn claim_name(claim: &Claim) -> &'static str {
     match claim {
         Claim::Reached { .. } => "reached",
         Claim::Applied { .. } => "applied",
-        Claim::TookOver { .. } => "took-over",
+        Claim::StateTransferred { .. } => "took-over",
         Claim::RolledBack { .. } => "rolled-back",
-        Claim::GaveUp { .. } => "gave-up",
+        Claim::RoundChangeRequested { .. } => "gave-up",
         Claim::Entered { .. } => "entered",
         Claim::Voted { .. } => "voted",
-        Claim::Erased { .. } => "erased",
+        Claim::Truncated { .. } => "erased",
         Claim::Answered { .. } => "answered",
         Claim::Failed { degraded: true, .. } => "degraded",
         Claim::Failed { .. } => "failed",

@@ -78,7 +78,7 @@ pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
             let line = first_violation(narrator, index as u8, property)?;
             Some(Violation {
                 property_index: index as u8,
-                severity: property.promise.gravity,
+                severity: property.promise.severity,
                 line,
             })
         })
@@ -93,9 +93,9 @@ fn first_violation(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus
     let events = narrator.events();
     let from = events.partition_point(|event| event.at < at);
     let mut simultaneous = events[from..].iter().take_while(|event| event.at == at);
-    let is_violation = |kind: &EventKind| matches!(kind, EventKind::Broken { promise: property, .. } if *property == index);
+    let is_violation = |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if *property == index);
     narrator.narrate(
-        simultaneous.find(|event| is_violation(&event.what))?,
+        simultaneous.find(|event| is_violation(&event.kind))?,
         Level::Summary,
     )
 }

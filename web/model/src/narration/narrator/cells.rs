@@ -25,7 +25,7 @@ impl Terms {
     /// Whether nodes vote on each proposal, so that a log entry advances by collecting votes.
     #[must_use]
     pub fn has_votes(self) -> bool {
-        let counted = |stage: &Stage| stage.says.contains("{votes");
+        let counted = |stage: &Stage| stage.description.contains("{votes");
         self.has_log() && self.0.stages.iter().any(counted)
     }
 

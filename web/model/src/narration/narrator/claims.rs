@@ -41,7 +41,7 @@ pub(super) fn describe(
         } => {
             let stage = narrator.scenario.spec.stages.get(usize::from(*stage));
             let fields = at(label).number("votes", *votes);
-            let line = say(stage.map_or("", |stage| stage.says), &fields);
+            let line = say(stage.map_or("", |stage| stage.description), &fields);
             (Tone::Step, line, exact_label(label))
         }
         Claim::Applied { label, ops, .. } => {
@@ -51,7 +51,7 @@ pub(super) fn describe(
             let line = say(no_op.unwrap_or(sentences.applied), &fields);
             (Tone::Good, line, exact_label(label))
         }
-        Claim::TookOver { label } => {
+        Claim::StateTransferred { label } => {
             let line = say(sentences.took_over, &at(label));
             (Tone::Good, line, None)
         }
@@ -62,8 +62,8 @@ pub(super) fn describe(
             };
             (Tone::Lost, say(sentences.rolled_back, &fields), None)
         }
-        Claim::GaveUp { round, alone } => {
-            let template = match alone {
+        Claim::RoundChangeRequested { round, timed_out } => {
+            let template = match timed_out {
                 true => sentences.gave_up,
                 false => sentences.joined,
             };
@@ -83,7 +83,7 @@ pub(super) fn describe(
         Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op } => {
             operation(narrator, who, *op, claim)
         }
-        Claim::Erased { label } => (Tone::Lost, say(sentences.erased, &at(label)), None),
+        Claim::Truncated { label } => (Tone::Lost, say(sentences.erased, &at(label)), None),
         Claim::SetClock { after, .. } => {
             let error = clock_error(narrator, *after, now);
             let line = describe_local_claim(sentences, who, claim);

@@ -49,16 +49,16 @@ impl Category {
             | EventKind::TimerFired { .. }
             | EventKind::WorkBegun { .. }
             | EventKind::WorkDone { .. } => Self::Timers,
-            EventKind::Ordered(_)
-            | EventKind::Lifted(_)
-            | EventKind::WornOut
+            EventKind::ActionStarted(_)
+            | EventKind::ActionEnded(_)
+            | EventKind::RandomCrash
             | EventKind::Repaired => Self::Faults,
-            EventKind::Broken { .. } => Self::Violations,
+            EventKind::Violated { .. } => Self::Violations,
             EventKind::Claimed(Claim::Applied { .. } | Claim::Answered { .. }) => Self::Decisions,
-            EventKind::Because(..)
+            EventKind::RuleApplied(..)
             | EventKind::Claimed(_)
-            | EventKind::Asked { .. }
-            | EventKind::Happened => Self::Steps,
+            | EventKind::Requested { .. }
+            | EventKind::Scripted => Self::Steps,
         }
     }
 }
@@ -69,7 +69,7 @@ const COUNTS: [&str; 6] = ["votes", "by", "quorum", "prepares", "weak", "again"]
 /// Whether the event occurs at the node, or the node is its message's sender or sole recipient.
 #[must_use]
 pub fn involves(event: &Event, node: NodeId) -> bool {
-    let is_endpoint = match event.what {
+    let is_endpoint = match event.kind {
         EventKind::Sent {
             to: Recipients::One(to),
             ..
@@ -280,7 +280,7 @@ mod tests {
     }
 
     fn search(text: &str) -> Search {
-        Search::new(text, Scenario::default().cast)
+        Search::new(text, Scenario::default().membership)
     }
 
     #[test]
@@ -305,7 +305,7 @@ mod tests {
     #[test]
     fn every_node_is_found_by_its_name_its_short_name_and_its_letter() {
         for preset in quorumscope_core::systems::presets::known() {
-            let membership = preset.scenario().cast;
+            let membership = preset.scenario().membership;
             for (role, nodes) in membership
                 .role_ranges()
                 .filter(|(_, nodes)| !nodes.is_empty())

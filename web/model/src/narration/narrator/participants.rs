@@ -18,7 +18,7 @@ impl Participants {
         let mut participants = Self::default();
         for event in events {
             participants.nodes.push(event.node);
-            match &event.what {
+            match &event.kind {
                 EventKind::Sent {
                     to: Recipients::One(to),
                     ..

@@ -56,12 +56,12 @@ pub(crate) struct Passages {
 /// detection and repair. The conclusion tells what became of the requests.
 fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a Beat> {
     let is_repair = story.has(story::Part::Return);
-    let cast = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let mut chosen = Vec::from_iter(story.beats.first());
     for beat in story.beats.iter().filter(|_| is_new) {
         let is_key = match beat.part {
             story::Part::Wait | story::Part::Detection => !is_repair,
-            story::Part::Recovery => beat.nodes.iter().any(|node| !cast.is_client(*node)),
+            story::Part::Recovery => beat.nodes.iter().any(|node| !membership.is_client(*node)),
             _ => false,
         };
         if is_key && chosen.iter().all(|other| other.part != beat.part) {
@@ -82,7 +82,7 @@ fn resumes(story: &Story, beat: &Beat) -> bool {
 
 /// When the passages begin: at the start, and again with a job that only a fault has brought.
 fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
-    let jobs = || world.event_log().asked.iter().flatten();
+    let jobs = || world.event_log().requests.iter().flatten();
     let later = stories.iter().filter_map(|story| {
         let is_idle = !jobs().any(|job| job.is_open_at(story.start()));
         let next = jobs().map(|job| job.at).filter(|at| *at >= story.start());
@@ -103,7 +103,7 @@ impl Passages {
     ) -> Self {
         let log = world.event_log();
         // Only health checks may follow the last request, so that time passes quickly.
-        let requests = log.asked.iter().flatten();
+        let requests = log.requests.iter().flatten();
         let ends = requests.map(|request| request.end().unwrap_or(Time::NEVER));
         let mut all = Self {
             parts: Vec::new(),

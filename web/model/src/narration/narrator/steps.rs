@@ -85,7 +85,7 @@ impl Step {
         let Some((own, count)) = &mut self.flying else {
             return;
         };
-        match &event.what {
+        match &event.kind {
             EventKind::Sent { kind, to, .. } if (event.at, *kind) == (self.at, *own) => {
                 *count += to.copies();
                 self.during.end = Time::NEVER;
@@ -267,7 +267,10 @@ impl Steps {
         viewer: Viewer,
         (event, topic): (&Event, Topic),
     ) {
-        let is_action = matches!(event.what, EventKind::Ordered(_) | EventKind::Lifted(_));
+        let is_action = matches!(
+            event.kind,
+            EventKind::ActionStarted(_) | EventKind::ActionEnded(_)
+        );
         let (at, is_new) = (event.at, is_action || !self.topics.contains(&topic));
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
         // A phase has its own caption, and leaves no room for one just before it.
@@ -283,7 +286,7 @@ impl Steps {
             None if !narrator.is_narrated(event, Level::Summary) => return,
             None => {
                 is_action
-                    || is_new && (topic == LIE || matches!(event.what, EventKind::Broken { .. }))
+                    || is_new && (topic == LIE || matches!(event.kind, EventKind::Violated { .. }))
             }
         };
         // Of the events of one moment, up to three are told in turn, while its messages are in flight.
@@ -312,7 +315,7 @@ impl Steps {
             is_new,
             matters,
             interrupts: phase.is_some(),
-            flying: match event.what {
+            flying: match event.kind {
                 EventKind::Sent { kind, .. } => Some((kind, 0)),
                 _ => None,
             },
@@ -323,12 +326,12 @@ impl Steps {
 
 /// Whether an event violates the gravest of the system's properties.
 fn is_gravest(narrator: Narrator<'_>, event: &Event) -> bool {
-    let EventKind::Broken { promise, .. } = event.what else {
+    let EventKind::Violated { property, .. } = event.kind else {
         return false;
     };
-    let all = narrator.scenario.spec.promises;
+    let all = narrator.scenario.spec.properties;
     all.iter()
-        .all(|it| it.gravity <= all[usize::from(promise)].gravity)
+        .all(|it| it.severity <= all[usize::from(property)].severity)
 }
 
 /// When the first stretch after an instant begins.

@@ -108,7 +108,7 @@ impl<'a> NarratedLog<'a> {
         let mut open: Vec<Option<GroupKey>> = Vec::new();
         for event in events.take(self.scan_limit) {
             // Fast path: in a large cluster nearly all events are deliveries.
-            if matches!(event.what, EventKind::Delivered(_)) && self.level != Level::Paper {
+            if matches!(event.kind, EventKind::Delivered(_)) && self.level != Level::Paper {
                 continue;
             }
             let continues =
@@ -177,7 +177,7 @@ impl<'a> NarratedLog<'a> {
             if (self.filter)(event) {
                 lines.extend(self.narrator.narrate(event, self.level));
             }
-            if begins_step(&event.what) {
+            if begins_step(&event.kind) {
                 break;
             }
         }
@@ -206,9 +206,9 @@ fn begins_step(kind: &EventKind) -> bool {
         EventKind::Delivered(_)
             | EventKind::Dropped(..)
             | EventKind::TimerFired { .. }
-            | EventKind::Asked { .. }
-            | EventKind::Ordered(_)
-            | EventKind::Lifted(_)
+            | EventKind::Requested { .. }
+            | EventKind::ActionStarted(_)
+            | EventKind::ActionEnded(_)
     )
 }
 
@@ -223,7 +223,7 @@ impl NarratedLog<'_> {
             votes: 0,
             unbounded_gap: false,
         };
-        if let Some((width, tag)) = self.bucket_micros.zip(buckets::category(&event.what)) {
+        if let Some((width, tag)) = self.bucket_micros.zip(buckets::category(&event.kind)) {
             return Some(GroupKey {
                 unbounded_gap: true,
                 ..key(tag, event.at.0 / width, 0, 0)
@@ -236,7 +236,7 @@ impl NarratedLog<'_> {
                 ..self.repeat_key(event)?
             });
         }
-        Some(match &event.what {
+        Some(match &event.kind {
             EventKind::Sent {
                 kind, label, to, ..
             } => {
@@ -271,8 +271,10 @@ impl NarratedLog<'_> {
             EventKind::TimerFired { timer } => key(timer, 0, 0, u64::MAX),
             // If a rule's sentence names no slot, round or value, group its events regardless of
             // those.
-            EventKind::Because(rule, _) if !has_subject_field(rule.says) => key(rule.name, 0, 0, 0),
-            EventKind::Because(rule, label) => {
+            EventKind::RuleApplied(rule, _) if !has_subject_field(rule.description) => {
+                key(rule.name, 0, 0, 0)
+            }
+            EventKind::RuleApplied(rule, label) => {
                 key(rule.name, label.sequence, label.view, label.digest)
             }
             EventKind::Claimed(claim) => claim_key(claim)?,
@@ -292,7 +294,7 @@ impl NarratedLog<'_> {
             votes: 0,
             unbounded_gap: true,
         };
-        Some(match &event.what {
+        Some(match &event.kind {
             EventKind::Sent { kind, label, .. } => {
                 key("sent", *kind, (label.sequence, label.view, label.digest))
             }
@@ -339,12 +341,16 @@ fn claim_key(claim: &Claim) -> Option<GroupKey> {
             let done = u32::from(ops.is_empty());
             key("applied", 0, label.sequence, done, label.digest, None)
         }
-        Claim::TookOver { label } => key("took over", 0, label.sequence, 0, label.digest, None),
+        Claim::StateTransferred { label } => {
+            key("took over", 0, label.sequence, 0, label.digest, None)
+        }
         Claim::RolledBack { to } => key("rolled back", 0, to, 0, 0, None),
-        Claim::GaveUp { round, alone } => key("gave up", u8::from(alone), 0, round, 0, None),
+        Claim::RoundChangeRequested { round, timed_out } => {
+            key("gave up", u8::from(timed_out), 0, round, 0, None)
+        }
         Claim::Entered { round, leader } => key("entered", 0, 0, round, 0, leader),
         Claim::Voted { round, candidate } => key("voted", 0, 0, round, 0, Some(candidate)),
-        Claim::Erased { label } => key("erased", 0, label.sequence, 0, label.digest, None),
+        Claim::Truncated { label } => key("erased", 0, label.sequence, 0, label.digest, None),
         Claim::Answered { .. }
         | Claim::Failed { .. }
         | Claim::Worked { .. }

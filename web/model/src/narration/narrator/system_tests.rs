@@ -28,7 +28,7 @@ fn each_run(mut read: impl FnMut(&str, Narrator<'_>, &Session)) {
                 scenario: &scenario,
                 properties: &present.properties,
                 event_log: Some(run),
-                no_effect_actions: &run.idle,
+                no_effect_actions: &run.no_effect,
                 repeats: &[],
             };
             read(preset.name, narrator, &session);

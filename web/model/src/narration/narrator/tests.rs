@@ -110,7 +110,7 @@ fn tampering_names_message_kind_and_sender() {
     let mut session = Session::open(&Scenario::default());
     session.precompute(&mut || true);
     let (number, at, from) = session.reader().event_log(|event_log| {
-        let prepare = event_log.events.iter().find_map(|event| match event.what {
+        let prepare = event_log.events.iter().find_map(|event| match event.kind {
             EventKind::Sent {
                 message, kind: 2, ..
             } => Some((message.0, event.at, event.node)),

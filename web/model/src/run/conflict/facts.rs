@@ -23,7 +23,7 @@ fn is_disagreement(witness: &Witness) -> bool {
 /// The gravest violation in which two nodes have different values.
 pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
     let firsts = present.properties.iter();
-    let firsts = firsts.filter_map(|it| Some((it.promise.gravity, it.witnesses.first()?)));
+    let firsts = firsts.filter_map(|it| Some((it.promise.severity, it.witnesses.first()?)));
     let gravest = firsts
         .filter(|it| is_disagreement(it.1))
         .max_by_key(|it| it.0);
@@ -39,7 +39,7 @@ fn chosen(present: &Present) -> Option<(usize, usize)> {
     let all = all.filter(|it| !it.1.holds()).map(|(property, status)| {
         let mut times = status.witnesses.iter().map(|it| it.at);
         let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
-        let rank = (recent.is_some(), status.promise.gravity);
+        let rank = (recent.is_some(), status.promise.severity);
         (rank, (property, recent.unwrap_or(0)))
     });
     Some(all.max_by_key(|it| it.0)?.1)
@@ -52,7 +52,7 @@ impl Conflict {
         let violation = Violation::new(world, property, index)?;
         self.at = violation.witness.at;
         let Some(facts) = declared::facts(present.spec.name)(&violation) else {
-            let hears = present.properties[property].promise.hears;
+            let hears = present.properties[property].promise.claims;
             return self.add_values(&violation, hears == [ClaimFilter::Applied]);
         };
         self.is_pair = facts.is_pair;

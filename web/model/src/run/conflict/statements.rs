@@ -47,7 +47,7 @@ fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> V
     let statement = |event: &Event| {
         let EventKind::Sent {
             kind, label, to, ..
-        } = &event.what
+        } = &event.kind
         else {
             return None;
         };
@@ -67,7 +67,7 @@ fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> V
 
 /// Whether the run has ended or answered all its requests; timers may still repeat for ever.
 pub(super) fn is_over(world: &dyn World, present: &Present) -> bool {
-    let is_answered = |it: &&RequestRecord| it.answered.is_some_and(|(at, _)| at <= present.now);
+    let is_answered = |it: &&RequestRecord| it.response.is_some_and(|(at, _)| at <= present.now);
     let answered = issued_requests(world).filter(is_answered).count() as u64;
     present.ended || answered >= forecast::requests(world.scenario()).max(1)
 }

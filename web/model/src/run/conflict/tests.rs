@@ -62,7 +62,7 @@ fn a_traitor_tells_each_correct_replica_what_that_replica_receives() {
         at(&mut session, 200);
         let mut received = Vec::new();
         for event in session.reader().event_log(|log| log.events.clone()) {
-            if let EventKind::Delivered(it) = event.what
+            if let EventKind::Delivered(it) = event.kind
                 && (it.from, it.kind, it.label.sequence) == (NodeId(0), 1, 1)
                 && it.to.0 >= traitors
             {

@@ -168,7 +168,7 @@ impl Traffic {
             kind,
             label,
             ref to,
-        } = &event.what
+        } = &event.kind
         else {
             return None;
         };
@@ -236,10 +236,10 @@ impl Traffic {
     /// A new leader proposes those again, which is not what the viewer waits for.
     fn is_settled(&self, log: &EventLog, label: Label) -> bool {
         let is_answered = |op: &Op| {
-            let requests = log.asked.get(op.client.index());
+            let requests = log.requests.get(op.client.index());
             let request = requests.and_then(|all| all.get((op.number as usize).checked_sub(1)?));
             request
-                .and_then(|it| it.answered)
+                .and_then(|it| it.response)
                 .is_some_and(|(at, _)| at < self.last_leader_change)
         };
         self.open > Some(0)
@@ -312,16 +312,16 @@ impl Phases {
             let corrupts =
                 |index: u32| scenario.script[index as usize].fault.name == names::CORRUPT;
             if traffic.after == 0
-                || matches!(event.what, EventKind::Ordered(it) if corrupts(it) && event.at > Time::ZERO)
+                || matches!(event.kind, EventKind::ActionStarted(it) if corrupts(it) && event.at > Time::ZERO)
             {
                 traffic.traitors = Vec::from_iter(scenario.byzantine_by(event.at));
                 traffic.correct =
                     usize::from(scenario.servers()).saturating_sub(traffic.traitors.len());
             }
             (traffic.after, traffic.now) = (event.id + 1, event.at);
-            match &event.what {
+            match &event.kind {
                 EventKind::Sent { .. }
-                    if scenario.cast.is_client(event.node)
+                    if scenario.membership.is_client(event.node)
                         || repeats.binary_search_by_key(&event.id, |it| it.0).is_err() =>
                 {
                     traffic.send(world, &overview, event);
@@ -333,7 +333,7 @@ impl Phases {
                         wave.in_flight = wave.in_flight.saturating_sub(1);
                     }
                 }
-                EventKind::Asked { .. } => {
+                EventKind::Requested { .. } => {
                     (traffic.open, traffic.awaits_leader) = (traffic.open.map(|it| it + 1), false);
                 }
                 EventKind::Claimed(Claim::Answered { .. } | Claim::Failed { .. }) => {

@@ -28,7 +28,7 @@ impl Starts {
             .take_while(|_| !phases.is_empty())
         {
             self.after = event.id + 1;
-            if let EventKind::Because(rule, _) = event.what
+            if let EventKind::RuleApplied(rule, _) = event.kind
                 && let Some(phase) = phases
                     .iter()
                     .position(|phase| phase.rule() == Some(rule.name))

@@ -84,7 +84,7 @@ pub(super) struct Branch {
 impl Branch {
     pub(super) fn open(scenario: &Scenario, budget: Budget) -> Self {
         let mut world = quorumscope_core::engine::world::open(scenario);
-        world.remember(budget.events());
+        world.set_event_limit(budget.events());
         world.record(true);
         Self::new(
             world,
@@ -127,7 +127,9 @@ impl Branch {
         self.ahead = None;
         self.snapshots.thin_to(INACTIVE_SNAPSHOT_BYTES);
         if !self.low_memory {
-            self.world.borrow_mut().remember(self.budget.events());
+            self.world
+                .borrow_mut()
+                .set_event_limit(self.budget.events());
         }
     }
 
@@ -156,14 +158,16 @@ impl Branch {
     pub(super) fn comparable(&self, other: &Self) -> bool {
         let (mine, theirs) = (self.world.borrow(), other.world.borrow());
         let (mine, theirs) = (mine.scenario(), theirs.scenario());
-        (mine.spec, mine.cast) == (theirs.spec, theirs.cast)
+        (mine.spec, mine.membership) == (theirs.spec, theirs.membership)
             && mine.seed == theirs.seed
             && mine.latency == theirs.latency
     }
 
     /// Drops the snapshots and old events, which a replay can recompute.
     pub(super) fn free_memory(&mut self) {
-        self.world.borrow_mut().remember(2 * MIN_HISTORY as usize);
+        self.world
+            .borrow_mut()
+            .set_event_limit(2 * MIN_HISTORY as usize);
         self.snapshots = self.snapshots.until(0);
         self.ahead = None;
         (self.out_of_memory, self.low_memory) = (false, true);

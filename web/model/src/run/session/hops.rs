@@ -33,10 +33,10 @@ pub(crate) fn message_delays(scenario: &Scenario) -> Option<usize> {
     let log = world.event_log();
     let hops = |response: &Event| {
         let chain = log.causal_chain(response.id);
-        let own = chain.take_while(|it| !matches!(it.what, EventKind::Asked { .. }));
-        own.filter(|it| matches!(it.what, EventKind::Delivered(_)))
+        let own = chain.take_while(|it| !matches!(it.kind, EventKind::Requested { .. }));
+        own.filter(|it| matches!(it.kind, EventKind::Delivered(_)))
             .count()
     };
-    let is_response = |it: &&Event| matches!(it.what, EventKind::Claimed(Claim::Answered { .. }));
+    let is_response = |it: &&Event| matches!(it.kind, EventKind::Claimed(Claim::Answered { .. }));
     log.events.iter().filter(is_response).map(hops).min()
 }

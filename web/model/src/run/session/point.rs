@@ -85,6 +85,6 @@ impl Recording {
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {
-    let responses = issued_requests(world).filter_map(|it| Some(it.answered?.0));
+    let responses = issued_requests(world).filter_map(|it| Some(it.response?.0));
     responses.min()
 }

@@ -17,10 +17,10 @@ impl Session {
     fn ghosts(&self, now: Time, flights: &[InFlight]) -> Vec<InFlight> {
         let key = |p: &Transit| (p.from, p.to, p.kind, p.label, p.sent);
         let is_shared = |ghost: &InFlight| {
-            let first = flights.partition_point(|flight| flight.lands < ghost.lands);
+            let first = flights.partition_point(|flight| flight.arrives_at < ghost.arrives_at);
             let mut simultaneous = flights[first..]
                 .iter()
-                .take_while(|flight| flight.lands == ghost.lands);
+                .take_while(|flight| flight.arrives_at == ghost.arrives_at);
             simultaneous.any(|flight| key(&flight.transit) == key(&ghost.transit))
         };
         let Some(ghost) = self.shown_ghost() else {
@@ -32,7 +32,7 @@ impl Session {
             future
                 .iter()
                 .take(GHOST_SCAN_LIMIT)
-                .filter_map(|event| match event.what {
+                .filter_map(|event| match event.kind {
                     EventKind::Delivered(transit) if transit.sent <= now => {
                         Some(in_flight(transit, event.at, None))
                     }
@@ -73,7 +73,7 @@ impl Session {
         let mut ghosts = Vec::new();
         if flights.len() <= crate::run::present::DENSE_THRESHOLD {
             insertion_sort_by_key(&mut flights, |flight| {
-                (flight.lands, flight.transit.message, flight.transit.to)
+                (flight.arrives_at, flight.transit.message, flight.transit.to)
             });
             ghosts = self.ghosts(world.now(), &flights);
         }
@@ -84,7 +84,7 @@ impl Session {
             hash: world.trace_hash(),
             ended: world.ended() && now >= self.min_end,
             spec: world.scenario().spec,
-            membership: world.scenario().cast,
+            membership: world.scenario().membership,
             actors: (0..world.nodes())
                 .map(|index| actor(world, NodeId(index as u16)))
                 .collect(),
@@ -100,7 +100,7 @@ impl Session {
             kinds: world.kinds(),
             impairments: crate::run::link_faults::of(world),
             one_way: one_way(world),
-            no_effect_actions: world.event_log().idle.clone(),
+            no_effect_actions: world.event_log().no_effect.clone(),
             board: Board::default(),
         };
         crate::run::sides::separate(world, &mut present);
@@ -119,10 +119,10 @@ impl Session {
     }
 }
 
-const fn in_flight(transit: Transit, lands: Time, lost: Option<DropReason>) -> InFlight {
+const fn in_flight(transit: Transit, arrives_at: Time, lost: Option<DropReason>) -> InFlight {
     InFlight {
         transit,
-        lands,
+        arrives_at,
         lost,
         waits: false,
     }
@@ -152,7 +152,7 @@ fn one_way(world: &dyn World) -> Vec<(NodeId, NodeId)> {
 }
 
 fn actor(world: &dyn World, id: NodeId) -> Actor {
-    let membership = &world.scenario().cast;
+    let membership = &world.scenario().membership;
     let mut status = world.node_status(id);
     // Partitions spare the link from a client to a user's program, so both are on one side.
     let is_client = membership.is_client(id) && id.0 < membership.total();
@@ -168,10 +168,10 @@ fn actor(world: &dyn World, id: NodeId) -> Actor {
         id,
         letter: membership.role(id).letter,
         client: membership.is_client(id),
-        summary: world.sketch(id),
+        summary: world.summary(id),
         status,
         is_paused: world.is_paused(id),
-        requests: world.asked(id),
+        requests: world.request_count(id),
         has_caught_up: status.stale && staleness::has_caught_up(world, id),
         queues: Device::ALL.map(|it| Some(world.usage(id, it)?.queued)),
     }
@@ -184,9 +184,9 @@ fn flashes(world: &dyn World, recent: Span) -> Vec<Flash> {
         .rev()
         .take_while(|event| world.now().since(event.at) <= recent)
         .filter_map(|event| {
-            let kind = match &event.what {
+            let kind = match &event.kind {
                 EventKind::Dropped(transit, reason) => FlashKind::Lost(*transit, *reason),
-                EventKind::Broken { .. } => FlashKind::Violation(event.node),
+                EventKind::Violated { .. } => FlashKind::Violation(event.node),
                 _ => return None,
             };
             Some(Flash { at: event.at, kind })

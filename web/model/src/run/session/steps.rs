@@ -174,9 +174,12 @@ impl Branch {
 /// Whether the event at `index` ends a step of this unit.
 fn ends_step(unit: StepUnit, events: &[Event], index: usize) -> bool {
     let event = &events[index];
-    match (unit, &event.what) {
+    match (unit, &event.kind) {
         (StepUnit::Event, _)
-        | (_, EventKind::Broken { .. } | EventKind::Ordered(_) | EventKind::Lifted(_)) => true,
+        | (
+            _,
+            EventKind::Violated { .. } | EventKind::ActionStarted(_) | EventKind::ActionEnded(_),
+        ) => true,
         (StepUnit::Phase, EventKind::Sent { kind, label, .. }) => {
             !sent_before(&events[..index], *kind, *label)
         }
@@ -188,13 +191,13 @@ fn ends_step(unit: StepUnit, events: &[Event], index: usize) -> bool {
             claim,
             Claim::Applied { .. } | Claim::Answered { .. } | Claim::Entered { .. }
         ),
-        (StepUnit::TurningPoint, EventKind::WornOut | EventKind::Repaired) => true,
-        (StepUnit::TurningPoint, EventKind::Because(rule, _)) => {
-            rule.news && is_new(rule, &events[..index])
+        (StepUnit::TurningPoint, EventKind::RandomCrash | EventKind::Repaired) => true,
+        (StepUnit::TurningPoint, EventKind::RuleApplied(rule, _)) => {
+            rule.narrated && is_new(rule, &events[..index])
         }
         (StepUnit::TurningPoint, EventKind::Claimed(claim)) => match claim {
             Claim::Entered { round, .. } => *round > 0,
-            Claim::Suspects { .. } | Claim::RolledBack { .. } | Claim::Erased { .. } => true,
+            Claim::Suspects { .. } | Claim::RolledBack { .. } | Claim::Truncated { .. } => true,
             _ => false,
         },
         _ => false,
@@ -205,7 +208,8 @@ fn ends_step(unit: StepUnit, events: &[Event], index: usize) -> bool {
 fn is_new(rule: &Rule, past: &[Event]) -> bool {
     /// How many events count as recent.
     const SCAN_LIMIT: usize = 20_000;
-    let same = |event: &Event| matches!(event.what, EventKind::Because(other, _) if other == rule);
+    let same =
+        |event: &Event| matches!(event.kind, EventKind::RuleApplied(other, _) if other == rule);
     !past.iter().rev().take(SCAN_LIMIT).any(same)
 }
 
@@ -214,7 +218,7 @@ fn is_new(rule: &Rule, past: &[Event]) -> bool {
 fn sent_before(past: &[Event], kind: u8, label: Label) -> bool {
     /// A phase takes no more events than this.
     const SCAN_LIMIT: usize = 20_000;
-    let same = |event: &Event| match event.what {
+    let same = |event: &Event| match event.kind {
         EventKind::Sent {
             kind: other,
             label: about,

@@ -91,12 +91,12 @@ fn turning_point_steps_skip_routine_events() {
             assert!(
                 fresh.last().is_some_and(|last| fresh
                     .iter()
-                    .any(|event| event.at == last.at && is(&event.what))),
+                    .any(|event| event.at == last.at && is(&event.kind))),
                 "{fresh:?}"
             );
         });
     };
-    next(|kind| matches!(kind, EventKind::Ordered(0)));
+    next(|kind| matches!(kind, EventKind::ActionStarted(0)));
     next(|kind| matches!(kind, EventKind::Claimed(Claim::Entered { round: 1, .. })));
 }
 
@@ -308,7 +308,7 @@ fn message_contents_are_recovered_after_delivery() {
     let end = seek(&mut session, Time(20_000_000));
     let focus = session.reader().event_log(|event_log| {
         let mut arrived = event_log.events.iter().filter(
-            |event| matches!(event.what, EventKind::Delivered(transit) if transit.kind == 1),
+            |event| matches!(event.kind, EventKind::Delivered(transit) if transit.kind == 1),
         );
         let target = Target::Event(arrived.next().expect("a PRE-PREPARE").id);
         Focus::of(Some(target), event_log, &[])
@@ -374,8 +374,8 @@ fn only_altered_messages_are_marked_as_lies() {
     let mut session = Session::open(&scenario);
     session.precompute(&mut || true);
     let deliveries = session.reader().event_log(|event_log| {
-        let delivered = |event: &Event| match event.what {
-            EventKind::Delivered(transit) => Some((transit.from, transit.lie)),
+        let delivered = |event: &Event| match event.kind {
+            EventKind::Delivered(transit) => Some((transit.from, transit.forged)),
             _ => None,
         };
         event_log

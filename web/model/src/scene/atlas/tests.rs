@@ -142,10 +142,10 @@ fn a_chart_of_regions_has_the_land_and_reads_the_region_under_the_pointer() {
     let spots = names.iter().zip(places(&names)).map(spot).collect();
     let keys = &[Key {
         name: "site",
-        look: Look::Main,
+        style: Look::Main,
     }];
     let plot = Plot {
-        says: String::new(),
+        caption: String::new(),
         shape: Shape::Map(Map {
             keys,
             lines: Vec::new(),

@@ -59,7 +59,7 @@ fn unit_squares(scene: &mut Scene, shape: &Bars, values: &[f64], top: f32, frame
     let mut left = frame.left + 2.0;
     for (key, value) in shape.keys.iter().zip(values) {
         for _ in 0..*value as usize {
-            block(scene, (left, top), (SQUARE.0, SQUARE.0), key.look);
+            block(scene, (left, top), (SQUARE.0, SQUARE.0), key.style);
             left += SQUARE.1;
         }
     }
@@ -86,7 +86,7 @@ fn stacked(
             scene,
             (left, top + gap),
             (width, height - 2.0 * gap),
-            key.look,
+            key.style,
         );
         left += width;
     }
@@ -105,7 +105,12 @@ fn grouped(
     let mut top = top + 1.5;
     for (key, value) in shape.keys.iter().zip(values) {
         let width = frame.width() * (value / max) as f32;
-        block(scene, (frame.left, top), (width, thickness - 0.5), key.look);
+        block(
+            scene,
+            (frame.left, top),
+            (width, thickness - 0.5),
+            key.style,
+        );
         top += thickness;
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
     }
     for (curve, anchor) in named(shape).zip(frame.legend(&listed)) {
         let end = anchor.offset(SWATCH - 4.0, 0.0);
-        let sample = scene.line(anchor, end, ink(curve.key.look), 1.75);
+        let sample = scene.line(anchor, end, ink(curve.key.style), 1.75);
         if curve.stroke == Stroke::Theory {
             sample.dashed();
         }
@@ -99,7 +99,7 @@ impl Scale {
         let (min, max) = (axes.min_positive.max(axes.y / 1e9), axes.y);
         let min = 10.0_f64.powf(min.log10().floor());
         Self {
-            min: shape.tenfold.then_some(min),
+            min: shape.logarithmic.then_some(min),
             low: axes.min_y,
             max,
         }
@@ -182,7 +182,7 @@ fn draw_curve(
         last_y = Some(point.y);
     }
     let theory = curve.stroke == Stroke::Theory;
-    let mark = scene.path(segs, None, Some((ink(curve.key.look), 1.75)));
+    let mark = scene.path(segs, None, Some((ink(curve.key.style), 1.75)));
     if theory {
         mark.dashed();
     }
@@ -233,7 +233,7 @@ fn draw_points(scene: &mut Scene, shape: &Curves, (x_max, scale): (f64, Scale), 
         let (radius, colour) = if dot.is_present {
             (5.5, Ink::Warn)
         } else {
-            (3.5, ink(shape.curves[0].key.look))
+            (3.5, ink(shape.curves[0].key.style))
         };
         scene.disc(point, radius, Some(colour), None);
         let half = super::text_width(&text) / 2.0;
@@ -323,6 +323,12 @@ fn end_labels(scene: &mut Scene, shape: &Curves, mut ends: Vec<(f32, &Curve)>, f
         let below = SPACING * (count - index - 1) as f32;
         let height = height.min(frame.bottom - below).max(free);
         free = height + SPACING;
-        margin_text(scene, t(curve.key.name), height, ink(curve.key.look), frame);
+        margin_text(
+            scene,
+            t(curve.key.name),
+            height,
+            ink(curve.key.style),
+            frame,
+        );
     }
 }

@@ -44,7 +44,7 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
         let (top, height) = frame.row(index, shape.rows.len());
         for interval in intervals {
             let (state, (left, right)) = (usize::from(interval.state), ends(interval, frame));
-            let min = match shape.states[state].look {
+            let min = match shape.states[state].style {
                 Look::Bad => (MIN_FAILURE_SIZE, MIN_FAILURE_SIZE),
                 _ => (MIN_BAR_WIDTH, 0.0),
             };
@@ -54,7 +54,7 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     }
     let mut failures = Vec::new();
     for (key, outline) in shape.states.iter().zip(outlines) {
-        match key.look {
+        match key.style {
             Look::Bad => failures.extend(outline),
             Look::Good => {
                 scene.path(outline, Some(Ink::Good), None).faded(0.3);
@@ -89,7 +89,7 @@ fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
     for (index, (layer, interval)) in bars.iter().enumerate() {
         let (left, right) = ends(interval, frame);
         let top = top + offset * *layer as f32;
-        let look = shape.states[usize::from(interval.state)].look;
+        let look = shape.states[usize::from(interval.state)].style;
         let size = ((right - left - 0.5).max(MIN_BAR_WIDTH), height - 0.5);
         let mut free = (left, right);
         if offset < height {

@@ -81,7 +81,7 @@ fn machines(scene: &mut Scene, shape: &Matrix, pitch: f32, gap: f32, frame: Fram
 
 /// Draws a box with as much of its name as fits. A failed one without room for that is crossed out.
 fn component(scene: &mut Scene, bounds: Rect, key: Key) {
-    let (fill, stroke, ink) = match key.look {
+    let (fill, stroke, ink) = match key.style {
         Look::Main | Look::Good => (Ink::Accent, Ink::Accent, Ink::Paper),
         Look::Second => (Ink::Wash, Ink::Accent, Ink::Ink),
         Look::Faint => (Ink::Paper, Ink::Edge, Ink::Muted),
@@ -89,7 +89,7 @@ fn component(scene: &mut Scene, bounds: Rect, key: Key) {
         Look::Bad => (Ink::BadWash, Ink::Bad, Ink::Bad),
     };
     let outline = scene.rounded_rect(bounds, 3.0, Some(fill), Some((stroke, 1.25)));
-    if matches!(key.look, Look::Faint | Look::Warn | Look::Bad) {
+    if matches!(key.style, Look::Faint | Look::Warn | Look::Bad) {
         outline.dashed();
     }
     let (name, middle) = (t(key.name), bounds.center());
@@ -97,7 +97,7 @@ fn component(scene: &mut Scene, bounds: Rect, key: Key) {
     match forms.find(|it| text_width(it) <= bounds.w - 2.0) {
         Some(text) if fits_bold(text, bounds.w - 6.0) => scene.bold(middle, text, SMALL, ink),
         Some(text) => scene.text(middle, text, SMALL, ink, Align::Middle),
-        None if key.look == Look::Bad => {
+        None if key.style == Look::Bad => {
             scene.line(middle.offset(-4.0, -4.0), middle.offset(4.0, 4.0), ink, 1.5);
             scene.line(middle.offset(-4.0, 4.0), middle.offset(4.0, -4.0), ink, 1.5);
         }

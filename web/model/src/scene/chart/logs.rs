@@ -63,8 +63,8 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
                     }
                     Ink::Bad
                 } else {
-                    draw_entry(scene, (hue, record.firm), corner, size);
-                    if record.firm {
+                    draw_entry(scene, (hue, record.committed), corner, size);
+                    if record.committed {
                         Ink::OnKind(hue.0)
                     } else {
                         Ink::Ink
@@ -84,7 +84,7 @@ fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
 fn diverges(shape: &Logs, column: usize, record: &Record) -> bool {
     let logs = shape.rows.iter().map(|(_, log)| log);
     let mut all = logs.filter_map(|log| log.records.get(column)?.as_ref());
-    record.firm && all.find(|other| other.firm) != Some(record)
+    record.committed && all.find(|other| other.committed) != Some(record)
 }
 
 /// Draws a log entry: filled if committed, else dashed.

@@ -62,7 +62,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
         None => shape.spots.iter().map(within).collect(),
     };
     for line in &shape.lines {
-        let look = line.state.map(|state| shape.keys[usize::from(state)].look);
+        let look = line.state.map(|state| shape.keys[usize::from(state)].style);
         scene
             .line(
                 points[line.ends.0],
@@ -82,7 +82,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
             false => MARKER_SIZE.0,
         };
         let corner = (middle.x - side / 2.0, middle.y - side / 2.0);
-        let look = shape.keys[usize::from(marker.state)].look;
+        let look = shape.keys[usize::from(marker.state)].style;
         block(scene, corner, (side, side), look);
         if let Some(node) = marker.head.node {
             scene.hit_line(*middle, *middle, 12.0, Target::Node(node));
@@ -95,12 +95,18 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
             name(scene, [&title, t(&head.note)], *middle, &mut occupancy);
         }
     }
-    for line in shape.lines.iter().filter(|line| !line.says.is_empty()) {
+    for line in shape.lines.iter().filter(|line| !line.label.is_empty()) {
         let (from, to) = (points[line.ends.0], points[line.ends.1]);
         let middle = at((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
-        let half = text_width(&line.says) / 2.0;
+        let half = text_width(&line.label) / 2.0;
         if occupancy.try_reserve((middle.x - half, middle.y), (2.0 * half, 1)) {
-            scene.text(middle, line.says.as_str(), SMALL, Ink::Muted, Align::Middle);
+            scene.text(
+                middle,
+                line.label.as_str(),
+                SMALL,
+                Ink::Muted,
+                Align::Middle,
+            );
         }
     }
 }

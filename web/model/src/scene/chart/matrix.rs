@@ -50,10 +50,10 @@ fn cells(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
                 continue;
             };
             let left = frame.left + pitch * column as f32;
-            block(scene, (left + gap, top + gap), size, key.look);
+            block(scene, (left + gap, top + gap), size, key.style);
             if states.len() <= MAX_LABELLED_COLUMNS {
                 let middle = at(left + pitch / 2.0, top + height / 2.0);
-                label_block(scene, t(key.name), middle, size, key.look);
+                label_block(scene, t(key.name), middle, size, key.style);
             }
         }
     }
@@ -81,7 +81,7 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
         }
     }
     for (key, outline) in shape.states.iter().zip(outlines) {
-        fill_area(scene, outline, key.look);
+        fill_area(scene, outline, key.style);
     }
 }
 

@@ -125,7 +125,7 @@ fn every_chart_is_drawn_at_the_start_in_the_middle_and_at_the_end() {
             for one in systems::charts_of(spec.name) {
                 let plot = plotted(one, world.as_ref());
                 assert!(
-                    plot.says.ends_with('.') && one.asks.ends_with('?'),
+                    plot.caption.ends_with('.') && one.question.ends_with('?'),
                     "{one:?}"
                 );
                 for size in [(1000.0, 216.0), (300.0, 150.0), (10.0, 10.0)] {
@@ -152,8 +152,8 @@ fn only_non_empty_bars_have_an_axis() {
             stacked: false,
             rows: vec![(Head::default(), vec![value])],
         });
-        let says = String::new();
-        let scene = chart(&Plot { says, shape }, (600.0, 200.0), None);
+        let caption = String::new();
+        let scene = chart(&Plot { caption, shape }, (600.0, 200.0), None);
         let text =
             |mark: &Mark| matches!(mark, Mark::Text { text, .. } if text.parse::<f64>().is_ok());
         scene.marks.iter().filter(|mark| text(mark)).count()
@@ -198,11 +198,11 @@ fn gantt(rows: usize, intervals: &[(&str, u64, u64, bool)]) -> Scene {
     const STATES: &[Key] = &[
         Key {
             name: "up",
-            look: Look::Good,
+            style: Look::Good,
         },
         Key {
             name: "down",
-            look: Look::Bad,
+            style: Look::Bad,
         },
     ];
     let piece = |&(name, from, to, failed): &(&str, u64, u64, bool)| Piece {
@@ -217,8 +217,8 @@ fn gantt(rows: usize, intervals: &[(&str, u64, u64, bool)]) -> Scene {
         states: STATES,
         rows: vec![(Head::default(), intervals.iter().map(piece).collect()); rows],
     });
-    let says = String::new();
-    chart(&Plot { says, shape }, SIZES[0], None)
+    let caption = String::new();
+    chart(&Plot { caption, shape }, SIZES[0], None)
 }
 
 #[test]
@@ -261,7 +261,7 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
     let curve = Curve {
         key: Key {
             name: "a",
-            look: Look::Main,
+            style: Look::Main,
         },
         stroke: Stroke::Joined,
         points: vec![(0.0, -90.0), (10.0, 30.0)],
@@ -273,12 +273,12 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
     let shape = Shape::Curves(Curves {
         x: axis,
         y: axis,
-        tenfold: false,
+        logarithmic: false,
         curves: vec![curve],
         marks: Vec::new(),
     });
     let plot = Plot {
-        says: String::new(),
+        caption: String::new(),
         shape,
     };
     let (scene, frame) = (chart(&plot, SIZES[0], None), Frame::of(&plot, SIZES[0]));

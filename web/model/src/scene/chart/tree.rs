@@ -31,7 +31,7 @@ pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
                 frame.width() * branch.at.1 as f32,
             );
             let gap = (width * 0.08).min(1.5);
-            let look = shape.keys[usize::from(branch.state)].look;
+            let look = shape.keys[usize::from(branch.state)].style;
             let size = (width - 2.0 * gap, height - 2.0);
             block(scene, (left + gap, top + 1.0), size, look);
             let middle = at(left + width / 2.0, top + height / 2.0);

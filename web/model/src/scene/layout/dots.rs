@@ -295,8 +295,8 @@ pub(in crate::scene) mod tests {
             letter: 'N',
             place,
             bounds: (1, 64),
-            usual: 3,
-            asks: false,
+            default_count: 3,
+            issues_requests: false,
             serves: true,
             corruptible: false,
         }

@@ -127,7 +127,7 @@ fn a_system_whose_nodes_enter_rounds_has_a_word_for_them() {
             run.run_until(Time::NEVER, 5_000);
             let mut events = run.event_log().events.iter();
             let enters =
-                events.any(|event| matches!(event.what, EventKind::Claimed(Claim::Entered { .. })));
+                events.any(|event| matches!(event.kind, EventKind::Claimed(Claim::Entered { .. })));
             assert!(!enters, "{}", preset.name);
         }
     }

@@ -112,7 +112,7 @@ fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() 
 #[ignore = "slow tier"]
 fn any_grouping_has_its_line_in_every_system_until_it_heals() {
     for spec in systems::known() {
-        let membership = Scenario::of(spec).cast;
+        let membership = Scenario::of(spec).membership;
         let total = membership.total();
         // A partition spares the link from a client to a user's program.
         let last = if spec.is_programmable() {
@@ -211,7 +211,7 @@ fn the_label_keeps_clear_of_a_chart_beside_the_nodes() {
 fn the_line_crosses_no_card_of_a_node_without_a_side() {
     let mut avoided = 0;
     for spec in systems::known() {
-        let servers = Scenario::of(spec).cast.servers();
+        let servers = Scenario::of(spec).membership.servers();
         for cut in 1..servers.min(4) {
             let groups = [Vec::from_iter(0..cut), Vec::from_iter(cut..servers)];
             let script = json!([{ "do": "partition", "groups": groups }]);

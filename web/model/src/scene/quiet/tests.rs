@@ -183,13 +183,13 @@ fn a_message_that_was_just_sent_rests_in_mid_flight() {
     for (name, present) in instants() {
         let layout = Layout::of(SIZES[0], &present);
         let is_free = |flight: &&InFlight| {
-            flight.lost.is_none() && !flight.waits && flight.lands != Time::NEVER
+            flight.lost.is_none() && !flight.waits && flight.arrives_at != Time::NEVER
         };
         for flight in present.flights.iter().filter(is_free) {
             let Some(lane) = Lane::between(&layout, flight.transit.from, flight.transit.to) else {
                 continue;
             };
-            for (now, reduced_motion) in [(flight.transit.sent, true), (flight.lands, false)] {
+            for (now, reduced_motion) in [(flight.transit.sent, true), (flight.arrives_at, false)] {
                 let view = StageView {
                     is_resting: true,
                     reduced_motion,

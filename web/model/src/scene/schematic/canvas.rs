@@ -272,7 +272,7 @@ impl<'a> Canvas<'a> {
                 Some((Ink::Accent, 2.0)),
             );
         }
-        if transit.lie {
+        if transit.forged {
             self.below.sign(middle, Symbol::Lie);
             self.below.polygon(
                 middle,

@@ -340,7 +340,7 @@ fn position(message: &Message<'_>, from: End<'_>, to: End<'_>) -> Point {
     let (start, end) = (lane.at(0.0), lane.at(1.0));
     let (length, is_hindered) = (
         start.distance(end).max(1.0),
-        flight.lost.is_some() || flight.waits || flight.lands == Time::NEVER,
+        flight.lost.is_some() || flight.waits || flight.arrives_at == Time::NEVER,
     );
     match (message.shape, from, to) {
         (DOT, _, Some((machine, part))) if !is_hindered && !is_full(machine) => {

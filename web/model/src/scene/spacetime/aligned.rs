@@ -47,14 +47,14 @@ impl Sheet {
         (self.size.1 - FOOTER) / self.strips as f32
     }
 
-    fn grid(self, index: usize, from: Time, cast: Membership) -> Grid {
+    fn grid(self, index: usize, from: Time, membership: Membership) -> Grid {
         let (left, above) = if self.is_wide() {
             (TITLES + NAMES, 4.0)
         } else {
             (NAMES + 4.0, LINE + 8.0)
         };
-        let gap =
-            (self.strip_height() - above - 4.0).max(1.0) / f32::from(cast.services().end.max(1));
+        let gap = (self.strip_height() - above - 4.0).max(1.0)
+            / f32::from(membership.services().end.max(1));
         let (from, span) = (from.0 as f64, self.span.0 as f64);
         Grid {
             lanes: space_time::Grid {
@@ -64,7 +64,7 @@ impl Sheet {
                 width: (self.size.0 - left).max(1.0).into(),
                 top: (self.strip_height() * index as f32 + above + gap / 2.0).into(),
                 gap: gap.into(),
-                cast,
+                membership,
             },
             window: Window {
                 from,
@@ -76,8 +76,8 @@ impl Sheet {
     }
 
     /// Draws the time axis, which begins at `from`.
-    pub(crate) fn draw_axis(self, scene: &mut Scene, from: Time, cast: Membership) {
-        time_axis::draw(scene, &self.grid(0, from, cast));
+    pub(crate) fn draw_axis(self, scene: &mut Scene, from: Time, membership: Membership) {
+        time_axis::draw(scene, &self.grid(0, from, membership));
     }
 
     /// Draws the strip at an index.
@@ -105,8 +105,8 @@ impl Sheet {
         {
             let (marker, (corners, radius, ink)) = (&item.marker, marker_style(item.marker.kind));
             let radius = match marker.kind {
-                Kind::Reached(_) | Kind::Firm(_) | Kind::Noted | Kind::Entered(_) => continue,
-                Kind::Answered | Kind::Broken | Kind::Order => radius,
+                Kind::Reached(_) | Kind::Final(_) | Kind::Noted | Kind::Entered(_) => continue,
+                Kind::Answered | Kind::Violated | Kind::Action => radius,
                 _ => radius.min(grid.lane_height() * 0.4),
             };
             let y = marker

@@ -103,7 +103,7 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
         let before_dot = event_radius(sketch) / from.distance(to).max(1.0);
         arrowhead(scene, from, to.lerp(from, before_dot), ink, alpha);
     }
-    if arrow.transit.lie && !dense && sources.shows_faults() {
+    if arrow.transit.forged && !dense && sources.shows_faults() {
         let middle = from.lerp(to, 0.5);
         let spikes = star(8, 1.2, 0.6);
         scene

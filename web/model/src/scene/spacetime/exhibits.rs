@@ -130,7 +130,7 @@ pub(super) fn draw(scene: &mut Scene, labels: &mut Labels, sketch: &Sketch<'_>) 
         for event in &exhibit.events {
             let is_point = exhibit.interval.is_some() || space_time::Arrow::of(event).is_none();
             if is_point
-                && event.node.0 < grid.lanes.cast.services().end
+                && event.node.0 < grid.lanes.membership.services().end
                 && grid.x(event.at) >= grid.left()
             {
                 let radius = (grid.lane_height() * 0.45).clamp(4.0, 9.0);

@@ -38,7 +38,7 @@ pub struct Extent {
 
 /// When a message was sent and when it arrived or was lost.
 fn flight(event: &Event) -> Option<(f64, f64)> {
-    match event.what {
+    match event.kind {
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
             Some((transit.sent.0 as f64, event.at.0 as f64))
         }

@@ -78,12 +78,12 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
 /// The shape, radius and colour of a marker.
 pub(in crate::scene) fn marker_style(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) {
     match kind {
-        Kind::Reached(_) | Kind::Firm(_) | Kind::Noted => (polygon(8, 0.0, 1.0), 3.0, Ink::Ink),
+        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => (polygon(8, 0.0, 1.0), 3.0, Ink::Ink),
         Kind::Executed(_) | Kind::Answered => (polygon(4, 0.125, 1.0), 6.5, Ink::Good),
         Kind::Timeout => (polygon(12, 0.0, 1.0), 5.0, Ink::Warn),
-        Kind::Order => (polygon(4, 0.0, 1.0), 7.0, Ink::Warn),
+        Kind::Action => (polygon(4, 0.0, 1.0), 7.0, Ink::Warn),
         Kind::Entered(_) => (polygon(3, 0.25, 1.0), 6.5, Ink::Accent),
-        Kind::Broken => (star(8, 1.0, 0.5), 10.0, Ink::Bad),
+        Kind::Violated => (star(8, 1.0, 0.5), 10.0, Ink::Bad),
     }
 }
 
@@ -170,7 +170,7 @@ pub(super) fn label_events(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
         };
         for LaneMarker { marker, .. } in sketch.markers.iter().filter(|_| room) {
             let wanted = match marker.kind {
-                Kind::Order => faults,
+                Kind::Action => faults,
                 Kind::Entered(_) => !faults,
                 _ => false,
             };

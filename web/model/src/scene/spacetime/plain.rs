@@ -157,8 +157,8 @@ fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
     let history = sources.event_log.history.iter();
     let changes = history
         .filter(|past| past.node == node && past.at <= sources.now)
-        .filter(|past| matches!(past.deed, Annotation::Down | Annotation::Up))
-        .map(|past| (grid.x(past.at), past.deed == Annotation::Up));
+        .filter(|past| matches!(past.annotation, Annotation::Down | Annotation::Up))
+        .map(|past| (grid.x(past.at), past.annotation == Annotation::Up));
     let (mut from, mut is_up) = (grid.left(), true);
     for (x, will_be_up) in changes.chain([(grid.size.0, true)]) {
         let to = x.clamp(from, grid.size.0);

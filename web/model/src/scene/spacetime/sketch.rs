@@ -52,19 +52,19 @@ pub(super) struct LaneMarker {
 impl LaneMarker {
     /// Whether it stands for the event that it selects. A violation may only borrow the last one.
     pub(super) fn is_own_event(&self) -> bool {
-        !self.is_ghost && self.marker.kind != Kind::Broken
+        !self.is_ghost && self.marker.kind != Kind::Violated
     }
 
     /// The z-order: more important markers are on top.
     const fn rank(&self) -> u8 {
         match self.marker.kind {
             _ if self.is_ghost => 0,
-            Kind::Reached(_) | Kind::Firm(_) | Kind::Noted => 1,
+            Kind::Reached(_) | Kind::Final(_) | Kind::Noted => 1,
             Kind::Timeout => 2,
             Kind::Executed(_) | Kind::Answered => 3,
             Kind::Entered(_) => 4,
-            Kind::Order => 5,
-            Kind::Broken => 6,
+            Kind::Action => 5,
+            Kind::Violated => 6,
         }
     }
 }
@@ -135,7 +135,7 @@ impl<'a> Sketch<'a> {
         window.start = window.start.max(after).min(window.end);
         for event in sample(&ghost.events, window, MAX_GHOST_EVENTS) {
             // That run may have used a service that has no lane in this one.
-            if let EventKind::Delivered(transit) = event.what
+            if let EventKind::Delivered(transit) = event.kind
                 && transit.from.max(transit.to).index() < self.sources.present.actors.len()
             {
                 self.arrows.push(Arrow {
@@ -226,7 +226,7 @@ impl<'a> Sketch<'a> {
         };
         self.stride = stride(window.len(), max);
         for event in sample(&event_log.events, window, max) {
-            if let (EventKind::Delivered(transit), Some(alpha)) = (&event.what, self.alpha(event)) {
+            if let (EventKind::Delivered(transit), Some(alpha)) = (&event.kind, self.alpha(event)) {
                 self.add_arrow(*transit, event.at, (None, true), alpha);
             }
         }
@@ -277,7 +277,7 @@ impl<'a> Sketch<'a> {
         let logged = self
             .markers
             .iter()
-            .filter(|it| it.marker.kind == Kind::Broken);
+            .filter(|it| it.marker.kind == Kind::Violated);
         let logged = Vec::from_iter(logged.map(|it| it.marker.at));
         let mut last_x = f32::NEG_INFINITY;
         for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {
@@ -293,7 +293,7 @@ impl<'a> Sketch<'a> {
                         event: event.id,
                         at,
                         node,
-                        kind: Kind::Broken,
+                        kind: Kind::Violated,
                         over: false,
                     },
                     is_ghost: false,
@@ -308,9 +308,9 @@ impl<'a> Sketch<'a> {
     fn is_trigger(&self, event: &Event) -> bool {
         let scenario = self.sources.scenario;
         scenario.spec.uses.events
-            && match event.what {
+            && match event.kind {
                 EventKind::TimerFired { .. } => true,
-                EventKind::Ordered(index) => {
+                EventKind::ActionStarted(index) => {
                     let action = scenario.script.get(index as usize);
                     action.is_some_and(|action| action.fault.name == names::EVENT)
                 }
@@ -344,7 +344,7 @@ impl<'a> Sketch<'a> {
         let is_sampled =
             |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
         for flight in flights.iter().filter(|flight| is_sampled(&flight.transit)) {
-            self.add_arrow(flight.transit, flight.lands, (None, false), 1.0);
+            self.add_arrow(flight.transit, flight.arrives_at, (None, false), 1.0);
         }
     }
 
@@ -373,7 +373,7 @@ impl<'a> Sketch<'a> {
     /// Whether actions are few enough to label.
     pub(super) fn labels_actions(&self) -> bool {
         const MAX_NAMED: usize = 12;
-        let is_action = |item: &&LaneMarker| item.marker.kind == Kind::Order;
+        let is_action = |item: &&LaneMarker| item.marker.kind == Kind::Action;
         self.grid.lane_height() > 11.0 && self.markers.iter().filter(is_action).count() <= MAX_NAMED
     }
 

@@ -61,7 +61,7 @@ fn with_exhibits(
 }
 
 fn is_claim(event: &Event) -> bool {
-    matches!(event.what, EventKind::Claimed(_))
+    matches!(event.kind, EventKind::Claimed(_))
 }
 
 /// Every text, with its colour and bounds.

@@ -279,7 +279,7 @@ fn offsets(
     stamp: &LamportTimestamp,
 ) -> &'static [f32] {
     let event = sources.event_log.event(stamp.event);
-    let peer = match event.map(|event| &event.what) {
+    let peer = match event.map(|event| &event.kind) {
         Some(EventKind::Delivered(transit)) => transit.from,
         Some(EventKind::Sent {
             to: Recipients::One(to),
@@ -308,9 +308,13 @@ fn selected<'a>(
     let focus = &sources.focus;
     let (id, _) = focus.event.filter(|_| focus.transit.is_none())?;
     let event = sources.event_log.event(id)?;
-    let step = match event.what {
-        EventKind::Claimed(_) | EventKind::Because(..) | EventKind::TimerSet { .. } => event.cause,
-        EventKind::Dropped(..) | EventKind::Lifted(_) | EventKind::Broken { .. } => return None,
+    let step = match event.kind {
+        EventKind::Claimed(_) | EventKind::RuleApplied(..) | EventKind::TimerSet { .. } => {
+            event.cause
+        }
+        EventKind::Dropped(..) | EventKind::ActionEnded(_) | EventKind::Violated { .. } => {
+            return None;
+        }
         _ => id,
     };
     let mut lane = visible_timestamps(stamps, grid, event.node).iter();

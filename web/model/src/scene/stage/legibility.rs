@@ -328,7 +328,7 @@ fn opening_runs_show_card_data_and_metrics() {
         assert_eq!(scenario.spec.name, listed.name);
         let present = seek(
             &mut Session::open(&scenario),
-            Time(opening.still_ms * 1_000),
+            Time(opening.thumbnail_ms * 1_000),
         );
         for size in STAGES {
             let (layout, scene) = render(&present, size);
@@ -404,7 +404,7 @@ fn observer_state_is_hidden_in_exercises_and_local_views() {
         .filter_map(|listed| Opening::of(listed.name).preset)
     {
         let scenario = presets::find(preset).unwrap().scenario();
-        let at = Time(Opening::of(scenario.spec.name).still_ms * 1_000);
+        let at = Time(Opening::of(scenario.spec.name).thumbnail_ms * 1_000);
         let mut session = Session::open(&scenario);
         let present = seek(&mut session, at);
         let (layout, scene) = render(&present, STAGES[0]);

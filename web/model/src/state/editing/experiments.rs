@@ -52,7 +52,7 @@ fn start_over(state: &mut State, scenario: &Scenario, experiment: &Experiment) {
     state.ui.side.original = original;
     // The same network at the same speed shows what the experiment has changed.
     let is_alike = before.until == scenario.until
-        && (before.latency == scenario.latency || before.cast != scenario.cast);
+        && (before.latency == scenario.latency || before.membership != scenario.membership);
     if is_alike {
         speed::set_baseline(state, baseline);
     }

@@ -109,7 +109,7 @@ fn time_after_edit(
 ) -> Option<Time> {
     let is_alike = |it: &Scenario| {
         it.spec == changed.spec
-            && it.cast.has_sizes_of(&changed.cast)
+            && it.membership.has_sizes_of(&changed.membership)
             && byzantine_nodes(it) == byzantine_nodes(changed)
     };
     if is_alike(&state.track.scenario) {
@@ -141,7 +141,7 @@ fn remember_latency(state: &mut State, before: &Latency, changed: &Latency) {
 
 /// The notice about script actions that an edit made invalid and dropped.
 fn dropped_actions_notice(state: &State, before: &Scenario, changed: &Scenario) -> Option<Notice> {
-    let lost = script_losses(before, changed.cast);
+    let lost = script_losses(before, changed.membership);
     if lost.is_empty() || before.spec != changed.spec || !state.ui.allows(Fact::Script) {
         return None;
     }

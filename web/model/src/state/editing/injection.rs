@@ -38,7 +38,7 @@ pub(crate) fn apply_fault(state: &mut State, hits: &[Target]) {
     if let Some(target) = matching {
         let draft = state.ui.tools.draft.clone();
         let mut draft = draft.unwrap_or_else(|| forms::initial_draft(fault, None, &scenario));
-        forms::apply_target(fault, &mut draft, *target, &scenario.cast);
+        forms::apply_target(fault, &mut draft, *target, &scenario.membership);
         inject_draft(state, fault, draft);
     }
 }
@@ -61,7 +61,7 @@ fn pick_node(state: &mut State, fault: &'static Fault, list: &Parameter, hits: &
     if node_lists::candidates(list, scenario).is_some_and(|all| all.contains(&node)) {
         draft.set(list.name, node_lists::toggled(draft, list.name, node));
     } else if fits(fault, Some(Target::Node(node)), scenario) {
-        forms::apply_target(fault, draft, Target::Node(node), &scenario.cast);
+        forms::apply_target(fault, draft, Target::Node(node), &scenario.membership);
     }
 }
 

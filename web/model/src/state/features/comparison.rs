@@ -245,8 +245,8 @@ impl Comparison {
     fn end(&self) -> Time {
         let (horizon, _) = self.session.horizon();
         let is_served = |log: &EventLog| {
-            let mut requests = log.asked.iter().flatten().peekable();
-            requests.peek().is_some() && requests.all(|it| it.answered.is_some())
+            let mut requests = log.requests.iter().flatten().peekable();
+            requests.peek().is_some() && requests.all(|it| it.response.is_some())
         };
         let is_endless = horizon >= self.scenario.until;
         match self.last_response_time() {
@@ -266,8 +266,8 @@ impl Comparison {
     fn last_response_time(&self) -> Option<Time> {
         let (_, complete) = self.session.horizon();
         let last_response = |run: &EventLog| {
-            let operations = run.asked.iter().flatten();
-            operations.filter_map(|op| Some(op.answered?.0)).max()
+            let operations = run.requests.iter().flatten();
+            operations.filter_map(|op| Some(op.response?.0)).max()
         };
         complete.then(|| {
             let last = self.session.reader().event_log(last_response);

@@ -99,7 +99,7 @@ fn responses<'a>(
     state: &State,
     world: &'a dyn World,
 ) -> impl Iterator<Item = (Response, &'a RequestRecord)> + Clone {
-    let all = &world.event_log().asked[..];
+    let all = &world.event_log().requests[..];
     let lists = match state.ui.selection.current {
         Some(Target::Node(node)) if all.get(node.index()).is_some_and(|it| !it.is_empty()) => {
             &all[node.index()..=node.index()]
@@ -109,7 +109,7 @@ fn responses<'a>(
     let until = (!state.ui.allows(Fact::Future)).then(|| state.track.session.now());
     lists.iter().flatten().filter_map(move |it| {
         let (at, _) = it
-            .answered
+            .response
             .filter(|it| until.is_none_or(|now| it.0 <= now))?;
         Some(((at, (it.op.client, it.op.number)), it))
     })
@@ -134,14 +134,14 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         (Some(((at, _), record)), _) => (Paths::between(world, record.at, at).of(record))
             .map(Rc::new)
             .ok_or(t!("The events of this request are not in memory. The export of critical paths has them.")),
-        _ if world.scenario().cast.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
+        _ if world.scenario().membership.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
         _ => Err(t!("No request has a response so far.")),
     };
     let (chosen, keys) = (chosen.map(|it| it.0), all.clone().map(|it| it.0));
     let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
     let is_over = world.ended() || state.track.steady_since().is_some_and(|it| it <= now);
     let is_lost = |it: &&RequestRecord| {
-        it.answered.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
+        it.response.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
     };
     // In a lesson, the trials would answer the questions of later steps.
     let may_compare = state.ui.allows(Fact::Future) && state.ui.place.study.is_none();

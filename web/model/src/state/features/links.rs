@@ -181,7 +181,10 @@ pub(crate) fn restore_view(state: &mut State, requested: &RequestedRun) {
         _ => {}
     }
     if requested.has_tabs {
-        view.restore(state.track.scenario.cast.services().end, &mut state.ui);
+        view.restore(
+            state.track.scenario.membership.services().end,
+            &mut state.ui,
+        );
     }
 }
 

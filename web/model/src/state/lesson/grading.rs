@@ -443,7 +443,7 @@ pub fn submit_event(state: &mut State) {
     let event = state.track.selection(selected).event.map(|(id, _)| id);
     // A message in the diagram stands for its sending as well as its arrival.
     let is_selected = |run: &EventLog, id: EventId| {
-        let sends = matches!((selected, run.event(id).map(|it| &it.what)),
+        let sends = matches!((selected, run.event(id).map(|it| &it.kind)),
             (Some(Target::Message(chosen, _)), Some(EventKind::Sent { message, .. })) if chosen == *message);
         sends || event == Some(id)
     };

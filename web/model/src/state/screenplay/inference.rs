@@ -86,7 +86,7 @@ impl Screenplay {
         // One request shows consensus at work, but not a queue or a cache.
         let view = &self.state.view;
         let is_one_of_many = self.past_beats().next().is_some_and(|(_, beat)| {
-            let is_client = |node: &NodeId| view.scenario.cast.is_client(*node);
+            let is_client = |node: &NodeId| view.scenario.membership.is_client(*node);
             view.scenario.clients() > 1 && beat.nodes.iter().any(is_client)
         });
         let is_plain = kind == Some(OutcomeKind::Normal) || is_unharmed && is_one_of_many;
@@ -205,7 +205,7 @@ impl Screenplay {
         let (middle, says) = view.reader.with_world(|world| {
             // Halfway to its response, a request is at a server.
             let halfway = issued_requests(world)
-                .filter_map(|request| Some(request.at.0.midpoint(request.answered?.0.0)));
+                .filter_map(|request| Some(request.at.0.midpoint(request.response?.0.0)));
             let times = sorted_by_key(halfway.collect(), |micros| *micros);
             let middle = Time(*times.get(times.len() / 2)?);
             let (metric, value) = measures(world).into_iter().next()?;

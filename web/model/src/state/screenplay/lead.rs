@@ -70,7 +70,7 @@ fn clearest(step: &Step, world: &dyn World) -> Time {
     let mut sent = Vec::new();
     let mut arrival = step.at + world.scenario().latency.sampled_mean();
     for event in since {
-        match event.what {
+        match event.kind {
             _ if event.at > step.at && sent.is_empty() => break,
             EventKind::Sent { message, .. } if event.at == step.at => {
                 let is_told = match step.messages.is_empty() {
@@ -274,7 +274,8 @@ impl Screenplay {
         beat.cloned().or_else(|| {
             self.state.view.reader.event_log(|log| {
                 let mut events = log.events.iter();
-                let event = events.find(|event| event.what == EventKind::Ordered(index as u32))?;
+                let event =
+                    events.find(|event| event.kind == EventKind::ActionStarted(index as u32))?;
                 let line = narrator(&self.state, log).narrate(event, Level::Paper)?;
                 Some(Shot::of(action.at, &self.on_stage(&line.text)))
             })
@@ -293,7 +294,7 @@ impl Screenplay {
                 issued_requests(world)
                     .filter(|request| request.end().is_some_and(|end| end < during.end))
             };
-            let answered = ended().filter(|request| request.answered.is_some()).count();
+            let answered = ended().filter(|request| request.response.is_some()).count();
             (answered, ended().any(|request| request.failed.is_some()))
         });
         let sentence = match (answered, failed) {

@@ -197,14 +197,16 @@ impl Screenplay {
                 .flat_map(|brief| brief.names);
             names.any(|name| name.strip_prefix("rule:") == Some(rule))
         };
-        let name = |event: &Event| match event.what {
+        let name = |event: &Event| match event.kind {
             // A traitor's rules describe the correct program that it pretends to run.
-            EventKind::Because(..) if scenario.behaviour_of(event.node, event.at).is_some() => None,
-            EventKind::Because(rule, _) if !only_declared || is_declared(rule.name) => {
+            EventKind::RuleApplied(..) if scenario.behaviour_of(event.node, event.at).is_some() => {
+                None
+            }
+            EventKind::RuleApplied(rule, _) if !only_declared || is_declared(rule.name) => {
                 Some((Rank::Unusual, rule.name))
             }
             EventKind::Dropped(_, reason) if !only_declared => Some((Rank::Unusual, reason.name())),
-            EventKind::Ordered(index) => Some((
+            EventKind::ActionStarted(index) => Some((
                 Rank::Cause,
                 scenario
                     .script

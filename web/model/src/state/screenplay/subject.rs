@@ -54,14 +54,14 @@ pub(super) fn of_events<'a>(
 
 /// The nodes to which an event sends a message.
 fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
-    let EventKind::Sent { to, .. } = &event.what else {
+    let EventKind::Sent { to, .. } = &event.kind else {
         return Vec::new();
     };
     match to {
         Recipients::One(node) => vec![*node],
         Recipients::These(nodes) => nodes.to_vec(),
         Recipients::Role { role, .. } => {
-            Vec::from_iter(scenario.cast.nodes_of(usize::from(*role)).map(NodeId))
+            Vec::from_iter(scenario.membership.nodes_of(usize::from(*role)).map(NodeId))
         }
     }
 }
@@ -76,14 +76,14 @@ pub(super) fn of_step(state: &State, step: &Step) -> Spotlight {
 /// A step about one sending is about all of its copies. So is one that names only the senders of a
 /// message; one that names some of its recipients is about their copies.
 fn of_step_among(events: &[Event], step: &Step, scenario: &Scenario) -> Spotlight {
-    let sent = Vec::from_iter(events.iter().filter_map(|event| match event.what {
+    let sent = Vec::from_iter(events.iter().filter_map(|event| match event.kind {
         EventKind::Sent { message, kind, .. } if step.messages.contains(&message) => {
             Some((event, kind))
         }
         _ => None,
     }));
     if let ([_], [(first, _)]) = (&step.nodes[..], &sent[..]) {
-        let sending = |event: &Event| match event.what {
+        let sending = |event: &Event| match event.kind {
             EventKind::Sent { kind, label, .. } => Some((event.at, event.node, kind, label)),
             _ => None,
         };
@@ -159,7 +159,7 @@ mod tests {
             let scenario = Scenario::of(spec);
             let world = beginning(&scenario, 300);
             let events = &world.event_log().events;
-            let arrived = Vec::from_iter(events.iter().filter_map(|event| match event.what {
+            let arrived = Vec::from_iter(events.iter().filter_map(|event| match event.kind {
                 EventKind::Delivered(transit) if transit.from != transit.to => Some(transit),
                 _ => None,
             }));

@@ -88,7 +88,7 @@ impl Request {
     pub(super) async fn tell_alone(&self) -> TellingInstant {
         if self.original.is_some() {
             let mut untitled = self.run.unannotated();
-            untitled.cast = self.run.cast;
+            untitled.membership = self.run.membership;
             return found(&untitled, None, self.added()).await;
         }
         // The author's moment and sentence come first, and then their last note.

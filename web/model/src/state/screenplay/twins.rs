@@ -43,7 +43,7 @@ pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
             let first = alone.tell_alone().await;
             // The twin of an annotated run has its notes, which were not written for it.
             let mut run = twin.scenario.unannotated();
-            run.cast = twin.scenario.cast;
+            run.membership = twin.scenario.membership;
             let mut other = Request::of(Rc::new(run));
             other.moment = moment;
             let second = other.tell_alone().await;

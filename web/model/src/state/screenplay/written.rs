@@ -58,7 +58,8 @@ pub(super) fn until(account: Account, moment: Time) -> Option<Account> {
 /// The point of a run that is a preset.
 pub(super) fn preset_point(scenario: &Scenario) -> Option<&'static PresetPoint> {
     // Its sentence has the preset's own names for nodes and requests.
-    let preset = preset_of(scenario).filter(|preset| preset.scenario().cast == scenario.cast)?;
+    let preset =
+        preset_of(scenario).filter(|preset| preset.scenario().membership == scenario.membership)?;
     point_of(scenario.spec.name, preset.name)
 }
 

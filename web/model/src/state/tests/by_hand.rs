@@ -128,8 +128,8 @@ fn a_traitor_made_by_hand_is_that_of_the_slider() {
         slid.state.view.scenario.script
     );
     assert_eq!(
-        by_hand.state.view.scenario.cast,
-        slid.state.view.scenario.cast
+        by_hand.state.view.scenario.membership,
+        slid.state.view.scenario.membership
     );
     by_hand.break_node(2, "Make traitor");
     by_hand.break_node(0, "Make correct");
@@ -160,7 +160,7 @@ fn a_system_that_runs_once_is_replayed_with_the_fault_in_time() {
 fn crash_matters(system: &str, node: u16) -> bool {
     let messages = |scenario: &Scenario| {
         let world = finished(scenario);
-        let is_lost = |it: &&Event| matches!(it.what, EventKind::Dropped(..));
+        let is_lost = |it: &&Event| matches!(it.kind, EventKind::Dropped(..));
         let lost = world.event_log().events.iter().filter(is_lost).count();
         (lost, world.stats().total_sent())
     };

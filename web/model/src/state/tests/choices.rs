@@ -13,10 +13,10 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
     for field in Field::all(run.spec) {
         let parameter = match field {
             Field::Workload(index) => &run.spec.workload[index],
-            Field::System(index) => &run.spec.knobs[index],
+            Field::System(index) => &run.spec.parameters[index],
             _ => continue,
         };
-        let values = match parameter.takes {
+        let values = match parameter.value_type {
             ParameterType::Flag => [false, true].map(knob::Value::Flag).into(),
             ParameterType::Choice(names) => names.iter().copied().map(knob::Value::Name).collect(),
             _ => Vec::new(),

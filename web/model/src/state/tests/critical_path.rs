@@ -35,7 +35,7 @@ fn is_offered(page: &Page) -> bool {
 fn every_system_with_clients_has_a_path() {
     for spec in systems::known() {
         let mut page = Page::open(&format!("?protocol={}&autoplay=0", spec.name));
-        let has_clients = page.state.view.scenario.cast.clients() > 0;
+        let has_clients = page.state.view.scenario.membership.clients() > 0;
         assert_eq!(is_offered(&page), has_clients, "{}", spec.name);
         page.act(UiAction::ShowBottomPanel(BottomPanel::Path));
         assert_eq!(panel(&page).path.is_ok(), has_clients, "{}", spec.name);

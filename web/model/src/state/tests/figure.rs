@@ -93,7 +93,7 @@ fn an_overloaded_server_is_shown_with_its_queue() {
         "One server cannot keep up: 34 of 60 requests fail."
     );
     let view = &page.state.view;
-    let waiting = view.world(|world| world.sketch(NodeId(1)).waiting);
+    let waiting = view.world(|world| world.summary(NodeId(1)).waiting);
     assert!(waiting >= Some(3), "{waiting:?}");
 }
 

@@ -90,7 +90,7 @@ fn a_write_at_the_origin_goes_on_to_a_stale_read() {
         told.last().unwrap().sentence.contains("outdated"),
         "{told:?}"
     );
-    assert_eq!(page.state.view.scenario.cast, before.cast);
+    assert_eq!(page.state.view.scenario.membership, before.membership);
 }
 
 #[test]
@@ -122,7 +122,11 @@ fn a_crash_by_hand_is_drawn_in_every_figure_of_the_primer_and_moves_no_slider() 
                     Field::Script(own) => own.value(run),
                     _ => None,
                 });
-                (Vec::from_iter(of_script), run.cast, run.settings.clone())
+                (
+                    Vec::from_iter(of_script),
+                    run.membership,
+                    run.settings.clone(),
+                )
             };
             let before = values(&page.state.view.scenario);
             let offer = page.offers(node).remove(0);

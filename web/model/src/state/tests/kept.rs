@@ -172,7 +172,7 @@ fn unsaid(before: &Scenario, after: &Scenario, line: &str) -> Vec<&'static str> 
     fields.retain(|field| match field {
         Field::Byzantine => byzantine_nodes(before) != byzantine_nodes(after),
         // A map has a place for each node.
-        Field::Latency if before.cast != after.cast => false,
+        Field::Latency if before.membership != after.membership => false,
         _ => field.differs(before, after),
     });
     let mut due = Vec::from_iter(fields.iter().map(|field| field.title(before.spec)));
@@ -236,7 +236,11 @@ fn objection(page: &mut Page, experiment: &'static Experiment) -> Option<String>
         ));
     }
     // Only a system without clients cannot be given more work.
-    let has_clients = before.cast.matching(NodeFilter::Asking).next().is_some();
+    let has_clients = before
+        .membership
+        .matching(NodeFilter::Requesting)
+        .next()
+        .is_some();
     let goes_back = shown_at < pressed_at || after.script.last()?.at < pressed_at;
     let may_go_back = !has_clients && line.contains("goes back");
     (goes_back && !may_go_back).then(|| format!("it goes back from {pressed_at}: “{line}”"))

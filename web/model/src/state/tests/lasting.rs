@@ -81,7 +81,7 @@ fn with_two_crashes(run: &Scenario, prefers_leader: bool) -> Page {
         let at = Time(finished(&page.state.view.scenario).now().0 / 3 * third);
         page.finish(Navigation::PauseAt(at.max(page.now())));
         let node = page.state.view.reader.with_world(|world| {
-            let mut peers = world.scenario().cast.peers().map(NodeId);
+            let mut peers = world.scenario().membership.peers().map(NodeId);
             let last = peers.rfind(|node| world.node_status(*node).up);
             leading(world).filter(|_| prefers_leader).or(last)
         });
@@ -103,7 +103,7 @@ fn objection(page: &mut Page, change: Move) -> Option<String> {
     }
     let (struck, verdict) = (crashed(&run), page.state.view.verdict());
     let world = finished(&run);
-    let has_spare = (run.cast.peers()).any(|node| world.node_status(NodeId(node)).up);
+    let has_spare = (run.membership.peers()).any(|node| world.node_status(NodeId(node)).up);
     // A cluster that is smaller than the number of crashes has lost all that it can.
     let is_excused = is_removal_told && !has_spare;
     let is_told = page.state.view.action_warning.is_some();

@@ -267,9 +267,9 @@ fn decisions(scenario: &Scenario, except: u16) -> BTreeSet<(NodeId, u8, u64)> {
         .events
         .iter()
         .filter(|event| event.node.0 != except);
-    BTreeSet::from_iter(events.filter_map(|event| match event.what {
+    BTreeSet::from_iter(events.filter_map(|event| match event.kind {
         EventKind::Claimed(Claim::Reached { stage, label, .. })
-            if scenario.spec.stages[usize::from(stage)].firm =>
+            if scenario.spec.stages[usize::from(stage)].is_final =>
         {
             Some((event.node, stage, label.digest))
         }

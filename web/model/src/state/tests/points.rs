@@ -130,7 +130,7 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
         Some(format!("it has more than {MAX_LENGTH} characters"))
     } else if told.at != statement.at {
         Some(format!("its figure rests at {}", told.at))
-    } else if (point.nodes.iter()).any(|node| *node >= scenario.cast.total()) {
+    } else if (point.nodes.iter()).any(|node| *node >= scenario.membership.total()) {
         Some("it names a node that the run lacks".into())
     } else if point.messages.is_some() && step.messages.is_empty() {
         Some("no such message is in flight between its nodes".into())

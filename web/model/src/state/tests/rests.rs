@@ -127,13 +127,17 @@ fn a_fault_of_each_node_of_a_demo_rests_on_what_the_stage_shows() {
         ] {
             lines.push(format!("# {}, {title}, at {percent} %", demo.name));
             for node in (0..run.total_nodes()).map(NodeId) {
-                let is_client = run.cast.is_client(node);
+                let is_client = run.membership.is_client(node);
                 // Only the first server of a role gets the other faults too.
-                let is_first = run.cast.nodes_of(run.cast.role_index(node)).start == node.0;
+                let is_first = run
+                    .membership
+                    .nodes_of(run.membership.role_index(node))
+                    .start
+                    == node.0;
                 let offers = playing(run, percent).offers(node.0).into_iter();
                 for offer in offers.take(if is_first && !is_client { 4 } else { 1 }) {
                     let mut page = playing(run, percent);
-                    let case = format!("{} {}", offer.title, run.cast.short(node));
+                    let case = format!("{} {}", offer.title, run.membership.short(node));
                     let has_lesson = offer.fault == "crash" && !offer.is_repair && !is_client;
                     page.finish(Change::ByHand(offer.intervention));
                     faults.extend(false_claims(&page, &case));

@@ -108,13 +108,13 @@ fn moving_back_restores_the_run() {
             slide(&mut page, change);
         }
         assert_eq!(
-            page.state.view.scenario.cast.count(role),
+            page.state.view.scenario.membership.count(role),
             9,
             "{}",
             run.spec.name
         );
         for change in [
-            Move::Size(run.cast.count(role)),
+            Move::Size(run.membership.count(role)),
             Move::Loss(loss(&run)),
             Move::Traitors(byzantine_nodes(&run).len()),
             Move::Latency(latency::mean(&run.latency)),
@@ -178,7 +178,7 @@ fn way_back(run: &Scenario, opening: &Scenario, field: Field) -> Move {
         Move::Other(with_value(run, field, value).into())
     };
     match field {
-        Field::Count(role) => Move::Size(stop_at(opening.cast.count(role).into()) as u16),
+        Field::Count(role) => Move::Size(stop_at(opening.membership.count(role).into()) as u16),
         Field::Byzantine => Move::Traitors(byzantine_nodes(opening).len()),
         Field::Latency => {
             let mean = stop_at(latency::mean(&opening.latency).ms());
@@ -280,8 +280,8 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
         Field::Byzantine => return (0..=run.servers().into()).map(Move::Traitors).collect(),
         Field::Latency => return [1, 5, 20, 60, 100, 200, 500, 1000, 2000].map(ms).into(),
         Field::Loss => return [10, 50, 100, 200, 300].map(Move::Loss).into(),
-        Field::Workload(index) => spec.workload[index].takes,
-        Field::System(index) => spec.knobs[index].takes,
+        Field::Workload(index) => spec.workload[index].value_type,
+        Field::System(index) => spec.parameters[index].value_type,
         _ => unreachable!("{name} is no main setting"),
     };
     let values: Vec<knob::Value> = match takes {

@@ -23,8 +23,8 @@ fn presentation(page: &Page) -> (f64, crate::ui::BottomPanel) {
 fn choices(scenario: &Scenario, field: Field) -> Vec<(knob::Value, Edit)> {
     let (spec, name) = (scenario.spec, field.name(scenario.spec));
     let takes = match field {
-        Field::Workload(index) => &spec.workload[index].takes,
-        Field::System(index) => &spec.knobs[index].takes,
+        Field::Workload(index) => &spec.workload[index].value_type,
+        Field::System(index) => &spec.parameters[index].value_type,
         Field::Fifo => &ParameterType::Flag,
         _ => return Vec::new(),
     };

@@ -47,8 +47,8 @@ fn each<T>(page: &Page, read: impl Fn(&View) -> T) -> Vec<T> {
 
 fn first_response_ms(view: &View) -> f64 {
     let answered = view.reader.event_log(|log| {
-        let all = log.asked.iter().flatten();
-        all.filter_map(|it| Some(it.answered?.0)).min()
+        let all = log.requests.iter().flatten();
+        all.filter_map(|it| Some(it.response?.0)).min()
     });
     answered.expect("a response").ms()
 }
@@ -142,7 +142,7 @@ fn a_dead_first_leader_delays_each_by_its_own_timeouts() {
 fn a_later_crash_of_the_leader_hits_the_leader_of_each() {
     let mut page = open_three("pbft", "latency=10&requests=3&t=0.2");
     let leaders = each(&page, |view| {
-        let leads = |it: &u16| view.reader.with_world(|run| run.sketch(NodeId(*it)).leads);
+        let leads = |it: &u16| view.reader.with_world(|run| run.summary(NodeId(*it)).leads);
         (0..4).find(leads)
     });
     assert_ne!(leaders[0], leaders[1]);

@@ -59,7 +59,7 @@ fn a_run_has_one_length_and_marks_every_violation() {
             let logged = log
                 .events
                 .iter()
-                .filter(|it| matches!(it.what, EventKind::Broken { .. }));
+                .filter(|it| matches!(it.kind, EventKind::Violated { .. }));
             logged.for_each(|event| unlogged.retain(|at| *at != event.at));
         });
         for at in times {
@@ -77,7 +77,7 @@ fn a_run_has_one_length_and_marks_every_violation() {
         view.reader.event_log(|log| {
             for it in view.diagram_scale.breaks() {
                 let overlaps = |from: Time, to: Time| from < it.to && to > it.from;
-                let is_active = log.events.iter().any(|event| match event.what {
+                let is_active = log.events.iter().any(|event| match event.kind {
                     EventKind::Delivered(transit) => overlaps(transit.sent, event.at),
                     _ => overlaps(event.at, event.at),
                 });

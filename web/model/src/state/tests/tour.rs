@@ -152,7 +152,7 @@ fn the_last_screen_pays_one_shop_and_leads_to_the_full_page_and_back() {
     for page in [&page, &page.reload()] {
         let view = &page.state.view;
         assert_eq!(view.ui.shown_panel(), Some(Panel::Overview));
-        assert_eq!(view.scenario.cast.request_names().count(), 0);
+        assert_eq!(view.scenario.membership.request_names().count(), 0);
         assert!(view.scenario.title().contains("pBFT"));
         assert_eq!((view.scenario.servers(), page.faults()), (7, 2));
     }

@@ -33,7 +33,7 @@ fn assert_lie_costs_one_view_change(sizes: impl Iterator<Item = u16>) {
             let honest = (0..nodes)
                 .map(NodeId)
                 .filter(|node| world.node_status(*node).honest);
-            let view = honest.map(|node| world.sketch(node).round).max().unwrap();
+            let view = honest.map(|node| world.summary(node).round).max().unwrap();
             let is_right = match traitors <= bound {
                 true => grade == Grade::Good && view <= 1,
                 false => grade != Grade::Good,

@@ -43,7 +43,7 @@ fn actions(run: &Scenario) -> Vec<(String, Action)> {
     }
     let last = NodeId(run.servers() - 1);
     all.push((
-        format!("crash or restart {}", run.cast.short(last)),
+        format!("crash or restart {}", run.membership.short(last)),
         Change::ByHand(Intervention::Toggle(Some(last))).into(),
     ));
     all

@@ -37,7 +37,7 @@ fn no_system_is_green_without_evidence() {
             let case = format!("{} at {:?}: {text}", spec.name, present.now);
             let has_worked = present.actors.iter().any(|actor| actor.summary.done > 0);
             let is_checked =
-                present.properties.iter().any(|it| it.judged) && (has_worked || present.ended);
+                present.properties.iter().any(|it| it.checked) && (has_worked || present.ended);
             assert!(grade != Grade::Good || is_checked, "{case}");
             if text == "No request failed" {
                 assert!(present.request_and_response_counts().1 > 0, "{case}");
@@ -45,7 +45,7 @@ fn no_system_is_green_without_evidence() {
             if text == "Agreement holds" {
                 let mut all = present.properties.iter();
                 assert!(
-                    all.all(|it| it.judged || it.promise.name != "agreement"),
+                    all.all(|it| it.checked || it.promise.name != "agreement"),
                     "{case}"
                 );
                 assert!(
@@ -80,7 +80,7 @@ fn a_green_verdict_names_a_property_that_holds_in_few_letters() {
                 let is_intact = present.properties.iter().all(PropertyStatus::holds);
                 let is_plain = ["Agreement holds", "No request failed"].contains(&&*text);
                 if grade == Grade::Good && is_intact && !is_plain {
-                    let kept = present.properties.iter().filter(|status| status.judged);
+                    let kept = present.properties.iter().filter(|status| status.checked);
                     let mut titles = kept.map(|status| spec.property_title(status.promise.name));
                     let is_named = titles.any(|title| text.starts_with(&title));
                     assert!(

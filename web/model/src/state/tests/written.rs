@@ -99,11 +99,11 @@ fn the_steps_of_every_account_are_in_order_and_fade_no_node_that_they_name() {
                 assert!(step.at <= account.point.at, "{name}: {}", step.sentence);
             }
             // A step without nodes is about the whole system, and fades none.
-            let cast = &world.scenario().cast;
+            let membership = &world.scenario().membership;
             for step in account.lead.iter().filter(|step| !step.nodes.is_empty()) {
                 let sentence = step.sentence.to_lowercase();
-                let mut others = (0..cast.total()).map(NodeId);
-                let is_named = |node| sentence.contains(&cast.name(node).to_lowercase());
+                let mut others = (0..membership.total()).map(NodeId);
+                let is_named = |node| sentence.contains(&membership.name(node).to_lowercase());
                 if others.any(|node| is_named(node) && !step.nodes.contains(&node)) {
                     faded.push(format!("{name}: {sentence}"));
                 }

@@ -108,7 +108,7 @@ pub(super) fn setting(
         let role = action
             .args
             .node("node")
-            .map(|node| run.cast.role_index(node));
+            .map(|node| run.membership.role_index(node));
         let at = Some(action.written_at()).filter(|_| field != Field::Latency);
         (action.fault.name, role, at)
     };
@@ -159,7 +159,7 @@ fn without_traitors(run: &Scenario) -> (Cause, Scenario) {
 /// The script has new faults. Whatever else has changed is in both runs.
 fn added_faults(older: &Scenario, newer: &Scenario) -> Option<(Cause, Scenario)> {
     // An injection that sets up other nodes starts from a run without faults.
-    let keeps_faults = older.cast == newer.cast || is_experiment(older, newer);
+    let keeps_faults = older.membership == newer.membership || is_experiment(older, newer);
     // A fault that was ended is not new, and a restart repairs.
     let is_added = |action: &FaultInjection| {
         let is_same = |old: &FaultInjection| {

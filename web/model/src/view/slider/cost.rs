@@ -166,7 +166,7 @@ fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
 /// The latency of the slowest request that was sent by `now`, and of the same request without the
 /// fault. Their difference is the delay that a story tells, which that of two means is not.
 fn slowest(with: &dyn World, without: &dyn World, now: Time) -> Option<Cost> {
-    let latency = |request: &RequestRecord| Some(request.answered?.0.since(request.at));
+    let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at));
     let compared = |title, request: &RequestRecord| {
         let same = issued_requests(without).find(|other| other.op == request.op)?;
         Cost::of_times(title, latency(request)?.ms(), latency(same)?.ms()).filter(Cost::differs)

@@ -158,12 +158,12 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
     let (spec, name) = (run.spec, field.name(run.spec));
     let (takes, args) = match field {
         Field::Count(role) if role == spec.main_role() => {
-            return ("nodes", Move::Size(run.cast.count(role) + 2));
+            return ("nodes", Move::Size(run.membership.count(role) + 2));
         }
         Field::Count(role) => {
             return (
                 name,
-                Move::Other(with_count(run, role, run.cast.count(role) + 1).into()),
+                Move::Other(with_count(run, role, run.membership.count(role) + 1).into()),
             );
         }
         Field::Byzantine => {
@@ -179,8 +179,8 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
             );
         }
         Field::Loss => return (name, Move::Loss(200)),
-        Field::Workload(index) => (spec.workload[index].takes, &run.workload),
-        Field::System(index) => (spec.knobs[index].takes, &run.settings),
+        Field::Workload(index) => (spec.workload[index].value_type, &run.workload),
+        Field::System(index) => (spec.parameters[index].value_type, &run.settings),
         _ => unreachable!("{name} is no main setting"),
     };
     let number = args.number(name).unwrap_or(1);

@@ -136,7 +136,7 @@ impl Pages<'_> {
     fn region(&self) -> Option<Html> {
         let (view, (node, regions)) = (&self.context.view, self.placed()?);
         let mut items = Vec::from_iter(
-            (regions.places.len() > 1).then(|| self.opens(REGIONS, t!("Move to another region"))),
+            (regions.names.len() > 1).then(|| self.opens(REGIONS, t!("Move to another region"))),
         );
         let servers = neighbours(&view.scenario, node).into_iter();
         let (up, down): (Vec<_>, Vec<_>) =
@@ -159,7 +159,7 @@ impl Pages<'_> {
     fn destinations(&self) -> Option<Html> {
         let (node, regions) = self.placed()?;
         let others = regions
-            .places
+            .names
             .iter()
             .enumerate()
             .filter(|it| it.0 != regions.region_of(node));
@@ -177,7 +177,7 @@ impl Pages<'_> {
             let offer = all.iter().find(|offer| offer.fault.name == fault.name)?;
             // The first page applies a system's own action at once, so this one offers its options.
             Some(
-                match self.context.view.scenario.spec.owns(fault) && fault.knobs.len() > 1 {
+                match self.context.view.scenario.spec.owns(fault) && fault.parameters.len() > 1 {
                     true => item(&format!("{}…", t(fault.title)), "", self.form(offer)),
                     false => self.line(offer),
                 },
@@ -194,10 +194,10 @@ impl Pages<'_> {
         let (fault, spec) = (offer.fault, self.context.view.scenario.spec);
         // The variants of a restart differ in which disk state survives.
         let disk = fault
-            .knobs
+            .parameters
             .iter()
-            .find(|parameter| parameter.takes == ParameterType::Disk);
-        let description = disk.map_or(fault.says, |parameter| parameter.says);
+            .find(|parameter| parameter.value_type == ParameterType::Disk);
+        let description = disk.map_or(fault.description, |parameter| parameter.description);
         let mut items = Vec::new();
         for (name, draft) in &offer.variants {
             let title = capital(labels::title(name, spec));
@@ -215,7 +215,7 @@ impl Pages<'_> {
     /// One fault: it is applied at once, or leads to its variants, or to its form.
     fn line(&self, offer: &ApplicableFault) -> Html {
         let (fault, title) = (offer.fault, t(offer.fault.title));
-        let plain = fault.knobs.len() < 2 || fault.family == Family::Control;
+        let plain = fault.parameters.len() < 2 || fault.family == Family::Control;
         match offer.variants.as_slice() {
             [_, _, ..] => self.opens(fault.name, title),
             [(_, draft)] if plain => item(title, "", self.apply(fault, draft)),

@@ -125,7 +125,7 @@ impl Exercised {
         let scenario = world.scenario();
         for (index, status) in world.properties().iter().enumerate() {
             let name = status.promise.name;
-            if status.judged {
+            if status.checked {
                 self.checked.push(name);
             } else if programmable::applies(scenario, status.promise)
                 && self.unchecked.iter().all(|(_, known, _)| *known != name)

@@ -11,15 +11,15 @@ use crate::{t, text};
 
 const MEASURED: Key = Key {
     name: text!("measured"),
-    look: Look::Main,
+    style: Look::Main,
 };
 const PREDICTED: Key = Key {
     name: text!("closed form"),
-    look: Look::Second,
+    style: Look::Second,
 };
 const PRESENT: Key = Key {
     name: text!("this run"),
-    look: Look::Warn,
+    style: Look::Warn,
 };
 
 /// The results so far of the runs of `Slider::runs`.
@@ -55,7 +55,7 @@ pub(super) fn of(slider: &Slider, scenario: &Scenario, runs: &[Scenario], gains:
         present: present.and_then(|index| gains.get(index).copied()),
     };
     Plot {
-        says: results.caption(),
+        caption: results.caption(),
         shape: if points.len() == 2 {
             Shape::Bars(results.bars())
         } else {
@@ -107,7 +107,7 @@ impl Results<'_> {
         let setting = self.setting();
         let number = numeral(&Unit::Count.shown(value));
         let parameter = self.slider.parameter(self.scenario);
-        let shown = match parameter.map(|parameter| parameter.takes) {
+        let shown = match parameter.map(|parameter| parameter.value_type) {
             Some(ParameterType::Flag) => if value > 0.0 { t!("Yes") } else { t!("No") }.into(),
             _ if self.slider.scale() > 1 => format!("{number} %"),
             _ => format!("{number} {}", setting.unit.sign()),
@@ -170,7 +170,7 @@ impl Results<'_> {
         Curves {
             x: self.setting(),
             y: self.gain(),
-            tenfold: false,
+            logarithmic: false,
             curves,
             marks: Vec::from_iter(value.map(mark)),
         }

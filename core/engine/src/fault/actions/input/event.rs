@@ -14,8 +14,8 @@ pub(crate) const EVENT: Fault = Fault {
     name: names::EVENT,
     title: "Event",
     noun: "the event",
-    says: "An event occurs at the node: a local event, or the sending of a message.",
-    tells: |args| match args
+    description: "An event occurs at the node: a local event, or the sending of a message.",
+    start_template: |args| match args
         .0
         .keys()
         .all(|parameter| matches!(*parameter, "node" | "to"))
@@ -25,9 +25,9 @@ pub(crate) const EVENT: Fault = Fault {
             "An event[ {name}] occurs at {node}[: it sends a message to {to}][: it sends a message to {recipients}][, named {message_name}][, to arrive at {arrives_ms} ms][, received as {received_as}]."
         }
     },
-    ends: |_| "",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -68,8 +68,8 @@ pub(crate) const EVENT: Fault = Fault {
                 for each recipient. It replaces latency and delays, but does not prevent a loss.",
         ),
     ],
-    lasts: false,
-    fits: |spec| spec.uses.events,
+    has_duration: false,
+    applies_to: |spec| spec.uses.events,
     check,
     apply: |scope, _| {
         Some(NodeAction::Event {

@@ -10,11 +10,11 @@ pub(crate) const HAND_OVER: Fault = Fault {
     name: names::HAND_OVER,
     title: "Leadership transfer",
     noun: "the leadership transfer",
-    says: "The leader is asked to transfer leadership to another node.",
-    tells: |_| "{Node|The leader} is asked to transfer leadership to {to}.",
-    ends: |_| "",
+    description: "The leader is asked to transfer leadership to another node.",
+    start_template: |_| "{Node|The leader} is asked to transfer leadership to {to}.",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "to",
             ParameterType::Node(NodeFilter::Serving),
@@ -22,12 +22,12 @@ pub(crate) const HAND_OVER: Fault = Fault {
         ),
         LEADER,
     ],
-    lasts: false,
-    fits: |spec| spec.uses.commands,
+    has_duration: false,
+    applies_to: |spec| spec.uses.commands,
     check: always_valid,
     apply: |scope, _| {
         let to = scope.args.node("to")?;
-        let command = Command::HandOver(to);
+        let command = Command::TransferLeadership(to);
         Some(NodeAction::Command(scope.args.node("node"), command))
     },
 };

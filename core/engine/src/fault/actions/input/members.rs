@@ -10,11 +10,11 @@ pub(crate) const MEMBERS: Fault = Fault {
     name: names::MEMBERS,
     title: "Change membership",
     noun: "the membership change",
-    says: "The leader is asked to change which nodes are members of the cluster.",
-    tells: |_| "{Node|The leader} is asked to change the membership to {members}.",
-    ends: |_| "",
+    description: "The leader is asked to change which nodes are members of the cluster.",
+    start_template: |_| "{Node|The leader} is asked to change the membership to {members}.",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "members",
             ParameterType::Members,
@@ -22,8 +22,8 @@ pub(crate) const MEMBERS: Fault = Fault {
         ),
         LEADER,
     ],
-    lasts: false,
-    fits: |spec| spec.uses.commands,
+    has_duration: false,
+    applies_to: |spec| spec.uses.commands,
     check: always_valid,
     apply: |scope, _| {
         let members = scope.args.nodes("members").into();

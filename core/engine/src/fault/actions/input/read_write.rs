@@ -20,13 +20,13 @@ pub(crate) const READ: Fault = Fault {
     name: names::READ,
     title: "Read",
     noun: "the read",
-    says: "A client reads a key, besides its workload.",
-    tells: |_| "{Client|The first client} sends a read[ of {key}].",
-    ends: |_| "",
+    description: "A client reads a key, besides its workload.",
+    start_template: |_| "{Client|The first client} sends a read[ of {key}].",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[CLIENT, KEY],
-    lasts: false,
-    fits,
+    parameters: &[CLIENT, KEY],
+    has_duration: false,
+    applies_to,
     check: always_valid,
     apply: |scope, _| request(scope, true),
 };
@@ -35,11 +35,11 @@ pub(crate) const WRITE: Fault = Fault {
     name: names::WRITE,
     title: "Write",
     noun: "the write",
-    says: "A client writes a value to a key, besides its workload.",
-    tells: |_| "{Client|The first client} sends a write[ of {value}][ to {key}].",
-    ends: |_| "",
+    description: "A client writes a value to a key, besides its workload.",
+    start_template: |_| "{Client|The first client} sends a write[ of {value}][ to {key}].",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[
+    parameters: &[
         CLIENT,
         KEY,
         Parameter::optional(
@@ -50,13 +50,13 @@ pub(crate) const WRITE: Fault = Fault {
                 the call.",
         ),
     ],
-    lasts: false,
-    fits,
+    has_duration: false,
+    applies_to,
     check: always_valid,
     apply: |scope, _| request(scope, false),
 };
 
-fn fits(spec: &Spec) -> bool {
+fn applies_to(spec: &Spec) -> bool {
     spec.workload_has(&workload::READS)
 }
 

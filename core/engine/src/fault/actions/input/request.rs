@@ -11,8 +11,8 @@ pub(crate) const REQUEST: Fault = Fault {
     name: names::REQUEST,
     title: "Send a request",
     noun: "the extra request",
-    says: "A client sends one more request, besides its workload.",
-    tells: |args| match args.number(PER_CLIENT.name) {
+    description: "A client sends one more request, besides its workload.",
+    start_template: |args| match args.number(PER_CLIENT.name) {
         Some(_) => {
             "The load goes on: each client sends {per_client:one more request|# more requests}."
         }
@@ -21,9 +21,9 @@ pub(crate) const REQUEST: Fault = Fault {
             service time of {work_ms}]."
         }
     },
-    ends: |_| "",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[
+    parameters: &[
         CLIENT,
         Parameter::optional("read", ParameterType::Flag, "The request is a read."),
         Parameter::optional(
@@ -41,8 +41,8 @@ pub(crate) const REQUEST: Fault = Fault {
         ),
         PER_CLIENT,
     ],
-    lasts: false,
-    fits: |spec| spec.roles.iter().any(|role| role.asks),
+    has_duration: false,
+    applies_to: |spec| spec.roles.iter().any(|role| role.issues_requests),
     check,
     apply: |scope, _| {
         Some(NodeAction::Request {

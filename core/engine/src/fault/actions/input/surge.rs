@@ -8,17 +8,17 @@ pub(crate) const SURGE: Fault = Fault {
     name: names::SURGE,
     title: "Load spike",
     noun: "the load spike",
-    says: "The arrival rate of requests rises or falls.",
-    tells: |args| match args.number("per_mille") {
+    description: "The arrival rate of requests rises or falls.",
+    start_template: |args| match args.number("per_mille") {
         Some(0) => "The clients pause: they make no new requests.",
         _ => "Requests arrive at {per_mille} of their normal rate.",
     },
-    ends: |args| match args.number("per_mille") {
+    end_template: |args| match args.number("per_mille") {
         Some(0) => "The pause of the clients ends.",
         _ => "The load spike ends.",
     },
     family: Family::Control,
-    knobs: &[Parameter::required(
+    parameters: &[Parameter::required(
         "per_mille",
         ParameterType::Number {
             min: 0,
@@ -26,12 +26,12 @@ pub(crate) const SURGE: Fault = Fault {
         },
         "The arrival rate, relative to the normal rate; 0 pauses the clients.",
     )],
-    lasts: true,
-    fits: |spec| spec.roles.iter().any(|role| role.asks),
+    has_duration: true,
+    applies_to: |spec| spec.roles.iter().any(|role| role.issues_requests),
     check: always_valid,
     apply: |scope, network| {
         if let Some(per_mille) = scope.args.number("per_mille") {
-            network.add_load_spike(scope.order, per_mille as u32);
+            network.add_load_spike(scope.action_index, per_mille as u32);
         }
         None
     },

@@ -10,12 +10,12 @@ pub(crate) const CORRUPT: Fault = Fault {
     name: names::CORRUPT,
     title: "Make traitor",
     noun: "the Byzantine fault",
-    says: "From now on the node deviates from the protocol. Byzantine nodes may collude, but cannot \
+    description: "From now on the node deviates from the protocol. Byzantine nodes may collude, but cannot \
         forge a correct node's signature.",
-    tells: |_| "{Node} becomes Byzantine: it {behaviour}[ ({settings})].",
-    ends: |_| "",
+    start_template: |_| "{Node} becomes Byzantine: it {behaviour}[ ({settings})].",
+    end_template: |_| "",
     family: Family::Byzantine,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Corruptible),
@@ -27,8 +27,8 @@ pub(crate) const CORRUPT: Fault = Fault {
             "Its behaviour. The settings for it are below.",
         ),
     ],
-    lasts: false,
-    fits: |spec| !spec.behaviours.is_empty(),
+    has_duration: false,
+    applies_to: |spec| !spec.behaviours.is_empty(),
     check,
     apply: |scope, _| {
         let behaviour = scope.spec.behaviour(scope.args.name("behaviour")?)?;

@@ -9,8 +9,8 @@ pub(crate) const CUT: Fault = Fault {
     name: names::CUT,
     title: "Link failure",
     noun: "the link failure",
-    says: "The link between two nodes delivers no messages, in one direction or both.",
-    tells: |args| match args.flag("hold") {
+    description: "The link between two nodes delivers no messages, in one direction or both.",
+    start_template: |args| match args.flag("hold") {
         true => {
             "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are held back."
         }
@@ -18,9 +18,9 @@ pub(crate) const CUT: Fault = Fault {
             "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are lost."
         }
     },
-    ends: |_| "The link failure for {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    end_template: |_| "The link failure for {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Partition,
-    knobs: &[
+    parameters: &[
         FROM,
         TO,
         BOTH,
@@ -31,8 +31,8 @@ pub(crate) const CUT: Fault = Fault {
             "Messages are held back until the link recovers, instead of being lost.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         let hold = scope.args.flag("hold");

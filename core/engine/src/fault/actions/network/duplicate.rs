@@ -10,14 +10,14 @@ pub(crate) const DUPLICATE: Fault = Fault {
     name: names::DUPLICATE,
     title: "Duplicate messages",
     noun: "the duplicates",
-    says: "Messages on these links arrive twice.",
-    tells: |_| {
+    description: "Messages on these links arrive twice.",
+    start_template: |_| {
         "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
          arrive twice[, within {within_ms}]."
     },
-    ends: |_| "The duplication of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    end_template: |_| "The duplication of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Omission,
-    knobs: &[
+    parameters: &[
         FROM,
         TO,
         BOTH,
@@ -29,8 +29,8 @@ pub(crate) const DUPLICATE: Fault = Fault {
             "The duplicate arrives at most this long after the original. Default: 50 ms.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         let within = scope.args.span("within_ms").unwrap_or(Span::from_ms(50));

@@ -8,14 +8,14 @@ pub(crate) const HEAL: Fault = Fault {
     name: names::HEAL,
     title: "Heal",
     noun: "the healing",
-    says: "Ends all ongoing faults: partitions, link failures, omissions, delays, silence and clock \
+    description: "Ends all ongoing faults: partitions, link failures, omissions, delays, silence and clock \
         drift. Crashed nodes stay down, and Byzantine nodes stay Byzantine.",
-    tells: |_| "All ongoing faults end; crashed and Byzantine nodes stay as they are.",
-    ends: |_| "",
+    start_template: |_| "All ongoing faults end; crashed and Byzantine nodes stay as they are.",
+    end_template: |_| "",
     family: Family::Control,
-    knobs: &[],
-    lasts: false,
-    fits: |_| true,
+    parameters: &[],
+    has_duration: false,
+    applies_to: |_| true,
     check: always_valid,
     apply: |_, _| Some(NodeAction::Heal),
 };

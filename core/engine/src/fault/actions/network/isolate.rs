@@ -9,11 +9,11 @@ pub(crate) const ISOLATE: Fault = Fault {
     name: names::ISOLATE,
     title: "Cut off",
     noun: "the cut-off",
-    says: "A partition cuts one node off from all other nodes, clients included. It keeps running.",
-    tells: |_| "{Node} is cut off from all other nodes[{?hold}; messages are held back].",
-    ends: |_| "{Node} is no longer cut off.",
+    description: "A partition cuts one node off from all other nodes, clients included. It keeps running.",
+    start_template: |_| "{Node} is cut off from all other nodes[{?hold}; messages are held back].",
+    end_template: |_| "{Node} is no longer cut off.",
     family: Family::Partition,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -25,8 +25,8 @@ pub(crate) const ISOLATE: Fault = Fault {
             "Its messages are held back until the isolation ends, instead of being lost.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         network.add_partition(isolating(scope, &[scope.args.node("node")?]));

@@ -23,11 +23,11 @@ pub(crate) const OMIT: Fault = Fault {
     name: names::OMIT,
     title: "Lose messages",
     noun: "the message loss",
-    says: "A node's outgoing or incoming messages are lost, at random or through queue overflow.",
-    tells: start_template,
-    ends: end_template,
+    description: "A node's outgoing or incoming messages are lost, at random or through queue overflow.",
+    start_template,
+    end_template,
     family: Family::Omission,
-    knobs: &[
+    parameters: &[
         Parameter::optional(
             "node",
             ParameterType::NodeOrAll,
@@ -69,8 +69,8 @@ pub(crate) const OMIT: Fault = Fault {
             "Instead of a loss rate: the service time of the queue or buffer, per message.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check,
     apply: |scope, network| {
         match scope.args.span("service_ms") {
@@ -159,7 +159,7 @@ fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
     };
     let effect = match cause(scope.args) {
         CORRUPTION if unchecked(scope.args) && scope.spec.delivers_corruption() => {
-            LinkEffect::Garble
+            LinkEffect::Corrupt
         }
         CORRUPTION => LinkEffect::Lose(DropReason::Corruption),
         BUFFER => LinkEffect::Lose(DropReason::ReceiveBufferOverflow),
@@ -171,18 +171,18 @@ fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
 /// Gives the node, or each node, a finite queue.
 fn add_queues(scope: &Scope<'_>, network: &mut Network, service: crate::base::time::Span) {
     let at = if receives(scope.args) {
-        QueueAt::Entrance
+        QueueAt::Ingress
     } else {
-        QueueAt::Exit
+        QueueAt::Egress
     };
     let capacity = scope.args.number("capacity").unwrap_or(1).unsigned_abs();
-    let all = 0..scope.cast.total();
+    let all = 0..scope.membership.total();
     let nodes: Vec<NodeId> = match scope.args.node("node") {
         Some(node) => vec![node],
         None => all.map(NodeId).collect(),
     };
     for node in nodes {
-        network.add_queue(Queue::new(scope.order, node, at, service, capacity));
+        network.add_queue(Queue::new(scope.action_index, node, at, service, capacity));
     }
 }
 

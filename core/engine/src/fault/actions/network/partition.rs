@@ -10,9 +10,9 @@ pub(crate) const PARTITION: Fault = Fault {
     name: names::PARTITION,
     title: "Network partition",
     noun: "the partition",
-    says: "The network splits into groups of nodes that cannot communicate. A single group is cut off \
+    description: "The network splits into groups of nodes that cannot communicate. A single group is cut off \
         from all other nodes; with several, a node in no group still reaches every node.",
-    tells: |args| match args.groups("groups") {
+    start_template: |args| match args.groups("groups") {
         [_] => {
             "The network is partitioned: {groups} | all other nodes[{?one_way}; messages still pass from \
                 left to right][{?hold}; messages between them are held back]."
@@ -22,12 +22,12 @@ pub(crate) const PARTITION: Fault = Fault {
                 right][{?hold}; messages between them are held back]."
         }
     },
-    ends: |args| match args.groups("groups") {
+    end_template: |args| match args.groups("groups") {
         [_] => "The partition ends: {groups} | all other nodes.",
         _ => "The partition ends: {groups}.",
     },
     family: Family::Partition,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "groups",
             ParameterType::Groups,
@@ -44,8 +44,8 @@ pub(crate) const PARTITION: Fault = Fault {
             "Messages between groups are held back until the partition ends, instead of being lost.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         network.add_partition(match scope.args.groups("groups") {
@@ -58,12 +58,18 @@ pub(crate) const PARTITION: Fault = Fault {
 
 /// The partition between a group and all other nodes.
 pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
-    let all = (0..scope.cast.total()).map(NodeId);
+    let all = (0..scope.membership.total()).map(NodeId);
     let others = all.filter(|node| !group.contains(node)).collect();
     between(scope, &[group.to_vec(), others])
 }
 
 fn between(scope: &Scope<'_>, groups: &[Vec<NodeId>]) -> Partition {
     let (one_way, hold) = (scope.args.flag("one_way"), scope.args.flag("hold"));
-    Partition::new(scope.order, scope.cast.total(), groups, one_way, hold)
+    Partition::new(
+        scope.action_index,
+        scope.membership.total(),
+        groups,
+        one_way,
+        hold,
+    )
 }

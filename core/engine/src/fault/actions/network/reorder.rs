@@ -10,14 +10,14 @@ pub(crate) const REORDER: Fault = Fault {
     name: names::REORDER,
     title: "Reorder messages",
     noun: "the reordering",
-    says: "Messages on these links may arrive out of order.",
-    tells: |_| {
+    description: "Messages on these links may arrive out of order.",
+    start_template: |_| {
         "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and \
             back] may arrive out of order[, up to {spread_ms} late]."
     },
-    ends: |_| "The reordering of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    end_template: |_| "The reordering of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Omission,
-    knobs: &[
+    parameters: &[
         FROM,
         TO,
         BOTH,
@@ -29,15 +29,15 @@ pub(crate) const REORDER: Fault = Fault {
             "Each message gets a uniformly random delay of up to this much. Default: 200 ms.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         let spread = scope.args.span("spread_ms").unwrap_or(Span::from_ms(200));
         let effect = LinkEffect::Delay {
             extra: Span::ZERO,
             spread,
-            tail: Tail::Even,
+            tail: Tail::Uniform,
         };
         add_link_rules(scope, network, effect);
         None

@@ -11,8 +11,8 @@ pub(crate) const SLOW: Fault = Fault {
     name: names::SLOW,
     title: "Slow down",
     noun: "the slowdown",
-    says: "Adds latency to a node's outgoing messages, to one link, or to the whole network.",
-    tells: |args| match args.name("tail") {
+    description: "Adds latency to a node's outgoing messages, to one link, or to the whole network.",
+    start_template: |args| match args.name("tail") {
         Some("exponential") => {
             "{Per_mille|All}[{?per_mille} of the][ {kinds}] messages[ from {from}][ to {to}][{?both} and back] \
              take {extra_ms} longer, and {spread_ms} more on average."
@@ -26,9 +26,9 @@ pub(crate) const SLOW: Fault = Fault {
              take {extra_ms} longer[, and up to {spread_ms} on top]."
         }
     },
-    ends: |_| "The slowdown of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
+    end_template: |_| "The slowdown of {kinds|all} messages[ from {from}][ to {to}][{?both} and back] ends.",
     family: Family::Timing,
-    knobs: &[
+    parameters: &[
         FROM,
         TO,
         BOTH,
@@ -50,14 +50,14 @@ pub(crate) const SLOW: Fault = Fault {
             "The distribution of the random delay. Default: uniform.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check,
     apply: |scope, network| {
         let tail = match scope.args.name("tail") {
             Some("exponential") => Tail::Exponential,
             Some("pareto") => Tail::Pareto,
-            _ => Tail::Even,
+            _ => Tail::Uniform,
         };
         let effect = LinkEffect::Delay {
             extra: scope.args.span("extra_ms").unwrap_or_default(),

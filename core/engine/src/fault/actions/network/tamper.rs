@@ -13,8 +13,8 @@ pub(crate) const TAMPER: Fault = Fault {
     name: names::TAMPER,
     title: "One message",
     noun: "the change to one message",
-    says: "One message in flight is dropped, delayed or duplicated.",
-    tells: |args| match args.name("how") {
+    description: "One message in flight is dropped, delayed or duplicated.",
+    start_template: |args| match args.name("how") {
         Some("drop") => "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is dropped.",
         Some("duplicate") => {
             "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is duplicated."
@@ -23,9 +23,9 @@ pub(crate) const TAMPER: Fault = Fault {
             "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is delayed[ by {extra_ms}]."
         }
     },
-    ends: |_| "",
+    end_template: |_| "",
     family: Family::Omission,
-    knobs: &[
+    parameters: &[
         Parameter::optional(
             "message",
             ParameterType::Number {
@@ -54,8 +54,8 @@ pub(crate) const TAMPER: Fault = Fault {
         VIEW,
         SEQUENCE,
     ],
-    lasts: false,
-    fits: |_| true,
+    has_duration: false,
+    applies_to: |_| true,
     check,
     apply: |scope, _| {
         let args = scope.args;
@@ -67,7 +67,7 @@ pub(crate) const TAMPER: Fault = Fault {
         Some(NodeAction::Tamper {
             message: message_number(args),
             to: args.node("to")?,
-            like: message_pattern(scope),
+            pattern: message_pattern(scope),
             how,
         })
     },

@@ -9,17 +9,17 @@ pub(crate) const CRASH: Fault = Fault {
     name: names::CRASH,
     title: "Crash",
     noun: "the crash",
-    says: "The node stops. Messages in flight to it are lost; other nodes can notice only by a timeout.",
-    tells: |_| "{Node} crashes.",
-    ends: |_| "",
+    description: "The node stops. Messages in flight to it are lost; other nodes can notice only by a timeout.",
+    start_template: |_| "{Node} crashes.",
+    end_template: |_| "",
     family: Family::Node,
-    knobs: &[Parameter::required(
+    parameters: &[Parameter::required(
         "node",
         ParameterType::Node(NodeFilter::Any),
         "The node that crashes.",
     )],
-    lasts: false,
-    fits: |_| true,
+    has_duration: false,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, _| scope.args.node("node").map(NodeAction::Crash),
 };

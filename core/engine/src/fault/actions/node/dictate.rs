@@ -12,8 +12,8 @@ pub(crate) const DICTATE: Fault = Fault {
     name: names::DICTATE,
     title: "Choose a message",
     noun: "your choice",
-    says: "A Byzantine node that you control sends this to one recipient.",
-    tells: |args| match args.name("choice") {
+    description: "A Byzantine node that you control sends this to one recipient.",
+    start_template: |args| match args.name("choice") {
         Some("genuine") => {
             "{From|The Byzantine node} sends {to} {kind|message}[ {message}][ ({about})] unchanged."
         }
@@ -24,9 +24,9 @@ pub(crate) const DICTATE: Fault = Fault {
             "{From|The Byzantine node} sends {to} {choice} in place of {kind|message}[ {message}][ ({about})]."
         }
     },
-    ends: |_| "",
+    end_template: |_| "",
     family: Family::Byzantine,
-    knobs: &[
+    parameters: &[
         Parameter::optional(
             "message",
             ParameterType::Number {
@@ -38,7 +38,7 @@ pub(crate) const DICTATE: Fault = Fault {
         Parameter::required("to", ParameterType::Node(NodeFilter::Any), "The recipient."),
         Parameter::required(
             "choice",
-            ParameterType::Answer,
+            ParameterType::ByzantineChoice,
             "What the recipient gets. If the node cannot forge that, the message is sent unchanged.",
         ),
         SENDER,
@@ -46,14 +46,14 @@ pub(crate) const DICTATE: Fault = Fault {
         VIEW,
         SEQUENCE,
     ],
-    lasts: false,
-    fits: |spec| !spec.choices.is_empty(),
+    has_duration: false,
+    applies_to: |spec| !spec.choices.is_empty(),
     check: check_message,
     apply: |scope, _| {
         Some(NodeAction::Dictate {
             message: message_number(scope.args),
             to: scope.args.node("to")?,
-            like: message_pattern(scope),
+            pattern: message_pattern(scope),
             choice: scope.args.name("choice")?,
         })
     },

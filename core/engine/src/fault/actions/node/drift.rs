@@ -8,14 +8,14 @@ pub(crate) const DRIFT: Fault = Fault {
     name: names::DRIFT,
     title: "Clock drift",
     noun: "the clock drift",
-    says: "The node's clock runs too fast or too slow, so its timers expire early or late.",
-    tells: |args| match args.number("ppm") {
+    description: "The node's clock runs too fast or too slow, so its timers expire early or late.",
+    start_template: |args| match args.number("ppm") {
         Some(..0) => "The clock of {node} runs too slow, by {ppm}.",
         _ => "The clock of {node} runs too fast, by {ppm}.",
     },
-    ends: |_| "The drift of the clock of {node} ends.",
+    end_template: |_| "The drift of the clock of {node} ends.",
     family: Family::Timing,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -30,13 +30,13 @@ pub(crate) const DRIFT: Fault = Fault {
             "The drift rate: positive runs fast, negative runs slow.",
         ),
     ],
-    lasts: true,
-    fits: |spec| !spec.uses.untimed,
+    has_duration: true,
+    applies_to: |spec| !spec.uses.untimed,
     check: always_valid,
     apply: |scope, network| {
         let drift = scope.args.node("node").zip(scope.args.number("ppm"));
         if let Some((node, ppm)) = drift {
-            network.drift(scope.order, node, ppm, scope.now);
+            network.drift(scope.action_index, node, ppm, scope.now);
         }
         None
     },

@@ -8,15 +8,15 @@ pub(crate) const PAUSE: Fault = Fault {
     name: names::PAUSE,
     title: "Pause process",
     noun: "the pause",
-    says: "The node takes no step, as in a garbage collection, and messages to it wait. To other \
+    description: "The node takes no step, as in a garbage collection, and messages to it wait. To other \
         nodes it looks like a crash.",
-    tells: |args| match args.name("first") {
+    start_template: |args| match args.name("first") {
         Some("timers") => "{Node} pauses, and will handle its overdue timers first.",
         _ => "{Node} pauses.",
     },
-    ends: |_| "{Node} resumes.",
+    end_template: |_| "{Node} resumes.",
     family: Family::Timing,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -29,11 +29,11 @@ pub(crate) const PAUSE: Fault = Fault {
              overdue timers, as in Node.js. Default: messages.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
-        network.pause(scope.order, scope.args.node("node")?);
+        network.pause(scope.action_index, scope.args.node("node")?);
         None
     },
 };

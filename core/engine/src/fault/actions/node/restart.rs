@@ -14,11 +14,11 @@ pub(crate) const RESTART: Fault = Fault {
     name: names::RESTART,
     title: "Restart",
     noun: "the restart",
-    says: "The node restarts from the state on its disk, which may be stale.",
-    tells: start_template,
-    ends: |_| "",
+    description: "The node restarts from the state on its disk, which may be stale.",
+    start_template,
+    end_template: |_| "",
     family: Family::Node,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -39,8 +39,8 @@ pub(crate) const RESTART: Fault = Fault {
         ),
         OLD_MESSAGES,
     ],
-    lasts: false,
-    fits: |_| true,
+    has_duration: false,
+    applies_to: |_| true,
     check,
     apply: |scope, _| {
         let lost = scope.args.number("lost_writes").map(|lost| lost as u32);

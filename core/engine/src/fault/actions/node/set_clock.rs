@@ -8,14 +8,14 @@ pub(crate) const SET_CLOCK: Fault = Fault {
     name: names::SET_CLOCK,
     title: "Set the clock",
     noun: "the clock change",
-    says: "The node's clock jumps forward or back. Its running timers are not affected.",
-    tells: |args| match args.number("offset_ms") {
+    description: "The node's clock jumps forward or back. Its running timers are not affected.",
+    start_template: |args| match args.number("offset_ms") {
         Some(..0) => "The clock of {node} is set back, by {offset_ms} ms.",
         _ => "The clock of {node} is set ahead, by {offset_ms} ms.",
     },
-    ends: |_| "",
+    end_template: |_| "",
     family: Family::Timing,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -30,8 +30,8 @@ pub(crate) const SET_CLOCK: Fault = Fault {
             "The offset in whole milliseconds: positive sets it ahead, negative back.",
         ),
     ],
-    lasts: false,
-    fits: |spec| spec.uses.clock,
+    has_duration: false,
+    applies_to: |spec| spec.uses.clock,
     check: always_valid,
     apply: |scope, network| {
         let set = scope.args.node("node").zip(scope.args.number("offset_ms"));

@@ -8,22 +8,22 @@ pub(crate) const SILENCE: Fault = Fault {
     name: names::SILENCE,
     title: "Silence",
     noun: "the silence",
-    says: "Fail-silent: the node receives and computes, but sends nothing. To other nodes it looks \
+    description: "Fail-silent: the node receives and computes, but sends nothing. To other nodes it looks \
         like a crash.",
-    tells: |_| "{Node} falls silent.",
-    ends: |_| "The silence of {node} ends.",
+    start_template: |_| "{Node} falls silent.",
+    end_template: |_| "The silence of {node} ends.",
     family: Family::Node,
-    knobs: &[Parameter::required(
+    parameters: &[Parameter::required(
         "node",
         ParameterType::Node(NodeFilter::Any),
         "The node that falls silent.",
     )],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         if let Some(node) = scope.args.node("node") {
-            network.silence(scope.order, node);
+            network.silence(scope.action_index, node);
         }
         None
     },

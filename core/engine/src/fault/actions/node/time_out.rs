@@ -9,17 +9,17 @@ pub(crate) const TIME_OUT: Fault = Fault {
     name: names::TIME_OUT,
     title: "Force a timeout",
     noun: "the timeout",
-    says: "The node's timeout expires now, as if an expected message had not arrived.",
-    tells: |_| "{Node} times out.",
-    ends: |_| "",
+    description: "The node's timeout expires now, as if an expected message had not arrived.",
+    start_template: |_| "{Node} times out.",
+    end_template: |_| "",
     family: Family::Timing,
-    knobs: &[Parameter::required(
+    parameters: &[Parameter::required(
         "node",
         ParameterType::Node(NodeFilter::Serving),
         "The node that times out.",
     )],
-    lasts: false,
-    fits: |spec| spec.uses.commands || spec.extensions().forced_timeouts,
+    has_duration: false,
+    applies_to: |spec| spec.uses.commands || spec.extensions().forced_timeouts,
     check: always_valid,
     apply: |scope, _| scope.args.node("node").map(NodeAction::Expire),
 };

@@ -8,11 +8,11 @@ pub(crate) const WEAKEN: Fault = Fault {
     name: names::WEAKEN,
     title: "Slow CPU",
     noun: "the slow CPU",
-    says: "The node processes its work and its messages more slowly. Network latency is unchanged.",
-    tells: |_| "The CPU of {node} runs at {per_mille} of its speed.",
-    ends: |_| "The CPU of {node} runs at normal speed again.",
+    description: "The node processes its work and its messages more slowly. Network latency is unchanged.",
+    start_template: |_| "The CPU of {node} runs at {per_mille} of its speed.",
+    end_template: |_| "The CPU of {node} runs at normal speed again.",
     family: Family::Timing,
-    knobs: &[
+    parameters: &[
         Parameter::required(
             "node",
             ParameterType::Node(NodeFilter::Any),
@@ -24,13 +24,13 @@ pub(crate) const WEAKEN: Fault = Fault {
             "Its speed, relative to its normal speed.",
         ),
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: always_valid,
     apply: |scope, network| {
         let weak = scope.args.node("node").zip(scope.args.number("per_mille"));
         if let Some((node, per_mille)) = weak {
-            network.slow_cpu(scope.order, node, per_mille as u32);
+            network.slow_cpu(scope.action_index, node, per_mille as u32);
         }
         None
     },

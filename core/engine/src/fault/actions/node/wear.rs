@@ -10,9 +10,9 @@ pub(crate) const WEAR: Fault = Fault {
     name: names::WEAR,
     title: "Random crashes",
     noun: "the random crashes",
-    says: "Nodes crash and restart repeatedly. The times to failure and to repair are exponentially \
+    description: "Nodes crash and restart repeatedly. The times to failure and to repair are exponentially \
         distributed.",
-    tells: |args| {
+    start_template: |args| {
         if args.flag("main_role") {
             return "Each of the n nodes crashes at random, with an MTTF of {mttf_ms} and an MTTR \
             of {mttr_ms}.[{?old_messages} Old messages still arrive.]";
@@ -20,9 +20,9 @@ pub(crate) const WEAR: Fault = Fault {
         "{Node|Every node but the clients} crashes at random, with an MTTF of {mttf_ms} and an MTTR \
         of {mttr_ms}.[{?old_messages} Old messages still arrive.]"
     },
-    ends: |_| "The random crashes[ of {node}] end.",
+    end_template: |_| "The random crashes[ of {node}] end.",
     family: Family::Node,
-    knobs: &[
+    parameters: &[
         Parameter::optional(
             "node",
             ParameterType::NodeOrAll,
@@ -46,8 +46,8 @@ pub(crate) const WEAR: Fault = Fault {
         .titled("Main role only"),
         OLD_MESSAGES,
     ],
-    lasts: true,
-    fits: |_| true,
+    has_duration: true,
+    applies_to: |_| true,
     check: |args| match args.flag("main_role") && args.node("node").is_some() {
         true => Err(ValidationError::new(
             "main_role",
@@ -57,12 +57,12 @@ pub(crate) const WEAR: Fault = Fault {
     },
     apply: |scope, network| {
         let (mttf, mttr) = scope.args.span("mttf_ms").zip(scope.args.span("mttr_ms"))?;
-        network.enable_random_crashes(scope.order);
-        Some(NodeAction::Wear {
-            order: scope.order,
+        network.enable_random_crashes(scope.action_index);
+        Some(NodeAction::RandomCrashes {
+            action: scope.action_index,
             node: scope.args.node("node"),
-            runs: mttf,
-            repair: mttr,
+            mttf,
+            mttr,
         })
     },
 };

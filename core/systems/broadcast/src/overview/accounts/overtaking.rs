@@ -64,12 +64,12 @@ fn recipient(world: &dyn World) -> Option<NodeId> {
 }
 
 fn about_recipient(world: &dyn World, template: &str) -> Option<Rendered> {
-    let fields = Fields::new(&world.scenario().cast).node("node", recipient(world)?);
+    let fields = Fields::new(&world.scenario().membership).node("node", recipient(world)?);
     Some(say(template, &fields))
 }
 
 fn broadcast(Moment { world, event, .. }: Moment<'_>, template: &str) -> Option<Step> {
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("sender", event.node)
         .node("node", recipient(world)?);
     let mut step = Step::about(event, world.scenario(), say(template, &fields).text);
@@ -79,7 +79,7 @@ fn broadcast(Moment { world, event, .. }: Moment<'_>, template: &str) -> Option<
 
 /// The broadcast with which an event reaches this stage.
 fn id_at(event: &Event, wanted: u8) -> Option<Id> {
-    let EventKind::Claimed(claim) = &event.what else {
+    let EventKind::Claimed(claim) = &event.kind else {
         return None;
     };
     let (stage, label) = claimed(claim)?;

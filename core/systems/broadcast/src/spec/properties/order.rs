@@ -33,7 +33,11 @@ impl Checker for FifoOrder {
         let place = (id.number() as usize).checked_sub(2);
         let earlier = place.and_then(|place| self.0.sent[id.origin().index()].get(place));
         if let Some(earlier) = earlier.filter(|it| !self.0.has(context.node, **it)) {
-            let (node, some, last) = (context.cast.name(context.node), id.name(), earlier.name());
+            let (node, some, last) = (
+                context.membership.name(context.node),
+                id.name(),
+                earlier.name(),
+            );
             let says = t!(
                 "{node} delivered {some} before {last}, an earlier message of the same sender",
                 node,
@@ -105,7 +109,7 @@ impl Checker for CausalOrder {
         if let Some(earlier) = self.missing(node, id) {
             let nodes = [node, id.origin()];
             let ([node, by], some, last) = (
-                nodes.map(|it| context.cast.name(it)),
+                nodes.map(|it| context.membership.name(it)),
                 id.name(),
                 earlier.name(),
             );
@@ -187,7 +191,7 @@ impl Checker for TotalOrder {
         {
             let nodes = [context.node, other];
             let ([node, by], some, last) = (
-                nodes.map(|it| context.cast.name(it)),
+                nodes.map(|it| context.membership.name(it)),
                 earlier.name(),
                 id.name(),
             );

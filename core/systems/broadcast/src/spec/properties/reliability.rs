@@ -45,7 +45,7 @@ impl Integrity {
         if self.ledger.deliver(context.node, id) && was_broadcast {
             return;
         }
-        let (node, some) = (context.cast.name(context.node), id.name());
+        let (node, some) = (context.membership.name(context.node), id.name());
         let says = match was_broadcast {
             true => t!("{node} delivered {some} a second time", node, some),
             false => t!(
@@ -128,7 +128,7 @@ impl Completeness {
             .iter()
             .find(|node| !self.ledger.has(**node, id))?;
         let nodes = [lacking, by];
-        let ([node, by], some) = (nodes.map(|node| present.cast.name(node)), id.name());
+        let ([node, by], some) = (nodes.map(|node| present.membership.name(node)), id.name());
         let says = match self.due {
             Due::DeliveredByCorrect | Due::DeliveredByAny => t!(
                 "{by} delivered {some}, but {node} never did",
@@ -178,7 +178,7 @@ impl Checker for Completeness {
         self.status = *status;
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         if !self.status.is_quiescent() {
             return Some(Evaluation::default());
         }
@@ -191,8 +191,8 @@ impl Checker for Completeness {
             .filter_map(|id| Some((id, self.vouches(id)?)))
             .peekable();
         Some(Evaluation {
-            judged: due.peek().is_some(),
-            breaks: Vec::from_iter(due.find_map(|(id, by)| self.violation(id, by, present))),
+            checked: due.peek().is_some(),
+            violations: Vec::from_iter(due.find_map(|(id, by)| self.violation(id, by, present))),
         })
     }
 

@@ -38,7 +38,7 @@ pub(super) const BOUNDED: Property = Property::builder(text!("bounded-stale"))
     });
 
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     match settings.lifetime() {
         Some(_) => base_guarantee(assumptions),
         None => Guarantee::Never(
@@ -52,7 +52,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
 
 /// How long a version may be served after it is overwritten.
 pub(super) fn max_staleness(scenario: &Scenario) -> Option<Span> {
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let lifetime = settings.lifetime()?;
     Some(lifetime + settings.grace())
 }
@@ -70,10 +70,10 @@ impl Checker for BoundedStaleness {
         Box::new(self.clone())
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.served && self.max_staleness.is_some() && !self.changes.has_gaps,
-            breaks: Vec::new(),
+            checked: self.served && self.max_staleness.is_some() && !self.changes.has_gaps,
+            violations: Vec::new(),
         })
     }
 
@@ -111,7 +111,7 @@ impl Checker for BoundedStaleness {
         if replaced + max_staleness >= now {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .number("key", key)
             .text("ago", now.since(replaced).to_string());

@@ -31,7 +31,7 @@ pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
     .checker(|scenario| Box::new(Converges::new(scenario)));
 
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     match settings.lifetime() {
         Some(_) => base_guarantee(assumptions),
         None => Guarantee::Never(
@@ -53,7 +53,7 @@ struct Converges {
 
 impl Converges {
     fn new(scenario: &Scenario) -> Self {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         // Even without a TTL, an invalidation needs time to reach the edge cache.
         let propagation = scenario.p999_delay().times(4) + settings.fetch_timeout;
         let within = max_staleness(scenario).unwrap_or_default() + propagation;
@@ -72,14 +72,14 @@ impl Checker for Converges {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let over = change.quiet && change.down.is_empty();
+        let over = change.fault_free && change.down.is_empty();
         self.fault_free_since = over.then_some(change.now);
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.caught_up && !self.changes.has_gaps,
-            breaks: Vec::new(),
+            checked: self.caught_up && !self.changes.has_gaps,
+            violations: Vec::new(),
         })
     }
 
@@ -113,7 +113,7 @@ impl Checker for Converges {
         if replaced.max(over) + self.within >= context.now {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .number("key", key)
             .text("ago", context.now.since(replaced).to_string());

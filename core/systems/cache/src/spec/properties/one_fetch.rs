@@ -18,7 +18,7 @@ pub(super) const ONE_FETCH: Property = Property::builder(text!("one-fetch"))
     .source("Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1")
     .severity(3)
     .guarantee(|assumptions| {
-        match settings::read(&assumptions.settings, &assumptions.cast).coalesce {
+        match settings::read(&assumptions.settings, &assumptions.membership).coalesce {
             true => Guarantee::Promised,
             false => Guarantee::Never(
                 t!("Request coalescing is off: every cache miss causes its own origin fetch.")
@@ -55,7 +55,7 @@ impl Checker for OneFetch {
         let fetch = (context.node, key);
         match *stage {
             stages::FETCHING if self.0.contains(&fetch) => {
-                let fields = Fields::new(&context.cast)
+                let fields = Fields::new(&context.membership)
                     .node("who", context.node)
                     .number("key", key);
                 context.breaks.push(Witness {

@@ -58,14 +58,14 @@ impl Plot {
 
     /// The fields of a sentence about the monitor and one of its peers.
     fn fields<'a>(&self, world: &'a dyn World, peer: NodeId) -> Fields<'a> {
-        Fields::new(&world.scenario().cast)
+        Fields::new(&world.scenario().membership)
             .node("who", self.monitor)
             .node("node", peer)
     }
 
     /// Whether a heartbeat that was sent on the slow link arrives.
     fn is_late_heartbeat(&self, event: &Event) -> bool {
-        matches!(&event.what, EventKind::Delivered(beat)
+        matches!(&event.kind, EventKind::Delivered(beat)
             if (beat.from, beat.to) == (self.slow, self.monitor) && beat.sent >= self.slowed_at)
     }
 }
@@ -74,7 +74,7 @@ fn heartbeats(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let own = settings(&world.scenario().settings);
     let sentence = t!(
         "Each node sends the others a heartbeat every {beat}.",
-        beat = duration(own.beat)
+        beat = duration(own.heartbeat_interval)
     );
     (own.central_monitor().is_none()).then(|| Step::new(at, sentence))
 }

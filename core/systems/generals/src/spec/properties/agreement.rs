@@ -30,7 +30,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Err(why) => return why,
     };
     let (n, m) = (
-        u32::from(assumptions.cast.total()),
+        u32::from(assumptions.membership.total()),
         tolerated_by_rounds(&settings),
     );
     let why = match settings.algorithm {

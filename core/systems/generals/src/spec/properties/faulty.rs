@@ -46,7 +46,7 @@ impl AmongCorrect {
             return Box::new(inner);
         }
         let (settings, generals) = (
-            settings::read(&scenario.settings, &scenario.cast),
+            settings::read(&scenario.settings, &scenario.membership),
             scenario.total_nodes(),
         );
         let most = settings.algorithm.most_traitors(generals);
@@ -79,7 +79,7 @@ impl AmongCorrect {
         self.faulty = with_links.unwrap_or_else(|| self.failed.clone());
         self.inner.changed(&EnvironmentChange {
             now: self.last_change,
-            quiet: self.links.is_empty(),
+            fault_free: self.links.is_empty(),
             down: &self.faulty,
             work: Span::ZERO,
         });
@@ -169,8 +169,8 @@ impl Checker for AmongCorrect {
         }
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
-        self.inner.settle(context)
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+        self.inner.evaluate(context)
     }
 
     fn why_unchecked(&self) -> Option<String> {
@@ -198,7 +198,7 @@ pub(crate) fn count_faulty(world: &dyn World, assumptions: &mut FaultAssumptions
     let Some(all) = world.checker::<AmongCorrect>() else {
         return;
     };
-    assumptions.gone = (all.faulty.len() as u32).saturating_sub(assumptions.traitors);
+    assumptions.down = (all.faulty.len() as u32).saturating_sub(assumptions.byzantine);
     assumptions.disturbed &= world.begun_actions().iter().any(|begun| {
         let is_accounted_for = match begun.action.fault.family {
             Family::Node | Family::Byzantine | Family::Control => true,

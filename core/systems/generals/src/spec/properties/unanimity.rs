@@ -31,7 +31,7 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
             t!("This applies only to phase king, where every general has an initial value.").into(),
         );
     }
-    let n = u32::from(assumptions.cast.total());
+    let n = u32::from(assumptions.membership.total());
     phase_king_bound(&settings, n, traitors)
         .map(|it| super::counting_failed(assumptions, it))
         .or_else(|| untolerated_fault(assumptions))

@@ -29,7 +29,7 @@ pub(in super::super) const IC2: Property = Property::builder("IC2")
         AmongCorrect::check(
             scenario,
             Validity {
-                settings: settings::read(&scenario.settings, &scenario.cast).into(),
+                settings: settings::read(&scenario.settings, &scenario.membership).into(),
                 checked: false,
                 decided: false,
                 faulty: Vec::new(),
@@ -42,12 +42,12 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Ok(known) => known,
         Err(why) => return why,
     };
-    let n = u32::from(assumptions.cast.total());
+    let n = u32::from(assumptions.membership.total());
     let why = match settings.algorithm {
         Algorithm::Om => too_few_generals(n, tolerated_by_rounds(&settings), traitors),
         // A loyal commander's signature cannot be forged.
         Algorithm::Sm => None,
-        _ if settings.starts.is_some() => {
+        _ if settings.initial_attackers.is_some() => {
             let why = "There is no commander: each general starts with his own initial value.";
             Some(Guarantee::Never(t(why).into()))
         }
@@ -71,7 +71,7 @@ struct Validity {
 
 impl Validity {
     fn has_commander(&self) -> bool {
-        self.settings.algorithm.rounds_per_phase() == 1 || self.settings.starts.is_none()
+        self.settings.algorithm.rounds_per_phase() == 1 || self.settings.initial_attackers.is_none()
     }
 }
 
@@ -101,7 +101,7 @@ impl Checker for Validity {
             return;
         }
         let node = context.node;
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("commander", commander)
             .text("order", given.to_string())
             .node("who", node)
@@ -119,10 +119,10 @@ impl Checker for Validity {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.checked,
-            breaks: Vec::new(),
+            checked: self.checked,
+            violations: Vec::new(),
         })
     }
 

@@ -18,7 +18,7 @@ pub(super) const COUNTS: Property = Property::builder(text!("counts"))
     .guarantee(base_guarantee)
     .claims(&[ClaimFilter::Answered])
     .checker(|scenario| {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         Box::new(OutputChecker(Rc::new(settings)))
     });
 
@@ -51,7 +51,7 @@ impl Checker for OutputChecker {
             return;
         };
         if self.0.input(*op).digest() != *result {
-            let fields = Fields::new(&context.cast).node("who", context.node);
+            let fields = Fields::new(&context.membership).node("who", context.node);
             context.breaks.push(Witness {
                 at: context.now,
                 nodes: vec![context.node],
@@ -95,7 +95,7 @@ impl Checker for CommitOnceChecker {
         let before = self.committed.len();
         self.committed.get_or_insert_with((job, task), || ());
         if self.committed.len() == before {
-            let fields = Fields::new(&context.cast)
+            let fields = Fields::new(&context.membership)
                 .node("who", context.node)
                 .number("round", task);
             context.breaks.push(Witness {

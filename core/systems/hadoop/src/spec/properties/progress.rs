@@ -32,7 +32,7 @@ pub(super) const PROGRESS: Property = Property::builder(text!("progress"))
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let may_store_corruption = assumptions.settings.flag("unverified_writes")
         && assumptions.may_have(FaultEffect::Corruption);
-    match assumptions.left {
+    match assumptions.available {
         0 => Guarantee::NotNow(t!("No node is up.").into()),
         _ if may_store_corruption => Guarantee::NotNow(
             t!("Writes are not verified, so all replicas of a block may be corrupted.").into(),
@@ -44,9 +44,9 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 /// The time limit after faults end: as if one DataNode did all work and every timeout expired for
 /// each block and task.
 fn completion_bound(scenario: &Scenario) -> Option<Span> {
-    let settings = settings::read(&scenario.settings, &scenario.cast);
+    let settings = settings::read(&scenario.settings, &scenario.membership);
     let hop = scenario.p999_delay();
-    let datanodes = usize::from(scenario.cast.count(DATANODES));
+    let datanodes = usize::from(scenario.membership.count(DATANODES));
     let slowest = (0..datanodes).map(|index| settings.speed(index)).min()?;
     let on_slowest = |span: Span| Span(span.0.saturating_mul(1000) / u64::from(slowest.max(1)));
     let replicas = u64::from(settings.replication);
@@ -85,8 +85,8 @@ struct LivenessChecker {
 impl LivenessChecker {
     fn new(scenario: &Scenario) -> Self {
         Self {
-            membership: scenario.cast,
-            standby: settings::read(&scenario.settings, &scenario.cast).standby,
+            membership: scenario.membership,
+            standby: settings::read(&scenario.settings, &scenario.membership).standby,
             replicas: ReplicaChecker::new(scenario, true),
             bound: completion_bound(scenario).unwrap_or_default(),
             healthy_since: Some(Time::ZERO),
@@ -121,11 +121,12 @@ impl Checker for LivenessChecker {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         self.replicas.changed(change);
-        let healthy_since =
-            change.quiet && self.required_nodes_up(change.down) && self.replicas.none_missing();
+        let healthy_since = change.fault_free
+            && self.required_nodes_up(change.down)
+            && self.replicas.none_missing();
         self.healthy_since = healthy_since.then_some(change.now);
         self.down = change.down.to_vec();
-        self.faults_ended = change.quiet;
+        self.faults_ended = change.fault_free;
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
@@ -135,21 +136,21 @@ impl Checker for LivenessChecker {
         context.breaks.truncate(previous_len);
     }
 
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         let healthy_since = self.healthy_since.filter(|_| self.replicas.none_missing());
         if let Some(healthy_since) = healthy_since.filter(|_| self.overdue.is_empty()) {
-            let nodes = (0..).map(NodeId).zip(present.asked);
+            let nodes = (0..).map(NodeId).zip(present.request_counts);
             let nodes = nodes.filter(|(node, _)| !self.down.contains(node));
             let mut waits = false;
             let overdue = nodes.filter_map(|(node, &asked)| {
-                let requests = &present.chronicle.asked[node.index()][..asked as usize];
+                let requests = &present.event_log.requests[node.index()][..asked as usize];
                 let pending = requests
                     .iter()
-                    .find(|asked| asked.answered.is_none_or(|(at, _)| at > present.now))?;
-                let mut responses = requests.iter().filter_map(|asked| asked.answered);
+                    .find(|asked| asked.response.is_none_or(|(at, _)| at > present.now))?;
+                let mut responses = requests.iter().filter_map(|asked| asked.response);
                 waits |= !responses.any(|(at, _)| (healthy_since..=present.now).contains(&at));
                 let deadline = pending.at.max(healthy_since) + self.bound;
-                let fields = Fields::new(&present.cast)
+                let fields = Fields::new(&present.membership)
                     .node("who", node)
                     .text("op", pending.op.to_string());
                 (present.now > deadline).then(|| Witness {
@@ -168,8 +169,8 @@ impl Checker for LivenessChecker {
             self.waits = waits;
         }
         Some(Evaluation {
-            judged: healthy_since.is_some() && !self.waits || !self.overdue.is_empty(),
-            breaks: self.overdue.clone(),
+            checked: healthy_since.is_some() && !self.waits || !self.overdue.is_empty(),
+            violations: self.overdue.clone(),
         })
     }
 

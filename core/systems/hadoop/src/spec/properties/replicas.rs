@@ -46,10 +46,10 @@ pub(super) const READABLE: Property = Property::builder(text!("readable"))
 /// Guaranteed only while fewer nodes have failed than a block has replicas. A failed write pipeline
 /// can leave a block with a single replica [2].
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let replication = settings.replication;
-    let failed =
-        u32::from(assumptions.cast.servers()).saturating_sub(assumptions.left + assumptions.liars);
+    let failed = u32::from(assumptions.membership.servers())
+        .saturating_sub(assumptions.available + assumptions.active_byzantine);
     if failed >= replication {
         return Guarantee::NotNow(t!(
             "{gone:# node is down or has lost data|# nodes are down or have lost data}, and the \
@@ -58,8 +58,8 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
             copies = replication
         ));
     }
-    let writers = u64::from(assumptions.cast.clients()) + u64::from(settings.reduces);
-    let timely = assumptions.slowest.is_some_and(|hop| {
+    let writers = u64::from(assumptions.membership.clients()) + u64::from(settings.reduces);
+    let timely = assumptions.max_latency.is_some_and(|hop| {
         suffices(settings.ack, settings.store.times(writers), 2, hop)
             && suffices(settings.dead_after, settings.heartbeat, 1, hop)
     });
@@ -104,7 +104,7 @@ struct Holders {
 impl ReplicaChecker {
     pub(super) fn new(scenario: &Scenario, requires_live: bool) -> Self {
         Self {
-            membership: scenario.cast,
+            membership: scenario.membership,
             requires_live,
             down: Vec::new(),
             blocks: PersistentList::default(),
@@ -212,14 +212,14 @@ impl Checker for ReplicaChecker {
     }
 
     /// Availability is judged on the present state, because DataNodes can return.
-    fn settle(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
         // The newest block comes first: it is the one that a stalled job waits for.
         let missing = self.missing.iter().rev().filter(|_| self.requires_live);
         let breaks = missing.map(|block| self.witness(*block, present.now));
         let breaks = breaks.chain(self.lost_at_traitors.iter().cloned());
         Some(Evaluation {
-            judged: self.any_acknowledged,
-            breaks: breaks.take(MAX_WITNESSES).collect(),
+            checked: self.any_acknowledged,
+            violations: breaks.take(MAX_WITNESSES).collect(),
         })
     }
 

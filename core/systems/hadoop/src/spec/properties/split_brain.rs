@@ -51,7 +51,7 @@ impl Checker for SplitBrainChecker {
             *allocated_by.get_or_insert(allocator)
         });
         if first.0 != allocator.0 {
-            let fields = Fields::new(&context.cast)
+            let fields = Fields::new(&context.membership)
                 .node("who", first.0)
                 .node("node", allocator.0)
                 .number("slot", block_in(label));

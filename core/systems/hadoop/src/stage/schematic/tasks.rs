@@ -20,12 +20,12 @@ struct Record {
 
 impl Record {
     const fn is_reduce(&self) -> bool {
-        self.id.sort == 1
+        self.id.kind == 1
     }
 
     fn reads<'a>(&self, run: &'a Run<'_>) -> impl Iterator<Item = &'a Read> {
         let all = match run.node(self.node) {
-            Hadoop::Worker(node) => &node.reads[..],
+            Hadoop::DataNode(node) => &node.reads[..],
             _ => &[],
         };
         all.iter()
@@ -34,7 +34,7 @@ impl Record {
     }
 
     fn is_same_task(&self, other: &Self) -> bool {
-        (self.id.sort, self.id.number) == (other.id.sort, other.id.number)
+        (self.id.kind, self.id.number) == (other.id.kind, other.id.number)
     }
 }
 
@@ -83,13 +83,13 @@ pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&st
 
 fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
     let (history, mut all) = (run.world.history(), Vec::<Record>::new());
-    let issued = run.world.event_log().asked[op.client.index()][op.number as usize - 1].at;
+    let issued = run.world.event_log().requests[op.client.index()][op.number as usize - 1].at;
     for entry in &history[history.partition_point(|entry| entry.at < issued)..] {
         let find = |id| {
             all.iter()
                 .rposition(|record| (record.id, record.node) == (id, entry.node))
         };
-        match entry.deed {
+        match entry.annotation {
             Annotation::Began(id) if is_of(id, op) => {
                 if all.first().is_some_and(|first| first.id.job != id.job) {
                     all.clear();
@@ -125,7 +125,7 @@ fn state(run: &Run<'_>, record: &Record, all: &[Record]) -> TaskState {
         let is_repeated = all
             .iter()
             .any(|other| other.is_same_task(record) && other.id.attempt > record.id.attempt);
-        let has_output = matches!(run.node(record.node), Hadoop::Worker(node) if node.outputs.keys().any(|(_, map)| *map == record.id.number));
+        let has_output = matches!(run.node(record.node), Hadoop::DataNode(node) if node.outputs.keys().any(|(_, map)| *map == record.id.number));
         let has_fetched = |reduce| {
             all.iter().any(|other| {
                 other.is_reduce()
@@ -142,7 +142,7 @@ fn state(run: &Run<'_>, record: &Record, all: &[Record]) -> TaskState {
         };
     }
     match run.node(record.node) {
-        Hadoop::Worker(node) if is_up(run, record.node) => datanode::tasks(node)
+        Hadoop::DataNode(node) if is_up(run, record.node) => datanode::tasks(node)
             .find(|(attempt, _)| attempt.to_task() == record.id)
             .map_or(TaskState::Lost, |(_, steps)| {
                 TaskState::Running(f32::from(steps) / f32::from(TASK_STEPS))

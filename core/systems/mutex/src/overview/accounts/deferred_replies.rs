@@ -55,11 +55,11 @@ const STEPS: &[WrittenStep] = &[
 ];
 
 fn fields(moment: Moment<'_>) -> Fields<'_> {
-    Fields::new(&moment.world.scenario().cast).node("node", moment.event.node)
+    Fields::new(&moment.world.scenario().membership).node("node", moment.event.node)
 }
 
 fn reaches(event: &Event, wanted: u8) -> bool {
-    matches!(event.what, EventKind::Claimed(Claim::Reached { stage, .. }) if stage == wanted)
+    matches!(event.kind, EventKind::Claimed(Claim::Reached { stage, .. }) if stage == wanted)
 }
 
 fn entries(world: &dyn World) -> impl Iterator<Item = &Event> {
@@ -76,7 +76,7 @@ fn is_winning_request(event: &Event, world: &dyn World) -> bool {
 /// The sender of the request that a rule defers.
 fn requester(Moment { world, event, .. }: Moment<'_>) -> Option<NodeId> {
     let events = &world.event_log().events;
-    match &events.get(event_index(events, event.cause))?.what {
+    match &events.get(event_index(events, event.cause))?.kind {
         EventKind::Delivered(request) => Some(request.from),
         _ => None,
     }
@@ -94,7 +94,7 @@ fn handover(moment: Moment<'_>) -> Option<Step> {
             message,
             to: Recipients::One(to),
             ..
-        } = effect.what
+        } = effect.kind
         {
             step.messages.push(message);
             step.nodes.push(to);

@@ -291,12 +291,12 @@ impl<C: HistoryCheck> Checker for HistoryChecker<C> {
         }
     }
 
-    fn settle(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _context: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.has_checked
+            checked: self.has_checked
                 && self.why_undecided.is_none()
                 && self.check.lacks().is_none(),
-            breaks: Vec::new(),
+            violations: Vec::new(),
         })
     }
 

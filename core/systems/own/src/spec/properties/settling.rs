@@ -59,7 +59,7 @@ impl Settling {
     pub(super) fn changed(&mut self, change: &EnvironmentChange<'_>) {
         let down = change.down.iter().filter(|it| !self.is_traitor(**it));
         let down: Vec<NodeId> = down.copied().collect();
-        if !change.quiet || down.len() > self.max_down.saturating_sub(self.traitors.len()) {
+        if !change.fault_free || down.len() > self.max_down.saturating_sub(self.traitors.len()) {
             self.last_fault = Time::NEVER;
         } else if self.last_fault == Time::NEVER || self.down != down {
             self.last_fault = change.now;

@@ -39,7 +39,7 @@ fn is_within(world: &dyn World) -> bool {
 
 fn agreement(world: &dyn World) -> Option<&PropertyStatus> {
     let mut properties = world.properties().iter();
-    properties.find(|status| status.promise.name == AGREEMENT.name && status.judged)
+    properties.find(|status| status.promise.name == AGREEMENT.name && status.checked)
 }
 
 /// The point: the bound, and then these sentences.
@@ -102,7 +102,7 @@ fn stopped(world: &dyn World) -> Option<Step> {
     let is_stopped = count_of(world, SILENT.name) > 0
         && honest(world).len() < scenario.votes().quorum as usize
         && issued_requests(world).next().is_some()
-        && issued_requests(world).all(|request| request.answered.is_none());
+        && issued_requests(world).all(|request| request.response.is_none());
     let calls = sent(world, "view-change", &|_| true);
     let heard = |at| at + scenario.latency.sampled_mean();
     let at = calls.first().map_or(world.now(), |call| heard(call.at));

@@ -37,8 +37,10 @@ fn has_commit(world: &dyn World) -> bool {
 /// The only replica that prepares anything in the first view, and what it prepares.
 fn lone(world: &dyn World) -> Option<(NodeId, Label)> {
     let events = world.event_log().events.iter();
-    let mut prepared = events.filter_map(|event| match event.what {
-        EventKind::Because(rule, label) if rule.name == rules::PREPARED.name && label.view == 0 => {
+    let mut prepared = events.filter_map(|event| match event.kind {
+        EventKind::RuleApplied(rule, label)
+            if rule.name == rules::PREPARED.name && label.view == 0 =>
+        {
             Some((event.node, label))
         }
         _ => None,
@@ -73,7 +75,7 @@ fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "The primary proposes request {first} as number {slot}, but the network loses some of the votes."
     );
     let is_lost = |event: &Event| {
-        matches!(event.what, EventKind::Dropped(lost, _)
+        matches!(event.kind, EventKind::Dropped(lost, _)
             if messages[1].iter().any(|vote| vote.message == lost.message))
     };
     let is_true = world.event_log().events.iter().any(is_lost);
@@ -103,7 +105,7 @@ fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     });
     calls.retain(|call| call.at <= opened.at);
     let is_heard = world.event_log().events.iter().any(|event| {
-        matches!(event.what, EventKind::Delivered(call)
+        matches!(event.kind, EventKind::Delivered(call)
             if (call.from, call.to) == (node, opened.from)
                 && event.at <= opened.at
                 && calls.iter().any(|sent| sent.message == call.message))

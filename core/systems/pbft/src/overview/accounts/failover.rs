@@ -116,7 +116,7 @@ fn about_late(world: &dyn World) -> Option<Fields<'_>> {
 
 fn unanswered(moment: Moment<'_>) -> Option<Step> {
     let (world, event, at) = (moment.world, moment.event, moment.at);
-    let (op, EventKind::Dropped(lost, _)) = (late(world)?.op, &event.what) else {
+    let (op, EventKind::Dropped(lost, _)) = (late(world)?.op, &event.kind) else {
         return None;
     };
     let is_first = lost.sent == late(world)?.at && lost.from == op.client;
@@ -183,8 +183,8 @@ pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
     let template = text!(
         "The primary's crash only costs time: after the view change, {request} is answered in {time} instead of {usual}."
     );
-    let is_harmless = issued_requests(world).all(|request| request.answered.is_some());
-    let point = step(world, request.answered?.0, (template, &fields), &[]);
+    let is_harmless = issued_requests(world).all(|request| request.response.is_some());
+    let point = step(world, request.response?.0, (template, &fields), &[]);
     (is_cause && is_harmless).then_some(point)
 }
 
@@ -214,7 +214,7 @@ pub(super) fn voted_out(world: &dyn World) -> Option<Step> {
     let mut fields = about_late(world)?;
     let mut at = opened.at + world.scenario().latency.sampled_mean();
     // A request may also commit in the old view, while the replicas leave it.
-    if let Some((answered, _)) = request.answered.filter(|_| views > 0) {
+    if let Some((answered, _)) = request.response.filter(|_| views > 0) {
         let time = duration(answered.since(request.at));
         fields = fields.number("views", views).text("time", time);
         at = answered;

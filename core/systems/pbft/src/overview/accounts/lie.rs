@@ -111,7 +111,7 @@ fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 fn is_vote_heard(event: &Event, world: &dyn World) -> bool {
-    matches!(event.what, EventKind::Delivered(transit)
+    matches!(event.kind, EventKind::Delivered(transit)
         if world.kinds()[usize::from(transit.kind)].name == "prepare")
 }
 
@@ -151,7 +151,10 @@ fn quorum(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 fn is_complaint(event: &Event, world: &dyn World) -> bool {
-    matches!(event.what, EventKind::Claimed(Claim::GaveUp { .. })) && is_honest(world, event.node)
+    matches!(
+        event.kind,
+        EventKind::Claimed(Claim::RoundChangeRequested { .. })
+    ) && is_honest(world, event.node)
 }
 
 /// What comes of the first timeout: a view change, or else the deceived replicas catch up.
@@ -236,7 +239,7 @@ fn others(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     let answer = |op| {
         issued_requests(world)
             .find(|request| request.op == op)?
-            .answered
+            .response
     };
     let at = answer(first.op)?.0.max(answer(second.op)?.0);
     let goes_on = issued_requests(world).any(|request| request.end() > Some(at));

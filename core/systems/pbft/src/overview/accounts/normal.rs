@@ -92,7 +92,7 @@ pub(super) fn cost(world: &dyn World) -> Option<Step> {
     let mut end = None;
     for request in issued_requests(world) {
         requests += 1;
-        end = end.max(Some(request.answered?.0));
+        end = end.max(Some(request.response?.0));
     }
     // A read-only request goes to all replicas at once, and they agree on nothing.
     let is_read_only = world.scenario().settings.flag("read_only");
@@ -136,5 +136,5 @@ pub(super) fn asked_again(world: &dyn World) -> Option<Step> {
         "No replica is faulty, but the network is slow: a reply takes {time}, so the client times out and asks again.",
         time = duration(latency(late)?)
     );
-    is_needless.then_some(Step::new(late.answered?.0, sentence))
+    is_needless.then_some(Step::new(late.response?.0, sentence))
 }

@@ -34,7 +34,7 @@ pub(super) struct Sent {
 impl Sent {
     /// The message that an event sends, if it is of this kind.
     pub(super) fn by(event: &Event, name: &str) -> Option<Self> {
-        match event.what {
+        match event.kind {
             EventKind::Sent {
                 message,
                 kind,
@@ -109,13 +109,13 @@ pub(super) fn first_execution(world: &dyn World, op: Op) -> Option<&Executed> {
 
 /// How long the client has waited for its reply, if it got one.
 pub(super) fn latency(request: &RequestRecord) -> Option<Span> {
-    Some(request.answered?.0.since(request.at))
+    Some(request.response?.0.since(request.at))
 }
 
 /// How many views begin while a client waits for its reply. `None` if it gets none, or if the run
 /// has not kept the events that tell.
 pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option<u32> {
-    let wait = request.at..request.answered?.0;
+    let wait = request.at..request.response?.0;
     let mut opened = sent(world, "new-view", &|_| true);
     // A primary repeats its NEW-VIEW for a replica that has missed it.
     let mut newest = 0;
@@ -135,7 +135,7 @@ pub(super) fn without_faults(world: &dyn World, op: Op) -> Option<(Span, u32)> {
     for _ in 0..MAX_BASELINE_STEPS / 100 {
         calm.run_until(Time::NEVER, 100);
         let mut requests = issued_requests(&*calm);
-        if let Some(same) = requests.find(|same| same.op == op && same.answered.is_some()) {
+        if let Some(same) = requests.find(|same| same.op == op && same.response.is_some()) {
             return latency(same).zip(view_changes(&*calm, same));
         }
     }
@@ -156,7 +156,7 @@ pub(super) fn settled(world: &dyn World) -> Time {
     let mut in_flight = 0;
     for instant in events.chunk_by(|one, other| one.at == other.at) {
         for event in instant {
-            match &event.what {
+            match &event.kind {
                 EventKind::Sent { to, .. } => in_flight += to.copies().cast_signed(),
                 EventKind::Delivered(_) | EventKind::Dropped(..) => in_flight -= 1,
                 _ => {}
@@ -194,7 +194,7 @@ pub(super) fn request_of(world: &dyn World, label: Label) -> Option<Op> {
 pub(super) fn fields(world: &dyn World) -> Fields<'_> {
     let scenario = world.scenario();
     let timeout = spec::settings(&scenario.settings).view_timeout;
-    Fields::new(&scenario.cast)
+    Fields::new(&scenario.membership)
         .number("n", scenario.servers())
         .number("quorum", scenario.votes().quorum)
         .text("timeout", duration(timeout))
@@ -209,7 +209,7 @@ pub(super) fn step(
 ) -> Step {
     let rendered = say(template, fields);
     let mut step = Step::naming(at, rendered.clone());
-    step.sentence = rendered.counting(&world.scenario().cast, MAX_NAMED);
+    step.sentence = rendered.counting(&world.scenario().membership, MAX_NAMED);
     for sent in messages {
         step.messages.push(sent.message);
         if !step.nodes.contains(&sent.from) {

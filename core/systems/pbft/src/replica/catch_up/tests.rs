@@ -174,7 +174,7 @@ fn a_certified_snapshot_is_installed_and_clears_pending_requests() {
     let claims = |effect: &quorumscope_engine::model::protocol::Effect<_>| {
         matches!(
             effect,
-            quorumscope_engine::model::protocol::Effect::Claim(Claim::TookOver { .. })
+            quorumscope_engine::model::protocol::Effect::Claim(Claim::StateTransferred { .. })
         )
     };
     assert!(after.effects().iter().any(claims));

@@ -31,7 +31,7 @@ fn different_snapshots_have_different_digests() {
     let image = |sequence, state, number, result| Snapshot {
         sequence,
         state,
-        records: vec![LastReply { number, result }],
+        last_replies: vec![LastReply { number, result }],
     };
     let bits = || (0..64).map(|bit| 1u64 << bit);
     let images: Vec<Snapshot> = std::iter::once(image(0, 5, 0, 0))
@@ -57,7 +57,7 @@ fn the_digest_depends_on_the_order_of_last_replies() {
     let image = |records: [LastReply; 2]| Snapshot {
         sequence: 2,
         state: 5,
-        records: records.to_vec(),
+        last_replies: records.to_vec(),
     };
     assert_ne!(image([early, late]).digest(), image([late, early]).digest());
 }

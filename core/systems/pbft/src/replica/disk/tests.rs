@@ -76,7 +76,7 @@ fn pending_requests_and_received_view_changes_are_volatile() {
     let held = again.facts.iter().find(|f| f.0 == "VIEW-CHANGEs received");
     assert_eq!(held.map(|fact| fact.1.as_str()), Some("3 → view 1"));
     let stale = details(&rebooted(&backup, DiskState::AllBut(1)));
-    assert_eq!(stale.sketch.round, 0);
+    assert_eq!(stale.summary.round, 0);
     assert!(stale.facts.iter().all(|f| f.0 != "VIEW-CHANGEs received"));
 }
 

@@ -322,7 +322,7 @@ fn new_view_stops_the_view_change_timers() {
         receive_view_change(&mut backup, &changed(by, 1));
     }
     let after = receive_new_view(&mut backup, &view_one());
-    assert!(after.stops(Timer::View) && after.stops(Timer::Repeat));
+    assert!(after.stops(Timer::View) && after.stops(Timer::Retransmit));
 }
 
 #[test]

@@ -141,11 +141,14 @@ fn the_new_primary_answers_a_view_change_that_is_repeated_and_not_a_late_one() {
 fn retransmission_requests_state_if_a_request_is_pending() {
     let mut backup = replica(3);
     expire(&mut backup, Timer::View);
-    assert_eq!(expire(&mut backup, Timer::Repeat).kinds(), ["view-change"]);
+    assert_eq!(
+        expire(&mut backup, Timer::Retransmit).kinds(),
+        ["view-change"]
+    );
     receive(&mut backup, 4, &Msg::Request(op(1)));
-    let asks = expire(&mut backup, Timer::Repeat);
+    let asks = expire(&mut backup, Timer::Retransmit);
     assert_eq!(asks.kinds(), ["view-change", "state-request"]);
-    assert!(asks.sets(Timer::Repeat).is_some());
+    assert!(asks.sets(Timer::Retransmit).is_some());
 }
 
 /// With a quorum size of 1, one VIEW-CHANGE is a quorum, but fewer than the f + 1 needed to join.
@@ -223,7 +226,7 @@ fn the_timeout_doubles_until_execution_or_state_transfer() {
 #[test]
 fn retransmissions_back_off_once_a_quorum_is_heard() {
     let repeats = |backup: &mut Replica| -> Vec<u32> {
-        let sends = |_: &u32| expire(backup, Timer::Repeat).kinds() == ["view-change"];
+        let sends = |_: &u32| expire(backup, Timer::Retransmit).kinds() == ["view-change"];
         (1..=8).filter(sends).collect()
     };
     let mut backup = replica(3);

@@ -15,7 +15,7 @@ pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour::new("false-view-chang
     };
     ByzantinePlan {
         rules: scope.args.number("ahead").map(far).into_iter().collect(),
-        provoke: scope.args.span("every_ms").or(Some(Span::from_ms(500))),
+        disruption_period: scope.args.span("every_ms").or(Some(Span::from_ms(500))),
         ..ByzantinePlan::default()
     }
 })

@@ -7,13 +7,13 @@ use quorumscope_engine::network::ByzantinePlan;
 pub(super) const IGNORED_CLIENT: Behaviour =
     Behaviour::new("ignored-client", |scope| ByzantinePlan {
         ignores: (scope.args.node("client"))
-            .or_else(|| scope.cast.matching(NodeFilter::Asking).next()),
+            .or_else(|| scope.membership.matching(NodeFilter::Requesting).next()),
         ..ByzantinePlan::default()
     })
     .title("Censor a client")
     .description("Ignores one client and serves the others.")
     .parameters(&[
-        Parameter::new("client", ParameterType::Node(NodeFilter::Asking))
+        Parameter::new("client", ParameterType::Node(NodeFilter::Requesting))
             .description("The client that it ignores. Default: the first.")
             .default_value(DefaultValue::Nothing),
     ]);

@@ -8,7 +8,7 @@ use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope| {
     let to = match scope.args.nodes("to") {
         [] => scope
-            .cast
+            .membership
             .matching(NodeFilter::Serving)
             .skip(1)
             .step_by(2)
@@ -23,7 +23,7 @@ pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope
             per_mille: scope.args.number("per_mille").unwrap_or(1000) as u32,
             act: ByzantineAct::Lie("other-request"),
         }],
-        spreads: true,
+        broadcasts: true,
         ..ByzantinePlan::default()
     }
 })
@@ -32,7 +32,7 @@ pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope
     "Sends two different requests with the same timestamp: one to some replicas, the other to \
      the rest.",
 )
-.nodes(NodeFilter::Asking)
+.nodes(NodeFilter::Requesting)
 .parameters(&[
     Parameter::new("to", ParameterType::Nodes)
         .description("Who gets the other request. Default: every second replica.")

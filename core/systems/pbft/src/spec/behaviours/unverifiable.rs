@@ -9,7 +9,7 @@ use quorumscope_engine::network::ByzantineAct;
 pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour::new("unverifiable", |scope| {
     let named = scope.args.nodes("unverified_by").iter();
     let mask = match named.fold(0, |mask, node| mask | 1 << node.0) {
-        0 => half_mask(scope.cast.servers().into()),
+        0 => half_mask(scope.membership.servers().into()),
         some => some,
     };
     rule(scope, ByzantineAct::LieWith("unverifiable", mask))
@@ -19,7 +19,7 @@ pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour::new("unverifiable
     "Authenticates its requests so that only some replicas can verify them; the others reject \
      them. MAC authenticators allow this attack (Clement et al., NSDI 2009).",
 )
-.nodes(NodeFilter::Asking)
+.nodes(NodeFilter::Requesting)
 .parameters(&[
     Parameter::new("unverified_by", ParameterType::Nodes)
         .description(

@@ -17,7 +17,7 @@ pub(super) const READS: Property = Property::builder(text!("reads"))
     .severity(7)
     .guarantee(given)
     .claims(&[
-        ClaimFilter::Asked,
+        ClaimFilter::Requested,
         ClaimFilter::Applied,
         ClaimFilter::Answered,
     ])
@@ -88,7 +88,7 @@ impl Checker for Reads {
         Box::new(self.clone())
     }
 
-    fn asked(&mut self, op: Op, _: Time) {
+    fn on_request(&mut self, op: Op, _: Time) {
         if op.read {
             self.open.push(PendingRead {
                 op,
@@ -98,7 +98,7 @@ impl Checker for Reads {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         // The claim that places such a read marks the property as checked again.
         self.has_unplaced_read().then(Evaluation::default)
     }
@@ -160,9 +160,12 @@ impl Reads {
             if before.result != result {
                 self.deferred_checks.push((read, observed, before));
             } else if observed < place {
-                context
-                    .breaks
-                    .push(stale(read, before, (place, context.now), &context.cast));
+                context.breaks.push(stale(
+                    read,
+                    before,
+                    (place, context.now),
+                    &context.membership,
+                ));
             }
         }
     }
@@ -173,9 +176,12 @@ impl Reads {
         let open = open.map(|index| self.open.remove(index));
         if let (Some(open), Some(observed)) = (open, place) {
             if let Some((place, before)) = open.floor.filter(|(place, _)| observed < *place) {
-                context
-                    .breaks
-                    .push(stale(response, before, (place, context.now), &context.cast));
+                context.breaks.push(stale(
+                    response,
+                    before,
+                    (place, context.now),
+                    &context.membership,
+                ));
             }
             let later = open
                 .unordered

@@ -14,14 +14,14 @@ pub(super) const UNMOVED: Property = Property::builder(text!("unmoved"))
     .source("Castro & Liskov, OSDI 1999, section 4.5.2")
     .severity(4)
     .guarantee(given)
-    .claims(&[ClaimFilter::GaveUp, ClaimFilter::Entered])
+    .claims(&[ClaimFilter::RoundChangeRequested, ClaimFilter::Entered])
     .checker(|_| Box::new(NoForcedViewChange::default()));
 
 /// Whether the property is guaranteed. Joining a view change takes f + 1 VIEW-CHANGEs, and starting
 /// the new view takes a quorum; each set must include an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let enough = assumptions.quorums.weak().min(assumptions.quorums.quorum);
-    if assumptions.liars < enough {
+    if assumptions.active_byzantine < enough {
         return Guarantee::Promised;
     }
     Guarantee::NotNow(t!(
@@ -48,12 +48,16 @@ impl Checker for NoForcedViewChange {
 
     fn overheard(&mut self, traitor: AuthenticatedSender, event: ByzantineEvent<'_>) {
         match event {
-            ByzantineEvent::Claim(&Claim::GaveUp { round, alone: true }, _)
-                if !self.provokers.contains(traitor.sender()) =>
-            {
+            ByzantineEvent::Claim(
+                &Claim::RoundChangeRequested {
+                    round,
+                    timed_out: true,
+                },
+                _,
+            ) if !self.provokers.contains(traitor.sender()) => {
                 self.justified_view = self.justified_view.max(round);
             }
-            ByzantineEvent::Claim(Claim::GaveUp { .. }, _) => {
+            ByzantineEvent::Claim(Claim::RoundChangeRequested { .. }, _) => {
                 self.is_tested |= self.provokers.contains(traitor.sender());
             }
             ByzantineEvent::EarlyTimer | ByzantineEvent::Equivocation => {
@@ -66,8 +70,8 @@ impl Checker for NoForcedViewChange {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         self.is_tested = true;
         let round = match *claim {
-            Claim::GaveUp { round, alone } => {
-                if alone {
+            Claim::RoundChangeRequested { round, timed_out } => {
+                if timed_out {
                     self.justified_view = self.justified_view.max(round);
                 }
                 round
@@ -79,7 +83,7 @@ impl Checker for NoForcedViewChange {
             return;
         }
         let node = context.node;
-        let fields = Fields::new(&context.cast).node("who", node);
+        let fields = Fields::new(&context.membership).node("who", node);
         let fields = fields.number("round", round);
         context.breaks.push(Witness {
             at: context.now,
@@ -96,10 +100,10 @@ impl Checker for NoForcedViewChange {
         self.justified_view = round;
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.is_tested,
-            breaks: Vec::new(),
+            checked: self.is_tested,
+            violations: Vec::new(),
         })
     }
 }

@@ -15,8 +15,8 @@ pub(super) const COMPLETENESS: Property = Property::builder(text!("leader-comple
     .guarantee(safety_guarantee)
     .claims(&[
         ClaimFilter::Reached,
-        ClaimFilter::Erased,
-        ClaimFilter::TookOver,
+        ClaimFilter::Truncated,
+        ClaimFilter::StateTransferred,
         ClaimFilter::Applied,
         ClaimFilter::Entered,
     ])
@@ -53,8 +53,8 @@ impl Checker for Completeness {
             Claim::Reached { label, .. } => {
                 let _ = self.logs.append(node, *label);
             }
-            Claim::Erased { label } => self.logs.truncate(node, label.sequence),
-            Claim::TookOver { label } => self.logs.install_snapshot(node, *label),
+            Claim::Truncated { label } => self.logs.truncate(node, label.sequence),
+            Claim::StateTransferred { label } => self.logs.install_snapshot(node, *label),
             Claim::Entered { round, leader } => {
                 if let Some(term) = self.terms.get_mut(node.index()) {
                     *term = *round;
@@ -115,7 +115,7 @@ impl Completeness {
         if self.logs.upto(log, label.sequence) == committed {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", node)
             .number("round", term)
             .number("slot", label.sequence)

@@ -16,8 +16,8 @@ pub(super) const APPENDS_ONLY: Property = Property::builder(text!("leader-append
     .guarantee(always_guaranteed)
     .claims(&[
         ClaimFilter::Entered,
-        ClaimFilter::GaveUp,
-        ClaimFilter::Erased,
+        ClaimFilter::RoundChangeRequested,
+        ClaimFilter::Truncated,
     ])
     .checker(|scenario| Box::new(LeaderAppendOnly(vec![false; scenario.servers().into()])));
 
@@ -49,8 +49,8 @@ impl Checker for LeaderAppendOnly {
         };
         match claim {
             Claim::Entered { leader, .. } => *leads = *leader == Some(node),
-            Claim::GaveUp { .. } => *leads = false,
-            Claim::Erased { label } if *leads => {
+            Claim::RoundChangeRequested { .. } => *leads = false,
+            Claim::Truncated { label } if *leads => {
                 report_violation(
                     "{who} deletes entries from index {slot} on while it is leader",
                     *label,
@@ -63,7 +63,7 @@ impl Checker for LeaderAppendOnly {
 }
 
 fn report_violation(template: &'static str, label: Label, context: &mut CheckContext<'_>) {
-    let fields = Fields::new(&context.cast)
+    let fields = Fields::new(&context.membership)
         .node("who", context.node)
         .number("slot", label.sequence);
     context.breaks.push(Witness {
@@ -85,7 +85,7 @@ pub(super) const COMMITTED_STAYS: Property = Property::builder(text!("committed-
     })
     // `Applied` makes the property count as checked from the first commit, even if no entry is ever
     // deleted.
-    .claims(&[ClaimFilter::Applied, ClaimFilter::Erased])
+    .claims(&[ClaimFilter::Applied, ClaimFilter::Truncated])
     .checker(|_| Box::new(DurableCommits));
 
 /// Checks that no committed entry is deleted. It needs no state, because the event log has the
@@ -99,10 +99,10 @@ impl Checker for DurableCommits {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Claim::Erased { label } = claim else {
+        let Claim::Truncated { label } = claim else {
             return;
         };
-        let decided = context.chronicle.decided.get(&label.sequence);
+        let decided = context.event_log.decided.get(&label.sequence);
         let same =
             decided.is_some_and(|first| first.digest == label.digest && first.at <= context.now);
         if same {

@@ -49,7 +49,7 @@ fn report_violation(
     (round, first, second): (u32, NodeId, NodeId),
     context: &mut CheckContext<'_>,
 ) {
-    let fields = Fields::new(&context.cast)
+    let fields = Fields::new(&context.membership)
         .node("who", context.node)
         .node("first", first)
         .node("second", second)
@@ -70,7 +70,7 @@ pub(super) const ONE_VOTE: Property = Property::builder(text!("one-vote"))
     .guarantee(if_state_persists)
     .claims(&[ClaimFilter::Voted])
     .checker(|scenario| {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let mut votes = PersistentMap::default();
         for node in (0..scenario.servers()).map(NodeId) {
             if let Some(vote) = settings.vote_of(node) {
@@ -115,10 +115,10 @@ pub(super) const MONOTONIC_TERMS: Property = Property::builder(text!("terms-rise
     .claims(&[
         ClaimFilter::Voted,
         ClaimFilter::Entered,
-        ClaimFilter::GaveUp,
+        ClaimFilter::RoundChangeRequested,
     ])
     .checker(|scenario| {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let terms = (0..scenario.servers()).map(|node| settings.term_of(NodeId(node)));
         Box::new(MonotonicTerms(terms.collect()))
     });
@@ -135,7 +135,7 @@ impl Checker for MonotonicTerms {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let (Claim::Voted { round, .. }
         | Claim::Entered { round, .. }
-        | Claim::GaveUp { round, .. }) = claim
+        | Claim::RoundChangeRequested { round, .. }) = claim
         else {
             return;
         };

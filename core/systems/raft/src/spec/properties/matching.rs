@@ -17,8 +17,8 @@ pub(super) const MATCHING: Property = Property::builder(text!("log-matching"))
     .guarantee(safety_guarantee)
     .claims(&[
         ClaimFilter::Reached,
-        ClaimFilter::Erased,
-        ClaimFilter::TookOver,
+        ClaimFilter::Truncated,
+        ClaimFilter::StateTransferred,
     ])
     .checker(|scenario| Box::new(Matching(Histories::new(scenario.servers()))));
 
@@ -33,8 +33,8 @@ impl Checker for Matching {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match claim {
             Claim::Reached { label, .. } => self.written(*label, context),
-            Claim::Erased { label } => self.0.truncate(context.node, label.sequence),
-            Claim::TookOver { label } => self.0.install_snapshot(context.node, *label),
+            Claim::Truncated { label } => self.0.truncate(context.node, label.sequence),
+            Claim::StateTransferred { label } => self.0.install_snapshot(context.node, *label),
             _ => {}
         }
     }
@@ -48,7 +48,7 @@ impl Matching {
         if conflict.is_none() && !term_decreases {
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", context.node)
             .number("slot", label.sequence)
             .number("round", label.view)

@@ -72,7 +72,7 @@ pub(super) const ONE_USER: &[WrittenStep] = &[
 pub(super) const OUTAGE: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Start, |Moment { world, at, .. }| {
         let begins = world.scenario().script.first()?.at;
-        let mut answers = issued_requests(world).filter_map(|request| request.answered);
+        let mut answers = issued_requests(world).filter_map(|request| request.response);
         let sentence = t!("While the network works, requests get their responses.");
         (answers.any(|(end, _)| end < begins) && failed_by(world, begins) == 0)
             .then(|| Step::new(at, sentence))
@@ -96,25 +96,25 @@ pub(super) const TWO_SERVERS: &[WrittenStep] = &[
 
 fn is_by_name(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    settings(&scenario.settings, &scenario.cast).by_name
+    settings(&scenario.settings, &scenario.membership).by_name
 }
 
 fn is_response(event: &Event, _: &dyn World) -> bool {
-    matches!(event.what, EventKind::Claimed(Claim::Answered { .. }))
+    matches!(event.kind, EventKind::Claimed(Claim::Answered { .. }))
 }
 
 fn is_failure(event: &Event, _: &dyn World) -> bool {
-    matches!(event.what, EventKind::Claimed(Claim::Failed { .. }))
+    matches!(event.kind, EventKind::Claimed(Claim::Failed { .. }))
 }
 
 /// The first crash of the server with this index, and how long it lasts.
 fn first_outage(world: &dyn World, index: usize) -> Option<Step> {
-    let server = NodeId(world.scenario().cast.nodes_of(SERVERS).nth(index)?);
-    let first = |deed: Annotation| {
+    let server = NodeId(world.scenario().membership.nodes_of(SERVERS).nth(index)?);
+    let first = |annotation: Annotation| {
         let mut history = world.history().iter();
         Some(
             history
-                .find(|past| past.node == server && past.deed == deed)?
+                .find(|past| past.node == server && past.annotation == annotation)?
                 .at,
         )
     };

@@ -83,7 +83,7 @@ pub(super) const DEMO: Demo = Demo {
         first_request(40),
         WrittenStep::at(Trigger::EndOfRequest, |Moment { world, .. }| {
             let scenario = world.scenario();
-            let text = match (wear(scenario), scenario.cast.count(SERVERS)) {
+            let text = match (wear(scenario), scenario.membership.count(SERVERS)) {
                 (None, _) => t!("Each request goes to a server."),
                 (_, 1) => t!("The server crashes at random. While it is down, requests fail."),
                 _ => t!("Servers crash at random. Requests go to those that are up."),
@@ -108,7 +108,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
         answered,
         ..
     } = Requests::of(world);
-    let servers = world.scenario().cast.nodes_of(SERVERS);
+    let servers = world.scenario().membership.nodes_of(SERVERS);
     let n = servers.len();
     let crashes: u64 = servers
         .map(|node| u64::from(world.node_status(NodeId(node)).crashes))
@@ -139,7 +139,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
 
 /// Whether all servers were ever down together. Such a time begins with the crash of one.
 fn were_all_down(world: &dyn World) -> bool {
-    let servers = world.scenario().cast.nodes_of(SERVERS);
+    let servers = world.scenario().membership.nodes_of(SERVERS);
     let each = Vec::from_iter(servers.map(|node| outages(world, NodeId(node))));
     each.iter().flatten().any(|(crash, _)| {
         (each.iter()).all(|own| own.iter().any(|(from, to)| (from..to).contains(&crash)))

@@ -34,7 +34,7 @@ pub(super) const DEMO: Demo = Demo {
         Slider::latency([&FAILED, &LATENCY_MEAN]),
     ],
     is_premise: |scenario, action| {
-        let first_provider = scenario.cast.nodes_of(PROVIDERS).next().map(NodeId);
+        let first_provider = scenario.membership.nodes_of(PROVIDERS).next().map(NodeId);
         action.fault.name == names::CRASH && action.args.node("node") == first_provider
     },
     experiments: &[
@@ -60,7 +60,7 @@ pub(super) const DEMO: Demo = Demo {
             WrittenStep::at(Trigger::Loss("call"), |Moment { world, .. }| {
                 let scenario = world.scenario();
                 let text = match (
-                    scenario.cast.count(PROVIDERS),
+                    scenario.membership.count(PROVIDERS),
                     scenario.settings.flag("fallback"),
                 ) {
                     (2.., _) => t!("When a call times out, the server tries the other provider."),
@@ -75,7 +75,7 @@ pub(super) const DEMO: Demo = Demo {
 };
 
 fn are_providers_down(world: &dyn World) -> bool {
-    let mut providers = world.scenario().cast.nodes_of(PROVIDERS);
+    let mut providers = world.scenario().membership.nodes_of(PROVIDERS);
     providers.all(|node| !world.node_status(NodeId(node)).up)
 }
 
@@ -104,7 +104,7 @@ fn conclusion(world: &dyn World) -> Option<String> {
     } else if failed > degraded && are_providers_down(world) {
         Some(t!(
             "Every request needs a provider, so {n:its crash|the crash of all} is your outage: {failed} of {asked} requests {failed:fails|fail}",
-            n = world.scenario().cast.count(PROVIDERS),
+            n = world.scenario().membership.count(PROVIDERS),
             failed = failed - degraded,
             asked
         ))

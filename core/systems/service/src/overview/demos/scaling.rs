@@ -44,7 +44,7 @@ pub(super) const DEMO: Demo = Demo {
 
 const CORES: Metric = Metric::new("cores", Unit::Count, |world| {
     let scenario = world.scenario();
-    Some(scenario.settings.number("cores")? as f64 * f64::from(scenario.cast.count(SERVERS)))
+    Some(scenario.settings.number("cores")? as f64 * f64::from(scenario.membership.count(SERVERS)))
 })
 .title("Cores to pay for")
 .description("");
@@ -53,7 +53,7 @@ fn load_and_capacity(Moment { world, at, .. }: Moment<'_>) -> Option<String> {
     let scenario = world.scenario();
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
     let n = match faults.any(|fault| fault.at <= at) {
-        false => scenario.cast.count(SERVERS),
+        false => scenario.membership.count(SERVERS),
         // The run tells only which servers are healthy at its present.
         true if at == world.now() => Struck::of(world).healthy(SERVERS),
         true => return None,
@@ -124,7 +124,7 @@ pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
         rate,
         capacity,
         needed,
-    } = Load::of(scenario, scenario.cast.count(SERVERS)).filter(|_| is_demo)?;
+    } = Load::of(scenario, scenario.membership.count(SERVERS)).filter(|_| is_demo)?;
     Some(Bound {
         setting: "servers",
         threshold: u32::try_from(needed - 1).ok(),
@@ -218,7 +218,7 @@ fn with_fewer_servers(world: &dyn World, n: u16, is_overloaded: bool) -> Option<
     let (scenario, Requests { asked, failed, .. }) = (world.scenario(), Requests::of(world));
     let cores = scenario.settings.number("cores")?.unsigned_abs();
     match (n, failed) {
-        (0, 1..) if cores > 1 && scenario.cast.count(SERVERS) == 1 => Some(t!(
+        (0, 1..) if cores > 1 && scenario.membership.count(SERVERS) == 1 => Some(t!(
             "All {cores} cores were in one server: {failed} of {asked} requests {failed:fails|fail}",
             cores,
             failed,

@@ -21,7 +21,7 @@ pub(super) const CONSERVATION: Property = Property::builder(text!("conservation"
     .severity(9)
     .guarantee(always)
     .claims(&[
-        ClaimFilter::Asked,
+        ClaimFilter::Requested,
         ClaimFilter::Answered,
         ClaimFilter::Failed,
     ])
@@ -95,7 +95,7 @@ impl Checker for Conservation {
         Box::new(self.clone())
     }
 
-    fn asked(&mut self, _: Op, now: Time) {
+    fn on_request(&mut self, _: Op, now: Time) {
         self.advance(now);
         self.issued += 1;
         self.arrival_sum += u128::from(now.0);
@@ -118,16 +118,16 @@ impl Checker for Conservation {
             }
             _ => return,
         };
-        let requests = &context.chronicle.asked[op.client.index()];
+        let requests = &context.event_log.requests[op.client.index()];
         let request = requests.get((op.number as usize).wrapping_sub(1));
         let at = request.map_or(context.now, |request| request.at);
         self.residence_sum += u128::from(context.now.since(at).0);
         self.arrival_sum = self.arrival_sum.saturating_sub(u128::from(at.0));
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let nodes = (0..).map(NodeId).zip(context.waiting);
-        let clients = nodes.filter(|(node, _)| context.cast.is_client(*node));
+        let clients = nodes.filter(|(node, _)| context.membership.is_client(*node));
         let outstanding = clients.map(|(_, waiting)| u64::from(*waiting)).sum();
         let discrepancy = self.discrepancy(outstanding, context.now);
         let witness = discrepancy.map(|description| Witness {
@@ -138,8 +138,8 @@ impl Checker for Conservation {
             says: description,
         });
         Some(Evaluation {
-            judged: self.issued > 0,
-            breaks: witness.into_iter().collect(),
+            checked: self.issued > 0,
+            violations: witness.into_iter().collect(),
         })
     }
 }

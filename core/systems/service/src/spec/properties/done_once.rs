@@ -24,9 +24,9 @@ pub(super) const DONE_ONCE: Property = Property::builder(text!("done-once"))
     .checker(|scenario| Box::new(DoneOnce::new(scenario)));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     let retries = settings.attempts > 1 && settings.budget != Some(0);
-    let servers = assumptions.cast.nodes_of(SERVERS);
+    let servers = assumptions.membership.nodes_of(SERVERS);
     let why = if retries && let Some(storage) = settings.duplicate_table {
         let crashed = assumptions.may_have_crashed(|node| servers.contains(&node.0));
         if !settings.by_name && servers.len() > 1 {
@@ -58,11 +58,11 @@ struct DoneOnce {
 
 impl DoneOnce {
     fn new(scenario: &Scenario) -> Self {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let fans_out = settings.policy == Policy::FanOut && !settings.by_name;
         Self {
             parts: match fans_out {
-                true => scenario.cast.count(SERVERS).into(),
+                true => scenario.membership.count(SERVERS).into(),
                 false => 1,
             },
             done: vec![SequenceSet::default(); scenario.total_nodes().into()],
@@ -105,7 +105,7 @@ impl Checker for DoneOnce {
         if !self.is_duplicate(*op, context.node) {
             return;
         }
-        let fields = Fields::new(&context.cast).node("who", context.node);
+        let fields = Fields::new(&context.membership).node("who", context.node);
         let fields = fields.text("op", op.to_string());
         context.breaks.push(Witness {
             at: context.now,

@@ -38,7 +38,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let (args, workload, membership) = (
         &assumptions.settings,
         &assumptions.workload,
-        &assumptions.cast,
+        &assumptions.membership,
     );
     let servers = membership.count(SERVERS);
     let reduced = Load::with_servers(args, workload, membership, servers.saturating_sub(1));
@@ -87,7 +87,7 @@ fn never(why: &str) -> Guarantee {
 
 /// The guarantee if every role has several machines. `reduced` has one server fewer.
 fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarantee {
-    let (settings, membership) = (&reduced.settings, &assumptions.cast);
+    let (settings, membership) = (&reduced.settings, &assumptions.membership);
     let servers = membership.count(SERVERS);
     if !reduced.uses_balancer() && membership.clients() < 2 {
         return never("No two clients use different servers.");
@@ -110,7 +110,7 @@ fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarant
     if !reduced.is_light() {
         return never("With one machine fewer, utilization would exceed 80 %.");
     }
-    if !reduced.meets_timeouts(assumptions.slowest.unwrap_or_default()) {
+    if !reduced.meets_timeouts(assumptions.max_latency.unwrap_or_default()) {
         return never(TOO_SLOW);
     }
     reduced
@@ -150,11 +150,12 @@ struct SinglePoint {
 
 impl SinglePoint {
     fn new(scenario: &Scenario) -> Self {
-        let (args, workload, membership) = (&scenario.settings, &scenario.workload, &scenario.cast);
+        let (args, workload, membership) =
+            (&scenario.settings, &scenario.workload, &scenario.membership);
         let servers = membership.count(SERVERS).saturating_sub(1).max(1);
         let load = Load::with_servers(args, workload, membership, servers);
         let interval = load.settings.probe.unwrap_or_default();
-        let clients = usize::from(scenario.cast.clients());
+        let clients = usize::from(scenario.membership.clients());
         let only_machine = |(role, _)| NodeId(membership.nodes_of(role).start);
         Self {
             sole_crash: None,
@@ -188,7 +189,7 @@ impl Checker for SinglePoint {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         let sole_crash = match change.down {
-            [one] if change.quiet => Some(*one),
+            [one] if change.fault_free => Some(*one),
             _ => None,
         };
         let known = self
@@ -205,14 +206,14 @@ impl Checker for SinglePoint {
         self.is_over = status.is_over;
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         let outage = self
             .outage
             .clone()
             .filter(|_| self.is_over && !self.has_violation);
         Some(Evaluation {
-            judged: self.survived || outage.is_some(),
-            breaks: Vec::from_iter(outage),
+            checked: self.survived || outage.is_some(),
+            violations: Vec::from_iter(outage),
         })
     }
 
@@ -242,13 +243,13 @@ impl Checker for SinglePoint {
             self.has_failed |= is_failure;
             return;
         };
-        let issued = &context.chronicle.asked[op.client.index()];
+        let issued = &context.event_log.requests[op.client.index()];
         let issued = issued.get(op.number as usize - 1).map(|issued| issued.at);
         if !is_failure {
             self.survived |= self.meets_timeouts && issued.is_some_and(|at| at >= since);
             return self.reset();
         }
-        let index = usize::from(op.client.0 - context.cast.servers());
+        let index = usize::from(op.client.0 - context.membership.servers());
         let deadline = since + self.detection_time + self.retry_window;
         match (self.gave_up[index], issued) {
             (None, Some(at)) if at > deadline => self.gave_up[index] = Some(context.now),
@@ -270,7 +271,7 @@ impl Checker for SinglePoint {
 }
 
 fn witness((node, since): (NodeId, Time), op: Op, context: &CheckContext<'_>) -> Witness {
-    let fields = Fields::new(&context.cast).node("node", node);
+    let fields = Fields::new(&context.membership).node("node", node);
     let fields = fields.text("since", duration(since.since(Time::ZERO)));
     Witness {
         at: context.now,

@@ -37,7 +37,7 @@ impl Checker for Once {
         if self.completed[op.client.index()].insert(op.number) {
             return;
         }
-        let fields = Fields::new(&context.cast).node("who", op.client);
+        let fields = Fields::new(&context.membership).node("who", op.client);
         let fields = fields.text("op", op.to_string());
         context.breaks.push(Witness {
             at: context.now,

@@ -33,9 +33,9 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let load = Load::new(
         &assumptions.settings,
         &assumptions.workload,
-        &assumptions.cast,
+        &assumptions.membership,
     );
-    let inapplicable = why_inapplicable(&load, assumptions.slowest.unwrap_or_default());
+    let inapplicable = why_inapplicable(&load, assumptions.max_latency.unwrap_or_default());
     let unpredictable = || {
         let why = "The load is random and exceeds 80 % of capacity, so a backlog may take much \
             longer to drain than on average.";
@@ -91,7 +91,7 @@ struct Tally {
 
 impl Recovery {
     fn new(scenario: &Scenario) -> Self {
-        let load = Load::new(&scenario.settings, &scenario.workload, &scenario.cast);
+        let load = Load::new(&scenario.settings, &scenario.workload, &scenario.membership);
         Self {
             inapplicable: why_inapplicable(&load, scenario.p999_delay()),
             can_storm: load.can_storm(scenario.p999_delay()),
@@ -99,7 +99,7 @@ impl Recovery {
             load: Rc::new(load),
             faults_end: Some(Time::ZERO),
             drained: Time::ZERO,
-            drained_by_server: vec![Time::ZERO; scenario.cast.count(SERVERS).into()],
+            drained_by_server: vec![Time::ZERO; scenario.membership.count(SERVERS).into()],
             follow_ups: 0,
         }
     }
@@ -146,7 +146,7 @@ impl Checker for Recovery {
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
         let ended = self.faults_end.is_none();
-        self.faults_end = (change.quiet && change.down.is_empty()).then_some(change.now);
+        self.faults_end = (change.fault_free && change.down.is_empty()).then_some(change.now);
         if self.faults_end.is_none() {
             return;
         }
@@ -163,12 +163,12 @@ impl Checker for Recovery {
             self.follow_ups += 1;
             return;
         };
-        let all = &context.chronicle.asked[op.client.index()];
+        let all = &context.event_log.requests[op.client.index()];
         let request = all.get((op.number as usize).wrapping_sub(1));
         if request.is_none_or(|request| request.at > faults_end) {
             return;
         }
-        let first = context.cast.nodes_of(SERVERS).start;
+        let first = context.membership.nodes_of(SERVERS).start;
         let index = usize::from(context.node.0.wrapping_sub(first));
         let more = self.drain_time(self.load.server_time(index, op.work));
         if let Some(drained) = self.drained_by_server.get_mut(index) {
@@ -176,7 +176,7 @@ impl Checker for Recovery {
         }
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let Some(faults_end) = self.faults_end.filter(|_| self.inapplicable.is_none()) else {
             return Some(Evaluation::default());
         };
@@ -188,8 +188,8 @@ impl Checker for Recovery {
         let failure = self.failure(context, faults_end, all);
         let violation = failure.and_then(|it| witness(it, self.can_storm));
         Some(Evaluation {
-            judged: recovered || violation.is_some(),
-            breaks: violation.into_iter().collect(),
+            checked: recovered || violation.is_some(),
+            violations: violation.into_iter().collect(),
         })
     }
 
@@ -241,7 +241,11 @@ fn sent<'a>(
     from: Time,
     to: Time,
 ) -> impl Iterator<Item = &'a RequestRecord> {
-    let lists = context.chronicle.asked.iter().zip(context.asked);
+    let lists = context
+        .event_log
+        .requests
+        .iter()
+        .zip(context.request_counts);
     lists.flat_map(move |(list, &count)| {
         let list = &list[..count as usize];
         let since = list.partition_point(|request| request.at < from);
@@ -284,7 +288,7 @@ fn recovered_early(context: &EvaluationContext<'_>, faults_end: Time) -> bool {
 /// Whether a request was served by `now`, possibly with a fallback; `None` while it is outstanding.
 fn outcome_of(request: &RequestRecord, now: Time) -> Option<bool> {
     let by_now = |at: &Time| *at <= now;
-    let answered = request.answered.filter(|(at, _)| by_now(at)).map(|_| true);
+    let answered = request.response.filter(|(at, _)| by_now(at)).map(|_| true);
     answered.or(request
         .failed
         .filter(|(at, _)| by_now(at))

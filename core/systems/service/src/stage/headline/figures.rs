@@ -158,11 +158,11 @@ fn latest_fallback(run: &Run<'_>, clients: &[NodeId]) -> Option<Figure> {
     }
     let now = run.now();
     let ends = clients.iter().flat_map(|node| {
-        let requests = &run.world.event_log().asked[node.index()];
+        let requests = &run.world.event_log().requests[node.index()];
         let sent = &requests[..requests.partition_point(|request| request.at <= now)];
         sent.iter().rev().take(RECENT).filter_map(|request| {
             let (at, is_fallback) = request
-                .answered
+                .response
                 .map(|(at, _)| (at, false))
                 .or(request.failed)?;
             (at <= now).then(|| (at, is_fallback, at.since(request.at)))
@@ -179,14 +179,14 @@ fn recent_latencies(run: &Run<'_>, clients: &[NodeId]) -> Vec<u64> {
         let Service::Client(client) = run.node(node) else {
             continue;
         };
-        let requests = &run.world.event_log().asked[node.index()];
+        let requests = &run.world.event_log().requests[node.index()];
         for number in client
             .recent
             .completed()
             .take(MAX_SAMPLES.div_ceil(clients.len()))
         {
             let request = requests.get((number as usize).wrapping_sub(1));
-            spans.extend(request.and_then(|request| Some(request.answered?.0.since(request.at).0)));
+            spans.extend(request.and_then(|request| Some(request.response?.0.since(request.at).0)));
         }
     }
     spans

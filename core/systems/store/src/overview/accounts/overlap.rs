@@ -46,7 +46,7 @@ pub(super) const LAGGING_REPLICA: Written = Written::new(&["write-then-read"], &
 /// The replica at the end of a slow link, if that is the only fault and requests go to all.
 fn lagging(world: &dyn World) -> Option<NodeId> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.cast);
+    let own = settings(&scenario.settings, &scenario.membership);
     let mut faults = scenario.script.iter().filter(|action| action.is_failure());
     let slow = faults.next()?;
     let is_plain = slow.fault.name == names::SLOW
@@ -63,7 +63,7 @@ fn last_read(world: &dyn World) -> Option<&RequestRecord> {
     let reads = all.iter().map(|request| request.op.read);
     let is_sequential = all.windows(2).all(|pair| {
         (pair[0].op.client, pair[0].op.key) == (pair[1].op.client, pair[1].op.key)
-            && pair[0].answered.is_some_and(|(at, _)| at <= pair[1].at)
+            && pair[0].response.is_some_and(|(at, _)| at <= pair[1].at)
     });
     (reads.eq([false, true, false, true]) && is_sequential).then(|| all[3])
 }
@@ -83,8 +83,8 @@ fn has_stored_nothing(Moment { world, event, .. }: Moment<'_>) -> bool {
 /// A step about the whole system, since a quorum is made of the replicas that it does not name.
 fn step(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.cast);
-    let fields = Fields::new(&scenario.cast)
+    let own = settings(&scenario.settings, &scenario.membership);
+    let fields = Fields::new(&scenario.membership)
         .node("who", last_read(world)?.op.client)
         .node("node", lagging(world)?)
         .number("r", own.r)
@@ -95,15 +95,15 @@ fn step(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
 /// The quorums of the last read and write must overlap, or they miss each other.
 fn ending(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
-    let own = settings(&scenario.settings, &scenario.cast);
+    let own = settings(&scenario.settings, &scenario.membership);
     let read = last_read(world)?;
-    let (at, result) = read.answered?;
+    let (at, result) = read.response?;
     let quorums = schematic::build(world, &[])?;
     let mut shared = quorums.read;
     shared.retain(|node| quorums.written.contains(node));
     let mut properties = world.properties().iter();
-    let fresh = properties.find(|status| status.promise.name == "fresh" && status.judged)?;
-    let must_overlap = own.r + own.w > own.homes;
+    let fresh = properties.find(|status| status.promise.name == "fresh" && status.checked)?;
+    let must_overlap = own.r + own.w > own.replicas;
     let template = match (must_overlap, shared.is_empty(), fresh.holds()) {
         (true, false, true) => text!(
             "With R + W > N, read and write quorums always overlap, here in {who}. So the read returns the latest value, {value}."
@@ -113,7 +113,7 @@ fn ending(world: &dyn World) -> Option<Step> {
         ),
         _ => return None,
     };
-    let fields = Fields::new(&scenario.cast)
+    let fields = Fields::new(&scenario.membership)
         .nodes("who", &shared)
         .text("value", Operations::of(world).result(read.op, result)?);
     Some(Step::new(at, say(template, &fields).text))

@@ -42,7 +42,9 @@ fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
     let side = |write: &'_ RequestRecord| {
         let mut groups = partition.args.groups("groups").iter();
         let group = groups.find(|group| group.contains(&write.op.client))?;
-        let replicas = group.iter().filter(|node| !scenario.cast.is_client(**node));
+        let replicas = group
+            .iter()
+            .filter(|node| !scenario.membership.is_client(**node));
         Some(Vec::from_iter(replicas.copied())).filter(|all| !all.is_empty() && !write.op.read)
     };
     let (one, other) = (side(first)?, side(second)?);
@@ -59,7 +61,7 @@ fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
 
 fn write(Moment { world, .. }: Moment<'_>, index: usize) -> Option<Step> {
     let Side { write, replicas } = &sides(world)?[index];
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .node("who", write.op.client)
         .nodes("others", replicas);
     let template = match index {
@@ -72,7 +74,7 @@ fn write(Moment { world, .. }: Moment<'_>, index: usize) -> Option<Step> {
 fn ending(world: &dyn World) -> Option<Step> {
     let both = sides(world)?;
     let n = usize::from(world.scenario().servers());
-    let is_confirmed = |side: &Side<'_>| side.write.answered.is_some();
+    let is_confirmed = |side: &Side<'_>| side.write.response.is_some();
     let sentence = match Vec::from_iter(both.iter().filter(|side| is_confirmed(side)))[..] {
         [_, _] => t!(
             "Split brain: both sides confirm their write, and neither knows of the other's value."

@@ -14,19 +14,19 @@ pub(super) const ATOMIC: Property =
     common_properties::ATOMIC
         .guarantee(guarantee)
         .checker(|scenario| {
-            Box::new(LinearizabilityChecker((common_properties::ATOMIC.judge)(
+            Box::new(LinearizabilityChecker((common_properties::ATOMIC.checker)(
                 scenario,
             )))
         });
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if settings.vectors() {
         let why = "With vector clocks, a read may return several concurrent versions.";
         return Guarantee::Never(t(why).into());
     }
     // If quorums need not overlap, `why_stale` reports that more basic cause.
-    let overlap = settings.r + settings.w > settings.homes;
+    let overlap = settings.r + settings.w > settings.replicas;
     if !settings.primary && !settings.write_back && overlap {
         let why = "Without write-back, one read may return a write in progress, and a later read the old value.";
         return Guarantee::Never(t(why).into());
@@ -46,7 +46,7 @@ impl Checker for LinearizabilityChecker {
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         match claim {
             Claim::Answered { op, result, .. } if has_siblings(*result) => {
-                let fields = Fields::new(&context.cast)
+                let fields = Fields::new(&context.membership)
                     .node("who", op.client)
                     .text("op", op.to_string());
                 let template = "{who} read siblings with {op}, but a linearizable register has one value at a time";

@@ -31,29 +31,31 @@ pub(super) const AVAILABLE: Property = Property::builder(text!("available"))
     .checker(|scenario| Box::new(AvailabilityChecker::new(scenario)));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if settings.exact {
         let why =
             "Requests go to exactly a quorum, so one unresponsive replica blocks the operation.";
         return Guarantee::Never(t(why).into());
     }
-    if settings.primary && settings.acks != Acks::One && settings.ship.times(2) >= settings.timeout
+    if settings.primary
+        && settings.acks != Acks::One
+        && settings.replication_interval.times(2) >= settings.timeout
     {
         let why =
             "The replication interval is at least half the client timeout, so writes may time out.";
         return Guarantee::Never(t(why).into());
     }
     let round_trips = 2 + u64::from(settings.primary);
-    let slowest = assumptions.slowest.unwrap_or_default();
+    let slowest = assumptions.max_latency.unwrap_or_default();
     if slowest.times(2 * round_trips) > settings.timeout {
         let why = "The round trips of an operation may take longer than the client timeout.";
         return Guarantee::Never(t(why).into());
     }
     let needed = match settings.primary {
-        true => u32::from(settings.homes),
+        true => u32::from(settings.replicas),
         false => settings.r.max(settings.w).into(),
     };
-    let left = assumptions.together;
+    let left = assumptions.largest_connected;
     if left < needed {
         let why = match settings.primary {
             true => t!("Some replica is unreachable, and it may be the primary.").into(),
@@ -67,7 +69,7 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         };
         return Guarantee::NotNow(why);
     }
-    if left < needed + u32::from(settings.stand_ins) {
+    if left < needed + u32::from(settings.fallbacks) {
         let why = "The reachable replicas may be fallback replicas, which serve no reads.";
         return Guarantee::NotNow(t(why).into());
     }
@@ -113,17 +115,18 @@ struct AvailabilityChecker {
 
 impl AvailabilityChecker {
     fn new(scenario: &Scenario) -> Self {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let failover = settings.failover.unwrap_or_default();
-        let recovery = settings.timeout + failover.times(4 * u64::from(settings.homes));
-        let recovery =
-            recovery + settings.beat.times(10) + settings.timeout.times(settings.homes.into());
+        let recovery = settings.timeout + failover.times(4 * u64::from(settings.replicas));
+        let recovery = recovery
+            + settings.heartbeat_interval.times(10)
+            + settings.timeout.times(settings.replicas.into());
         let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
         let coordinators = clients.filter(|_| !settings.primary && !settings.exact);
         Self {
             stable_since: Some(Time::ZERO),
             quorate_since: coordinators.map(|it| (it, None)).collect(),
-            up: settings.homes,
+            up: settings.replicas,
             fallbacks_up: true,
             max_latency: scenario.p999_delay().times(10),
             recovery,
@@ -145,7 +148,7 @@ impl AvailabilityChecker {
         let waits = settings.read_first && !settings.hint.is_some_and(in_time);
         let replies = if waits { settings.r } else { replies };
         let needed = replies.max(acks);
-        if settings.primary && up < settings.homes {
+        if settings.primary && up < settings.replicas {
             return Some(Exemption::Down);
         }
         if up < needed {
@@ -171,9 +174,9 @@ impl Checker for AvailabilityChecker {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let replicas = self.settings.homes;
+        let replicas = self.settings.replicas;
         let down = change.down.iter().filter(|node| node.0 < replicas).count();
-        self.stable_since = change.quiet.then_some(change.now);
+        self.stable_since = change.fault_free.then_some(change.now);
         self.up = replicas - down as u16;
         self.fallbacks_up = down == change.down.len();
     }
@@ -181,7 +184,7 @@ impl Checker for AvailabilityChecker {
     fn reconnected(&mut self, reach: &dyn Reachability) {
         let needed = self.settings.r.max(self.settings.w).into();
         for (client, since) in &mut self.quorate_since {
-            *since = reach.quorum_since(*client, 0..self.settings.homes, needed);
+            *since = reach.quorum_since(*client, 0..self.settings.replicas, needed);
         }
     }
 
@@ -190,13 +193,13 @@ impl Checker for AvailabilityChecker {
             self.completed = true;
             return;
         };
-        let interval = times(context.chronicle, (op.client, op.number), context.now);
+        let interval = times(context.event_log, (op.client, op.number), context.now);
         let began = interval.map_or(Time::ZERO, |(began, _)| began);
         if let Some(exemption) = self.exemption(*op, began) {
             self.first_exemption.get_or_insert(exemption);
             return;
         }
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", op.client)
             .text("op", op.to_string());
         context.breaks.push(Witness {
@@ -212,10 +215,10 @@ impl Checker for AvailabilityChecker {
         });
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.completed && self.first_exemption.is_none(),
-            breaks: Vec::new(),
+            checked: self.completed && self.first_exemption.is_none(),
+            violations: Vec::new(),
         })
     }
 

@@ -24,7 +24,7 @@ impl ReplicaContents {
     pub(super) fn new(scenario: &Scenario) -> Self {
         Self {
             replicas: (0..scenario.servers()).map(|_| Rc::default()).collect(),
-            siblings: settings::read(&scenario.settings, &scenario.cast).vectors(),
+            siblings: settings::read(&scenario.settings, &scenario.membership).vectors(),
         }
     }
 
@@ -46,9 +46,9 @@ impl ReplicaContents {
                 let writer = self.siblings.then_some(op.client);
                 Rc::make_mut(stored).insert((op.key, writer), (op.client, op.number));
             }
-            Claim::Erased { label } => {
+            Claim::Truncated { label } => {
                 let issued = |(client, number): Write| {
-                    let requests = context.chronicle.asked.get(client.index())?;
+                    let requests = context.event_log.requests.get(client.index())?;
                     Some(requests.get((number as usize).checked_sub(1)?)?.op)
                 };
                 if let Some(op) = write_of(label.digest).and_then(issued) {

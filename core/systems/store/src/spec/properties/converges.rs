@@ -24,20 +24,20 @@ pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
         ClaimFilter::Worked,
         ClaimFilter::RolledBack,
         ClaimFilter::Entered,
-        ClaimFilter::Erased,
+        ClaimFilter::Truncated,
     ])
     .checker(|scenario| Box::new(ConvergenceChecker::new(scenario)));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if let Some(reason) = why_unobservable(assumptions) {
         return reason;
     }
-    if settings.primary && assumptions.forgetful > 0 {
+    if settings.primary && assumptions.state_loss_count > 0 {
         let why = "A primary that lost its disk does not recover its data from the backups.";
         return Guarantee::NotNow(t(why).into());
     }
-    match settings.primary || settings.compare.is_some() || settings.homes == 1 {
+    match settings.primary || settings.anti_entropy_interval.is_some() || settings.replicas == 1 {
         true => Guarantee::Promised,
         false => Guarantee::Never(t!("Without anti-entropy, a replica that missed a write stays stale until a later write or read \
             repair reaches it.").into()),
@@ -60,7 +60,7 @@ struct ConvergenceChecker {
 
 impl ConvergenceChecker {
     fn new(scenario: &Scenario) -> Self {
-        let settings = settings::read(&scenario.settings, &scenario.cast);
+        let settings = settings::read(&scenario.settings, &scenario.membership);
         let hop = scenario.p999_delay();
         let round = match settings.primary {
             // If heartbeats are about as slow as the failover timeout, failovers never end.
@@ -72,16 +72,18 @@ impl ConvergenceChecker {
             }
             true => {
                 let timeout = settings.failover.unwrap_or_default();
-                let replication = settings.beat.times(8) + settings.ship + settings.ship;
-                Some(timeout.times(2 * u64::from(settings.homes)) + replication)
+                let replication = settings.heartbeat_interval.times(8)
+                    + settings.replication_interval
+                    + settings.replication_interval;
+                Some(timeout.times(2 * u64::from(settings.replicas)) + replication)
             }
             false => settings
-                .compare
-                .map(|interval| interval.times(u64::from(settings.homes) * 2)),
+                .anti_entropy_interval
+                .map(|interval| interval.times(u64::from(settings.replicas) * 2)),
         };
-        let round = round.or((settings.homes == 1).then_some(Span::ZERO));
+        let round = round.or((settings.replicas == 1).then_some(Span::ZERO));
         Self {
-            replicas: settings.homes.into(),
+            replicas: settings.replicas.into(),
             contents: ReplicaContents::new(scenario),
             primary: settings.primary,
             stable_since: Some(Time::ZERO),
@@ -101,7 +103,7 @@ impl ConvergenceChecker {
             Some((one, other, *write))
         };
         let (has, lacks, write) = only(0, other).or_else(|| only(other, 0))?;
-        let fields = Fields::new(&context.cast)
+        let fields = Fields::new(&context.membership)
             .node("who", NodeId(has as u16))
             .node("other", NodeId(lacks as u16))
             .text("write", describe_write(Some(write)));
@@ -133,7 +135,7 @@ impl Checker for ConvergenceChecker {
     }
 
     fn changed(&mut self, change: &EnvironmentChange<'_>) {
-        let stable_since = change.quiet && change.down.is_empty();
+        let stable_since = change.fault_free && change.down.is_empty();
         self.stable_since = stable_since.then_some(change.now);
     }
 
@@ -142,7 +144,7 @@ impl Checker for ConvergenceChecker {
         self.contents.on_claim(claim, context);
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let Some((stable_since, limit)) = self.stable_since.zip(self.limit) else {
             return Some(Evaluation::default());
         };
@@ -155,8 +157,8 @@ impl Checker for ConvergenceChecker {
         }
         let violation = other.and_then(|other| self.witness(other, deadline, context));
         Some(Evaluation {
-            judged: true,
-            breaks: violation.into_iter().collect(),
+            checked: true,
+            violations: violation.into_iter().collect(),
         })
     }
 

@@ -27,30 +27,30 @@ pub(super) const KEPT: Property = Property::builder(text!("kept"))
         ClaimFilter::Worked,
         ClaimFilter::RolledBack,
         ClaimFilter::Entered,
-        ClaimFilter::Erased,
+        ClaimFilter::Truncated,
     ])
     .checker(|scenario| Box::new(Durability::new(scenario)));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let settings = settings::read(&assumptions.settings, &assumptions.cast);
+    let settings = settings::read(&assumptions.settings, &assumptions.membership);
     if let Some(reason) = why_unobservable(assumptions) {
         return reason;
     }
     let needed = match (settings.primary, settings.acks) {
         (true, Acks::One) => 1,
-        (true, Acks::Majority) => u32::from(settings.homes / 2 + 1),
-        (true, Acks::All) => settings.homes.into(),
+        (true, Acks::Majority) => u32::from(settings.replicas / 2 + 1),
+        (true, Acks::All) => settings.replicas.into(),
         (false, _) => settings.w.into(),
     };
-    if assumptions.forgetful >= needed {
+    if assumptions.state_loss_count >= needed {
         let why = "A whole write quorum of replicas has lost data.";
         return Guarantee::NotNow(t(why).into());
     }
-    if settings.primary && assumptions.forgetful > 0 {
+    if settings.primary && assumptions.state_loss_count > 0 {
         let why = "A primary that lost its disk reuses sequence numbers, so backups discard its new writes as old.";
         return Guarantee::NotNow(t(why).into());
     }
-    if settings.stand_ins > 0 {
+    if settings.fallbacks > 0 {
         let why = "Until the hinted handoff, a write may exist only on a fallback replica.";
         return Guarantee::Never(t(why).into());
     }
@@ -96,7 +96,7 @@ impl Checker for Durability {
         match claim {
             Claim::Answered { op, .. } if !op.read => {
                 let write = (op.client, op.number);
-                let began = times(context.chronicle, write, context.now);
+                let began = times(context.event_log, write, context.now);
                 let began = began.map_or(context.now, |(began, _)| began);
                 if self
                     .newest
@@ -111,11 +111,11 @@ impl Checker for Durability {
         }
     }
 
-    fn settle(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let epoch = self.epochs.iter().max().copied().unwrap_or(0);
         let current = || (0..self.epochs.len()).filter(|replica| self.epochs[*replica] == epoch);
         let not_older = |stored: Write, began: Time| {
-            let stored = times(context.chronicle, stored, context.now);
+            let stored = times(context.event_log, stored, context.now);
             // An unacknowledged write may be ordered later.
             stored.is_some_and(|(_, ended)| ended.is_none_or(|ended| ended >= began))
         };
@@ -140,8 +140,8 @@ impl Checker for Durability {
         }
         let checked = !self.newest.is_empty();
         Some(Evaluation {
-            judged: checked,
-            breaks: violations,
+            checked,
+            violations,
         })
     }
 

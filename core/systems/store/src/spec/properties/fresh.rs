@@ -13,7 +13,7 @@ use quorumscope_engine::t;
 pub(super) const FRESH: Property = common_properties::FRESH
     .guarantee(|assumptions| why_stale(assumptions).unwrap_or(Guarantee::Promised))
     .checker(|scenario| {
-        let timeout = settings::read(&scenario.settings, &scenario.cast).timeout;
+        let timeout = settings::read(&scenario.settings, &scenario.membership).timeout;
         Box::new(StaleReadChecker {
             register: Fresh::checker(timeout),
             read: false,
@@ -47,10 +47,10 @@ impl Checker for StaleReadChecker {
         }
     }
 
-    fn settle(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
+    fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
         Some(Evaluation {
-            judged: self.read && !self.siblings,
-            breaks: Vec::new(),
+            checked: self.read && !self.siblings,
+            violations: Vec::new(),
         })
     }
 

@@ -234,7 +234,7 @@ fn a_vote_counts_once_and_only_for_its_value_round_and_height() {
     let (mut driver, digest) = (validator(), value().digest);
     driver.receive(0, &Msg::Proposal(signed(0, 1, value())));
     let (absorb, client) = (
-        Node::ABSORB.unwrap(),
+        Node::FAST_PATH.unwrap(),
         AuthenticatedSender::forged(NodeId(CLIENT)),
     );
     assert!(!absorb(&mut driver.node, client, &vote(Prevote, 0, digest)));

@@ -16,7 +16,7 @@ pub(super) const ACCOUNT: Written = Written::new(&["four-slow-links"], &[undecid
         let mut script = scenario.script.iter();
         !scenario.script.is_empty()
             && script.all(|action| action.fault.name == "slow")
-            && !settings(&scenario.settings, &scenario.cast).coin
+            && !settings(&scenario.settings, &scenario.membership).coin
             && removed(&scenario.settings).is_none()
     })
     .after(STEPS)
@@ -38,14 +38,14 @@ const STEPS: &[WrittenStep] = &[
 ];
 
 fn begins(event: &Event, wanted: u32) -> bool {
-    matches!(event.what, EventKind::Claimed(Claim::Entered { round, .. }) if round == wanted)
+    matches!(event.kind, EventKind::Claimed(Claim::Entered { round, .. }) if round == wanted)
 }
 
 /// The processes that send a message of this kind in the first round.
 fn senders(world: &dyn World, kind: &'static str) -> Vec<NodeId> {
     let events = world.event_log().events.iter();
     let first_round = events
-        .filter(|event| matches!(event.what, EventKind::Sent { label, .. } if label.view == 1));
+        .filter(|event| matches!(event.kind, EventKind::Sent { label, .. } if label.view == 1));
     let sent = first_round.filter(|event| Trigger::Send(kind).is(event, world));
     let mut senders = Vec::from_iter(sent.map(|event| event.node));
     senders.sort_unstable();
@@ -68,12 +68,13 @@ fn reports(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 
 /// Claims that some processes see no majority.
 fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
-    let fields = Fields::new(&world.scenario().cast).nodes("who", &senders(world, "propose-1"));
+    let fields =
+        Fields::new(&world.scenario().membership).nodes("who", &senders(world, "propose-1"));
     let template = text!(
         "The delays determine which reports count. Only {who} {who:sees|see} a majority, and {who:proposes|propose} 1."
     );
     let mut step = Step::naming(event.at, say(template, &fields));
-    if let EventKind::Sent { message, .. } = event.what {
+    if let EventKind::Sent { message, .. } = event.kind {
         step.messages.push(message);
     }
     (!senders(world, "propose-none").is_empty()).then_some(step)
@@ -82,7 +83,7 @@ fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
 /// The ending claims that these processes report 0 again, so they have counted no proposal of 1.
 fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let zeros = senders(world, "report-0");
-    let fields = Fields::new(&world.scenario().cast)
+    let fields = Fields::new(&world.scenario().membership)
         .nodes("who", &zeros)
         .number("count", tolerated(world) as u64 + 1);
     let template = text!(
@@ -100,9 +101,9 @@ fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 fn undecided(world: &dyn World) -> Option<Step> {
     let mut rounds = usize::MAX;
     for node in voters(world) {
-        let log = world.portrait(node).log;
+        let log = world.details(node).log;
         let initial = log.first()?.stage;
-        if world.sketch(node).done > 0 || log.iter().any(|round| round.stage != initial) {
+        if world.summary(node).done > 0 || log.iter().any(|round| round.stage != initial) {
             return None;
         }
         rounds = rounds.min(log.len() - 1);

@@ -7,7 +7,7 @@ use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
 
 /// Whether two sends have the same sender, kind, label and unicast recipient.
 pub(super) fn is_same_message(one: &Event, other: &Event) -> bool {
-    let message_key = |event: &Event| match &event.what {
+    let message_key = |event: &Event| match &event.kind {
         EventKind::Sent {
             kind, label, to, ..
         } => {
@@ -40,7 +40,9 @@ pub(super) fn claim_field(name: &str, claim: &Claim) -> Option<Arg> {
         ("slot", Claim::RolledBack { to }) => number(*to),
         (
             "round",
-            Claim::Entered { round, .. } | Claim::GaveUp { round, .. } | Claim::Voted { round, .. },
+            Claim::Entered { round, .. }
+            | Claim::RoundChangeRequested { round, .. }
+            | Claim::Voted { round, .. },
         ) => number((*round).into()),
         ("leader", Claim::Entered { leader, .. }) => (*leader).and_then(one),
         ("node", Claim::Voted { candidate, .. }) => one(*candidate),

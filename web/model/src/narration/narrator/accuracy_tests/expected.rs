@@ -16,8 +16,8 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
             _ => Vec::new(),
         }
     };
-    match (name, &events[0].what) {
-        (_, EventKind::Ordered(index) | EventKind::Lifted(index)) => {
+    match (name, &events[0].kind) {
+        (_, EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => {
             action_field(narrator, *index, name)
         }
         ("who", _) => vec![who],
@@ -33,7 +33,11 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
                 ..
             },
         ) => {
-            let all = narrator.scenario.cast.nodes_of((*role).into()).map(NodeId);
+            let all = narrator
+                .scenario
+                .membership
+                .nodes_of((*role).into())
+                .map(NodeId);
             vec![set(all.filter(|node| *node != events[0].node).collect())]
         }
         ("to", EventKind::Sent { .. } | EventKind::Dropped(..)) => {
@@ -65,7 +69,7 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
         }
         ("again", EventKind::TimerFired { timer }) => {
             let last = events[events.len() - 1];
-            let same = |event: &&Event| match event.what {
+            let same = |event: &&Event| match event.kind {
                 EventKind::TimerFired { timer: other } => {
                     (event.node, other) == (last.node, *timer)
                 }
@@ -80,7 +84,7 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
 }
 
 fn recipients(event: &Event) -> Vec<NodeId> {
-    match &event.what {
+    match &event.kind {
         EventKind::Sent {
             to: Recipients::One(to),
             ..
@@ -95,7 +99,7 @@ fn recipients(event: &Event) -> Vec<NodeId> {
 }
 
 fn sender(event: &Event) -> NodeId {
-    match event.what {
+    match event.kind {
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => transit.from,
         _ => event.node,
     }
@@ -110,16 +114,18 @@ fn ends(event: &Event) -> impl Iterator<Item = NodeId> {
 /// The label of an event, and what it means.
 fn label(narrator: &Narrator<'_>, event: &Event) -> Option<(About, Label)> {
     let of_message = |kind, label| Some((narrator.label_meaning(kind, label), label));
-    match &event.what {
+    match &event.kind {
         EventKind::Sent { kind, label, .. } => of_message(*kind, *label),
         EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
             of_message(transit.kind, transit.label)
         }
-        EventKind::Because(rule, label) => Some((rule.about, *label)),
+        EventKind::RuleApplied(rule, label) => Some((rule.about, *label)),
         EventKind::Claimed(
-            Claim::Reached { label, .. } | Claim::Applied { label, .. } | Claim::Erased { label },
+            Claim::Reached { label, .. }
+            | Claim::Applied { label, .. }
+            | Claim::Truncated { label },
         ) => Some((About::Number, *label)),
-        EventKind::Claimed(Claim::TookOver { label }) => Some((About::State, *label)),
+        EventKind::Claimed(Claim::StateTransferred { label }) => Some((About::State, *label)),
         _ => None,
     }
 }
@@ -137,7 +143,7 @@ fn vote_threshold(narrator: &Narrator<'_>, name: &str) -> u64 {
 
 /// A slot's system-specific name, or else its number.
 fn slot_name(narrator: &Narrator<'_>, slot: u64) -> Arg {
-    let name = (narrator.scenario.spec.names_slot)(slot);
+    let name = (narrator.scenario.spec.slot_name)(slot);
     name.map_or(Arg::Number(slot), Arg::Text)
 }
 
@@ -146,15 +152,15 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
     let text = |text: &str| Some(Arg::Text(text.into()));
     let number = |number: u64| Some(Arg::Number(number));
     let (labelled, names) = (label(narrator, event), narrator.operations());
-    if let ("error", EventKind::Claimed(Claim::SetClock { after, .. })) = (name, &event.what) {
+    if let ("error", EventKind::Claimed(Claim::SetClock { after, .. })) = (name, &event.kind) {
         return text(&Span(after.abs_diff(event.at.0.cast_signed())).to_string());
     }
-    if let EventKind::Claimed(claim) = &event.what
+    if let EventKind::Claimed(claim) = &event.kind
         && let Some(arg) = claim_field(name, claim)
     {
         return Some(arg);
     }
-    match (name, &event.what) {
+    match (name, &event.kind) {
         ("slot", _) => Some(slot_name(narrator, labelled?.1.sequence)),
         ("round", _) => number(labelled?.1.view.into()),
         ("digest", _) => text(&digest(labelled?.1.digest)),
@@ -174,8 +180,8 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
         ("result", EventKind::Claimed(Claim::Answered { op, result, .. })) => {
             text(&names.result(*op, *result)?)
         }
-        ("rule", EventKind::Because(rule, _)) => text(rule.name),
-        ("source", EventKind::Because(rule, _)) => text(rule.source),
+        ("rule", EventKind::RuleApplied(rule, _)) => text(rule.name),
+        ("source", EventKind::RuleApplied(rule, _)) => text(rule.source),
         (
             "timer",
             EventKind::TimerSet { timer, .. }
@@ -188,7 +194,13 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
         ("until", EventKind::TimerSet { until, .. } | EventKind::WorkBegun { until, .. }) => {
             text(&ms(*until))
         }
-        ("witness" | "promise" | "violation", EventKind::Broken { promise, witness }) => {
+        (
+            "witness" | "promise" | "violation",
+            EventKind::Violated {
+                property: promise,
+                witness,
+            },
+        ) => {
             let property = &narrator.properties[usize::from(*promise)];
             let spec = narrator.scenario.spec;
             text(&match name {
@@ -207,7 +219,7 @@ fn message_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<A
     let text = |text: &str| Some(Arg::Text(text.into()));
     let one = |node: NodeId| Some(Arg::Nodes(vec![node]));
     let kind = |kind: u8| narrator.scenario.spec.kinds[usize::from(kind)];
-    match (name, &event.what) {
+    match (name, &event.kind) {
         ("from", EventKind::Delivered(transit) | EventKind::Dropped(transit, _)) => {
             one(transit.from)
         }
@@ -222,7 +234,7 @@ fn message_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<A
                 to: Recipients::Role { role, .. },
                 ..
             },
-        ) => text(narrator.scenario.cast.roles()[usize::from(*role)].nouns()),
+        ) => text(narrator.scenario.membership.roles()[usize::from(*role)].nouns()),
         _ => None,
     }
 }
@@ -233,13 +245,13 @@ fn operation(
     event: &Event,
     labelled: Option<(About, Label)>,
 ) -> Option<String> {
-    let (client, number) = match &event.what {
+    let (client, number) = match &event.kind {
         EventKind::Claimed(
             Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op },
         ) => return Some(op.to_string()),
-        EventKind::Asked { number } => (event.node, u64::from(*number)),
+        EventKind::Requested { number } => (event.node, u64::from(*number)),
         _ => {
-            let client = ends(event).find(|node| narrator.scenario.cast.is_client(*node));
+            let client = ends(event).find(|node| narrator.scenario.membership.is_client(*node));
             (client?, labelled?.1.sequence)
         }
     };
@@ -278,7 +290,7 @@ fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String>
 /// The matching votes delivered to a replica, plus its own and, for "prepared", the primary's
 /// proposal.
 fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
-    let EventKind::Claimed(Claim::Reached { stage, label, .. }) = event.what else {
+    let EventKind::Claimed(Claim::Reached { stage, label, .. }) = event.kind else {
         return 0;
     };
     let name = narrator.scenario.spec.stages[usize::from(stage)].name;
@@ -294,7 +306,7 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
     }
     // Any other stage names the message kind whose votes lead to it, or else its sentence does.
     let Some(kind) = kinds.clone().find(|it| name.starts_with(it)) else {
-        let says = narrator.scenario.spec.stages[usize::from(stage)].says;
+        let says = narrator.scenario.spec.stages[usize::from(stage)].description;
         let kind = kinds.find(|it| says.contains(it)).expect(name);
         return count_relayed_votes(narrator, event, kind, label);
     };
@@ -315,11 +327,11 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
 fn count_relayed_votes(narrator: &Narrator<'_>, event: &Event, kind: &str, vote: Label) -> u32 {
     let kind_of = |index: u8| &narrator.scenario.spec.kinds[usize::from(index)];
     let past = &narrator.events()[..event.id as usize];
-    let has_state = past.iter().any(|it| match it.what {
+    let has_state = past.iter().any(|it| match it.kind {
         EventKind::Delivered(it) => it.to == event.node && kind_of(it.kind).about == About::State,
         _ => false,
     });
-    let sent = past.iter().filter(|it| match it.what {
+    let sent = past.iter().filter(|it| match it.kind {
         EventKind::Sent {
             kind: index, label, ..
         } => kind_of(index).name == kind && label == vote,
@@ -346,7 +358,7 @@ fn expected_votes(narrator: &Narrator<'_>, event: &Event, votes: u32) -> Option<
 
 /// The depth of a reorganization: from the miner's previous tip down to the lowest dropped block.
 fn count_dropped_blocks(narrator: &Narrator<'_>, event: &Event) -> Option<u64> {
-    let step = |other: &Event| match other.what {
+    let step = |other: &Event| match other.kind {
         EventKind::Claimed(Claim::Reached {
             stage,
             label,
@@ -367,7 +379,7 @@ fn count_dropped_blocks(narrator: &Narrator<'_>, event: &Event) -> Option<u64> {
 
 /// The number of replicas whose delivered replies match the accepted result.
 fn count_matching_replies(narrator: &Narrator<'_>, event: &Event) -> u32 {
-    let EventKind::Claimed(Claim::Answered { op, result, .. }) = event.what else {
+    let EventKind::Claimed(Claim::Answered { op, result, .. }) = event.kind else {
         return 0;
     };
     let same = |label: Label| label.sequence == u64::from(op.number) && label.digest == result;
@@ -384,7 +396,7 @@ fn senders_delivered<'a>(
 ) -> impl Iterator<Item = NodeId> + 'a {
     let kinds = narrator.scenario.spec.kinds;
     let past = &narrator.events()[..event.id as usize];
-    past.iter().filter_map(move |other| match other.what {
+    past.iter().filter_map(move |other| match other.kind {
         EventKind::Delivered(transit) if other.node == event.node => {
             let named = kinds[usize::from(transit.kind)].name == kind;
             (named && wanted(transit.label)).then_some(transit.from)
@@ -400,8 +412,8 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     let is_target = |message: MessageId| Some(message.0) == number;
     let mut events = narrator.events().iter();
     let sent =
-        events.find(|e| matches!(e.what, EventKind::Sent { message, .. } if is_target(message)));
-    let known = sent.and_then(|sent| match (name, &sent.what) {
+        events.find(|e| matches!(e.kind, EventKind::Sent { message, .. } if is_target(message)));
+    let known = sent.and_then(|sent| match (name, &sent.kind) {
         ("from", _) => Some(Arg::Nodes(vec![sent.node])),
         ("kind", EventKind::Sent { kind, .. }) => Some(Arg::Text(narrator.kind(*kind)?.one.into())),
         ("about", EventKind::Sent { label, .. }) => Some(Arg::Text(format!(
@@ -414,7 +426,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         let own = |name: &&str| {
             action
                 .fault
-                .knobs
+                .parameters
                 .iter()
                 .all(|parameter| parameter.name != *name)
         };
@@ -422,7 +434,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         let args = args.map(|(name, value)| {
             let name = name.trim_end_matches("_ms").replace('_', " ");
             let name = name.replace("per mille", "share").replace("kinds", "types");
-            let text = expected_arg(narrator, &name, value).text(&narrator.scenario.cast);
+            let text = expected_arg(narrator, &name, value).text(&narrator.scenario.membership);
             match value {
                 Value::Groups(_) => text,
                 _ if name == "split clients" => "with conflicting real requests".into(),
@@ -437,7 +449,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
     }
     if action.unbound().args.node_reference(name) == Some(NodeReference::Leader) {
         let leader = action.args.node(name).expect("the leader of that instant");
-        let leader = narrator.scenario.cast.name(leader);
+        let leader = narrator.scenario.membership.name(leader);
         return vec![Arg::Text(format!("the leader ({leader})"))];
     }
     let own = action

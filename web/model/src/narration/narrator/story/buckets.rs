@@ -19,10 +19,10 @@ const OPERATIONS_PER_BUCKET: u64 = 20;
 
 /// The bucket width; `None` for a small workload.
 pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
-    let (membership, workload) = (&scenario.cast, &scenario.workload);
+    let (membership, workload) = (&scenario.membership, &scenario.workload);
     let number = |name| workload.number(name).unwrap_or(0).unsigned_abs();
     let span = |name| workload.span(name).unwrap_or_default().0;
-    let clients = membership.matching(NodeFilter::Asking).count() as u64;
+    let clients = membership.matching(NodeFilter::Requesting).count() as u64;
     if number("requests") * clients < MIN_OPERATIONS {
         return None;
     }
@@ -37,20 +37,20 @@ pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
 /// The category under which an event is summarized, if any.
 pub(super) fn category(kind: &EventKind) -> Option<&'static str> {
     Some(match kind {
-        EventKind::Asked { .. } => "asked",
+        EventKind::Requested { .. } => "asked",
         EventKind::Claimed(Claim::Answered { .. }) => "answered",
         EventKind::Claimed(Claim::Failed { degraded: true, .. }) => "degraded",
         EventKind::Claimed(Claim::Failed { .. }) => "failed",
         EventKind::Claimed(Claim::Worked { .. }) => "worked",
-        EventKind::Because(rule, _) => rule.name,
+        EventKind::RuleApplied(rule, _) => rule.name,
         _ => return None,
     })
 }
 
 /// The number of distinct operations; several nodes may process the same one.
 fn count_operations(events: &[&Event]) -> u64 {
-    let name = |event: &&Event| match &event.what {
-        EventKind::Asked { number } => Some((event.node, *number)),
+    let name = |event: &&Event| match &event.kind {
+        EventKind::Requested { number } => Some((event.node, *number)),
         EventKind::Claimed(
             Claim::Answered { op, .. } | Claim::Failed { op, .. } | Claim::Worked { op },
         ) => Some((op.client, op.number)),
@@ -75,7 +75,7 @@ impl Narrator<'_> {
         participants: &Participants,
     ) -> Option<LineParts> {
         let first = events.first()?;
-        let (tone, template) = match category(&first.what)? {
+        let (tone, template) = match category(&first.kind)? {
             "asked" => (Tone::Step, REQUESTED),
             "answered" => (Tone::Good, ANSWERED),
             "degraded" => (Tone::Lost, DEGRADED),

@@ -55,7 +55,7 @@ fn request_has_one_line_per_phase() {
 fn growing_group_keeps_its_id() {
     with_story(|story, events| {
         let prepares = events.iter().filter(
-            |event| matches!(event.what, EventKind::Sent { kind: 2, label, .. } if label.sequence == 1),
+            |event| matches!(event.kind, EventKind::Sent { kind: 2, label, .. } if label.sequence == 1),
         );
         let ids: Vec<u64> = prepares.map(|event| event.id).collect();
         let at = |count: u64| {
@@ -82,11 +82,11 @@ fn past_and_future_lines_do_not_overlap() {
 #[test]
 fn step_covers_all_effects_of_one_event() {
     with_story(|story, events| {
-        let arrival = |event: &&Event| matches!(event.what, EventKind::Delivered(_));
+        let arrival = |event: &&Event| matches!(event.kind, EventKind::Delivered(_));
         let second = events.iter().filter(arrival).nth(1).expect("an arrival");
         let after = events[second.id as usize + 1..]
             .iter()
-            .find(|event| begins_step(&event.what));
+            .find(|event| begins_step(&event.kind));
         let after = after.expect("something else").id as usize;
         let paper = NarratedLog {
             level: Level::Paper,

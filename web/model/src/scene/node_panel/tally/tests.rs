@@ -25,7 +25,7 @@ fn voting_systems() -> impl Iterator<Item = &'static Spec> {
 }
 
 fn open(spec: &'static Spec, voters: u16) -> Session {
-    let mut roles = Scenario::of(spec).cast.roles().iter();
+    let mut roles = Scenario::of(spec).membership.roles().iter();
     let sized = roles.find_map(|it| {
         Scenario::from_value(&json!({ "protocol": spec.name, "cast": { it.nouns(): voters } })).ok()
     });

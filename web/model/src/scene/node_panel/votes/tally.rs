@@ -67,11 +67,11 @@ pub(super) fn votes(
     }
     for index in 0..line.voters {
         let (voter, area) = (NodeId(index as u16), line.cell(index));
-        let cast = tally
+        let membership = tally
             .votes
             .iter()
             .filter(|it| it.1.binary_search(&voter).is_ok());
-        let values = Vec::from_iter(cast.map(|it| it.0.as_ref()).take(2));
+        let values = Vec::from_iter(membership.map(|it| it.0.as_ref()).take(2));
         let lock = values.first().copied().flatten();
         let lock = lock.filter(|_| tally.has_lock && voter == own && area.h >= 14.0);
         // The padlock takes the end of the cell, if the name leaves room.
@@ -177,8 +177,8 @@ pub(super) fn bar(
 ) {
     scene.rounded_rect(area, 1.0, Some(Ink::Line), None);
     let (each, mut x) = (area.w / voters as f32, area.x);
-    for (value, cast) in &tally.votes {
-        let w = (each * cast.len() as f32).min(area.right() - x);
+    for (value, membership) in &tally.votes {
+        let w = (each * membership.len() as f32).min(area.right() - x);
         if w > 0.0 {
             let (fill, gap) = (ink(palette, value.as_ref()), (Ink::Raised, 0.75));
             scene.rounded_rect(Rect { x, w, ..area }, 1.0, Some(fill), Some(gap));

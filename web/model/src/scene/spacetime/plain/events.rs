@@ -34,7 +34,7 @@ pub(super) fn draw(
     for item in &sketch.markers {
         let marker = &item.marker;
         // A false suspicion is its own mark.
-        let is_drawn = marker.kind == Kind::Broken && suspicions.contains(&marker.at);
+        let is_drawn = marker.kind == Kind::Violated && suspicions.contains(&marker.at);
         let Some(text) = name(sketch, item).filter(|_| !is_drawn) else {
             continue;
         };
@@ -59,13 +59,13 @@ fn name(sketch: &Sketch<'_>, item: &LaneMarker) -> Option<String> {
     let sources = sketch.sources;
     let event = sources.event_log.event(item.marker.event)?;
     let own = || space_time::marker_texts(event, sources.scenario, &sources.present.properties);
-    match (item.marker.kind, &event.what) {
+    match (item.marker.kind, &event.kind) {
         // A violation that is found at the end of the run has no place in it.
-        (Kind::Executed(_), _) | (Kind::Broken, EventKind::Broken { .. }) => {
+        (Kind::Executed(_), _) | (Kind::Violated, EventKind::Violated { .. }) => {
             Some(item.marker.kind.name())
         }
         (Kind::Entered(_), _) => Some(own()?.0),
-        (Kind::Order, EventKind::Ordered(index) | EventKind::Lifted(index)) => {
+        (Kind::Action, EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => {
             let action = sources.scenario.script.get(*index as usize)?;
             // A fault that is there from the start is the premise, which the sentence states.
             let is_news = action.is_failure() && event.at > Time::ZERO;
@@ -87,7 +87,7 @@ fn draw_history(
     let mut open: Vec<(NodeId, NodeId)> = Vec::new();
     let mut suspicions = Vec::new();
     for past in history.take_while(|past| past.at <= sources.now) {
-        let (text, ink) = match past.deed {
+        let (text, ink) = match past.annotation {
             Annotation::Down => (t!("crash"), Ink::Bad),
             Annotation::Up => (t!("restart"), Ink::Good),
             Annotation::Suspects(peer, true) => {
@@ -107,7 +107,7 @@ fn draw_history(
             continue;
         }
         labels.extend(draw_timeout(scene, sketch, past));
-        if past.deed == Annotation::Down {
+        if past.annotation == Annotation::Down {
             cross(scene, point, 6.0, 1.0);
         } else {
             scene.disc(point, 5.5, Some(ink), Some((Ink::Paper, 1.0)));
@@ -123,7 +123,7 @@ fn draw_history(
 fn draw_timeout(scene: &mut Scene, sketch: &Sketch<'_>, past: &TimedAnnotation) -> Option<Label> {
     const HEIGHT: f32 = 6.0;
     let (grid, sources) = (&sketch.grid, sketch.sources);
-    let Annotation::Suspects(peer, true) = past.deed else {
+    let Annotation::Suspects(peer, true) = past.annotation else {
         return None;
     };
     let heard = sketch.arrows.iter().filter(|arrow| {

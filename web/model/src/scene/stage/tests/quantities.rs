@@ -96,7 +96,7 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
             let goes_on = world.run_until(Time(ms * 1000), MAX_STEPS) && !world.ended();
             let captions =
                 Vec::from_iter(charts_of(system).iter().filter_map(|it| match it.plot {
-                    Source::Run(plot) => Some((it.name, plot(&*world).says)),
+                    Source::Run(plot) => Some((it.name, plot(&*world).caption)),
                     _ => None,
                 }));
             for figure in world.visuals().headline().figures {

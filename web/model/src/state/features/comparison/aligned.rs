@@ -51,12 +51,12 @@ impl<'a> Run<'a> {
     fn requests<T>(&self, client: u16, read: impl FnOnce(&[RequestRecord]) -> T) -> T {
         let node = usize::from(self.scenario.servers() + client);
         self.reader
-            .event_log(|log| read(log.asked.get(node).map_or(&[], Vec::as_slice)))
+            .event_log(|log| read(log.requests.get(node).map_or(&[], Vec::as_slice)))
     }
 
     /// Its strip for a request. One without a response is shown for at least `least`.
     fn strip(&self, request: &RequestRecord, least: Span) -> Strip {
-        let (end, result) = match (request.answered, request.failed) {
+        let (end, result) = match (request.response, request.failed) {
             (Some((end, _)), _) => (end, ms(Time(end.since(request.at).0))),
             (_, Some((end, _))) => (end, t!("failed").into()),
             _ => (self.now.max(request.at + least), t!("no response").into()),
@@ -80,7 +80,7 @@ impl<'a> Run<'a> {
             let [first, end] = [from, to].map(|at| log.events.partition_point(|it| it.at < at));
             let copies = log.events[first..end]
                 .iter()
-                .map(|event| match &event.what {
+                .map(|event| match &event.kind {
                     EventKind::Sent { to, .. } => to.copies(),
                     _ => 0,
                 });
@@ -100,7 +100,7 @@ impl<'a> Run<'a> {
     fn last_send(&self, now: Time) -> Option<Time> {
         self.reader.event_log(|log| {
             let mut past = log.events[..log.events.partition_point(|it| it.at <= now)].iter();
-            past.rfind(|it| matches!(it.what, EventKind::Sent { .. }))
+            past.rfind(|it| matches!(it.kind, EventKind::Sent { .. }))
                 .map(|it| it.at)
         })
     }

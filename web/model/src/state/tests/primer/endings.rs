@@ -49,15 +49,15 @@ fn named(world: &dyn World, sentence: &str) -> RequestRecord {
 }
 
 fn time_of(request: &RequestRecord) -> String {
-    with_rounded_times(&duration(request.answered.unwrap().0.since(request.at)))
+    with_rounded_times(&duration(request.response.unwrap().0.since(request.at)))
 }
 
 /// Whether a new primary has taken over while a request was open.
 fn has_view_change(world: &dyn World, request: &RequestRecord) -> bool {
     world.event_log().events.iter().any(|event| {
-        matches!(event.what, EventKind::Sent { kind, .. }
+        matches!(event.kind, EventKind::Sent { kind, .. }
             if world.kinds()[usize::from(kind)].name == "new-view"
-                && (request.at..request.answered.unwrap().0).contains(&event.at))
+                && (request.at..request.response.unwrap().0).contains(&event.at))
     })
 }
 
@@ -113,7 +113,7 @@ fn check(figure: &Figure, (n, f): (u32, u32)) {
     }
     // What a sentence says of all replicas and requests is true of the picture too.
     figure.world(|shown| {
-        let is_done = issued_requests(shown).all(|request| request.answered.is_some());
+        let is_done = issued_requests(shown).all(|request| request.response.is_some());
         assert!(is_done || !says.contains("All honest") && !says.contains("and all"));
         if let Some((_, order)) = says.split_once("All honest replicas execute ") {
             for log in logs(shown) {

@@ -15,7 +15,7 @@ use quorumscope_testkit::broken;
 /// Each suspicion up to the picture: when, by whom and of whom.
 fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
     let history = figure.world(|world| world.history().to_vec());
-    let all = history.iter().filter_map(|past| match past.deed {
+    let all = history.iter().filter_map(|past| match past.annotation {
         Annotation::Suspects(peer, true) => Some((past.at, past.node.0, peer.0)),
         _ => None,
     });
@@ -95,7 +95,7 @@ fn a_restarted_replica_is_stale_and_two_answers_include_the_new_value() {
     let read = |figure: &Figure| {
         figure.world(|world| {
             let read = issued_requests(world).find(|request| request.op.read)?;
-            Operations::of(world).result(read.op, read.answered?.1)
+            Operations::of(world).result(read.op, read.response?.1)
         })
     };
     let [one, all] = Figure::at_ends("fail-restart");
@@ -155,7 +155,7 @@ fn each_side_of_a_partition_suspects_the_other_and_not_its_own() {
 fn both_sides_confirm_a_write_unless_it_takes_a_majority() {
     let confirmed = Figure::at_ends("split-brain").map(|figure| {
         let world = figure.finished();
-        let answers = issued_requests(&*world).map(|write| write.answered.is_some());
+        let answers = issued_requests(&*world).map(|write| write.response.is_some());
         assert!(is_everyone_up(&figure));
         Vec::from_iter(answers)
     });
@@ -167,7 +167,7 @@ fn three_generals_cannot_outvote_a_liar_and_four_can() {
     let truths_and_lies = |figure: &Figure| {
         let mut heard = arrows(figure);
         heard.retain(|arrow| arrow.transit.to == NodeId(1));
-        let lies = heard.iter().filter(|arrow| arrow.transit.lie).count();
+        let lies = heard.iter().filter(|arrow| arrow.transit.forged).count();
         (heard.len() - lies, lies)
     };
     let [three, many] = Figure::at_ends("byzantine");
@@ -213,7 +213,7 @@ fn a_crash_of_the_primary_costs_the_timeouts_and_no_request() {
     let waits = Figure::at_ends("pbft-view-change").map(|figure| {
         let world = figure.finished();
         assert!(sent(&*world, "new-view") > 0 && broken(&*world).is_empty());
-        let wait = |request: &RequestRecord| request.answered.unwrap().0.since(request.at);
+        let wait = |request: &RequestRecord| request.response.unwrap().0.since(request.at);
         issued_requests(&*world).map(wait).max()
     });
     assert!(waits[0] < waits[1]);

@@ -139,8 +139,8 @@ impl Figure {
             return [first, last].map(|end| end.to_string());
         }
         let takes = match field {
-            Field::Workload(index) => Some(spec.workload[index].takes),
-            Field::System(index) => Some(spec.knobs[index].takes),
+            Field::Workload(index) => Some(spec.workload[index].value_type),
+            Field::System(index) => Some(spec.parameters[index].value_type),
             _ => None,
         };
         match takes {

@@ -19,7 +19,7 @@ fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
     let scenario = figure.scenario();
     let mut roles = scenario.spec.roles.iter();
     let role = roles.position(|role| role.plural == plural).unwrap();
-    scenario.cast.nodes_of(role).map(NodeId).collect()
+    scenario.membership.nodes_of(role).map(NodeId).collect()
 }
 
 /// How often the nodes of a role crash in the whole run.
@@ -166,7 +166,7 @@ fn a_nearby_cache_answers_sooner_and_can_be_stale() {
     let last_waits = |figure: &Figure| {
         let world = figure.finished();
         let last = |client: NodeId| {
-            let request = world.event_log().asked[client.index()].last().unwrap();
+            let request = world.event_log().requests[client.index()].last().unwrap();
             request.end().unwrap().since(request.at)
         };
         Vec::from_iter(nodes(figure, "clients").into_iter().map(last))
@@ -185,7 +185,7 @@ fn a_request_pays_for_the_distance_only_before_the_first_copy_and_after_its_expi
     let lifetime = all.scenario().settings.span("ttl_ms").unwrap();
     let wait = |request: &RequestRecord| request.end().unwrap().since(request.at);
     for client in nodes(&all, "clients") {
-        let requests = &world.event_log().asked[client.index()];
+        let requests = &world.event_log().requests[client.index()];
         let shown = wait(requests.last().unwrap());
         let slow = Vec::from_iter(requests.iter().filter(|request| wait(request) > shown));
         let [first, again] = slow[..] else {

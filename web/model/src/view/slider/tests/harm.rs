@@ -85,8 +85,15 @@ fn the_capacity_is_that_of_the_servers_that_are_up() {
     frame.slide("servers", Move::Size(3)).at_rest();
     assert_eq!(bound(&frame), (capacity(15), true, Some(2)));
     for (node, rate) in [(0, 10), (1, 5), (2, 0)] {
-        let is_server =
-            |node: &NodeId| frame.state.view.scenario.cast.short(*node).starts_with('S');
+        let is_server = |node: &NodeId| {
+            frame
+                .state
+                .view
+                .scenario
+                .membership
+                .short(*node)
+                .starts_with('S')
+        };
         let server = (0..).map(NodeId).filter(is_server).nth(node).unwrap();
         frame.crash(server.0);
         frame.at_rest();
