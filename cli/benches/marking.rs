@@ -2,11 +2,11 @@
 //!
 //! An argument gives the number of students. Run it on an idle machine.
 
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{code, labs};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{code, labs};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_export::link::{self, LinkExtras};
 use std::io::Write;
 use std::process::{Command, Stdio};
 use std::time::Instant;

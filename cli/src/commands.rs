@@ -153,7 +153,7 @@ pub fn definition() -> clap::Command {
 /// `allocated` returns the bytes in use on the heap, which only the binary's allocator can count.
 #[must_use]
 pub fn run(allocated: fn() -> usize) -> ExitCode {
-    quorumscope_core::on_memory_shortage(limits::exit_without_memory);
+    quorumscope_sandbox::on_shortage(limits::exit_without_memory);
     let outcome = match definition().try_get_matches() {
         Ok(matches) => {
             let (mut name, mut arguments) = ("", &matches);

@@ -10,12 +10,12 @@ mod hostile;
 mod json;
 
 use crate::SeededRng;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::source;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::source;
 use rand::SeedableRng;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -2,7 +2,6 @@
 
 pub mod commands;
 pub mod fuzz;
-#[doc(hidden)]
 pub mod parallel;
 pub mod reference;
 pub mod soak;

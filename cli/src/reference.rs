@@ -4,7 +4,7 @@
 //! Texts are plain, except that identifiers stand in backticks.
 
 pub mod actions;
-pub mod knobs;
+pub mod parameters;
 pub(crate) mod latency;
 pub mod removable;
 pub mod rules;

@@ -4,24 +4,22 @@
 //! failing scenario is shrunk before it is reported.
 
 mod any_system;
-#[doc(hidden)]
 pub mod audited;
 pub(crate) mod fault_free;
 mod faults;
 mod generator;
-#[doc(hidden)]
 pub mod light_load;
 mod shrink;
 
-use quorumscope_core::analysis::comparable::family;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::check::property::Property;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::comparable::family;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::Property;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems as systems;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread::ScopedJoinHandle;
 

@@ -6,11 +6,11 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::consistency::{Model, Operation, check};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::consistency::{Model, Operation, check};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
 
 /// Twenty edges with a thousand keys.
 fn scenario(gets: u32) -> Scenario {

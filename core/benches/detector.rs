@@ -5,12 +5,12 @@
 mod allocator;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::analysis::chart::sweep::Sweeping;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems::{charts_of, detector};
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_exploration::chart::Sweeping;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_systems::{charts_of, detector};
 
 const NODES: u64 = 200;
 /// Heartbeats per node: one every ten seconds for an hour.
@@ -37,7 +37,7 @@ fn hour(c: &mut Criterion) {
 }
 
 fn curve(c: &mut Criterion) {
-    quorumscope_core::systems::add(detector::SYSTEM);
+    quorumscope_systems::add(detector::SYSTEM);
     let scenario = Scenario::parse(r#"{"protocol":"detector"}"#).expect("a valid scenario");
     let sweep = charts_of("detector")
         .iter()

@@ -8,13 +8,13 @@ mod allocator;
 
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::analysis::chart::sweep::Sweeping;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{Snapshot, World, open};
-use quorumscope_core::systems::charts_of;
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_exploration::chart::Sweeping;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{Snapshot, World, open};
+use quorumscope_systems::charts_of;
 
 const JOB: &str = r#"{"protocol":"hadoop","cast":{"workers":20},"until_ms":200000,
     "settings":{"blocks":190,"reduces":10},

@@ -5,10 +5,10 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::engine::audit;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::audit;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
 
 const CONSTANT: &str = r#"{"model":"constant","ms":20}"#;
 const UNIFORM: &str = r#"{"model":"uniform","min_ms":20,"max_ms":60}"#;

@@ -5,9 +5,9 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
 
 fn scenario(nodes: u32, clients: u32, requests: u32) -> Scenario {
     let text = format!(
@@ -24,7 +24,7 @@ fn run(scenario: &Scenario, responses: u64) -> Box<dyn World> {
     let done = |world: &dyn World| {
         let done = clients.clone().map(|client| {
             world
-                .summary(quorumscope_core::engine::model::protocol::NodeId(client))
+                .summary(quorumscope_engine::model::protocol::NodeId(client))
                 .done
         });
         done.sum::<u64>() >= responses

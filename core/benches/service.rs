@@ -5,9 +5,9 @@
 mod allocator;
 
 use criterion::{BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
 
 /// Servers at 80 % utilization, with Poisson arrivals and exponential service times.
 fn scenario(servers: u32, policy: &str, requests: u32) -> Scenario {

@@ -3,9 +3,9 @@
 mod allocator;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
 use std::hint::black_box;
 
 fn world(nodes: u32) -> Box<dyn World> {

@@ -1,17 +1,7 @@
 //! A deterministic simulator of distributed systems: a run is a pure function of its scenario.
 //!
 //! The crate has no I/O, clock or thread, and gives the same trace natively and in WebAssembly.
-//! It has five layers, each of which builds on those above it in this table:
-//!
-//! | Layer | Holds |
-//! |---|---|
-//! | [`engine`] | scenarios, the simulation, the network, faults and property checkers |
-//! | [`analysis`] | metrics, charts, logical time, presets and searches over runs |
-//! | [`systems`] | pBFT, Raft and the other systems, and their registry |
-//! | [`export`] | reports, links, recorded traces and file formats |
-//! | [`course`] | the course, the glossary and the search index |
-//!
-//! The layers are implemented in internal crates, such as `quorumscope-engine`.
+//! It exports what a program needs to run a scenario and to write a system.
 //!
 //! # Write a system, and search for its bug
 //!
@@ -134,39 +124,133 @@
 /// AuthenticatedSender::new(NodeId(0));
 /// ```
 pub mod engine {
-    #[doc(hidden)]
-    pub use quorumscope_engine::audit;
-    #[doc(inline)]
-    pub use quorumscope_engine::{
-        base, fault, model, network, scenario, simulation, text, trace, world,
-    };
+    /// Time, randomness and errors.
+    pub mod base {
+        /// Bad input, with the path of its field.
+        pub mod problem {
+            pub use quorumscope_engine::base::problem::Problem;
+        }
+        /// Counter-based randomness.
+        pub mod rng {
+            pub use quorumscope_engine::base::rng::mix;
+        }
+        /// Simulated time.
+        pub mod time {
+            pub use quorumscope_engine::base::time::{Span, Time};
+        }
+    }
 
-    /// Property checking: what must hold in a run, when theory guarantees it, and the verdict.
+    /// What must hold in a run, when theory guarantees it, and the verdict.
     pub mod check {
-        #[doc(inline)]
-        pub use quorumscope_engine::analysis::{no_effect, verdict};
-        #[doc(inline)]
-        pub use quorumscope_engine::check::*;
-        #[doc(hidden)]
-        pub use quorumscope_engine::declarations::{ignored, needs};
+        /// The faults of a run, as a guarantee sees them.
+        pub mod assumptions {
+            pub use quorumscope_engine::check::assumptions::FaultAssumptions;
+        }
+        /// Properties and their checkers.
+        pub mod property {
+            pub use quorumscope_engine::check::property::{
+                CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
+                PropertyBuilder, PropertyStatus, Witness, checker_fn,
+            };
+        }
+        /// What became of each property.
+        pub mod verdict {
+            pub use quorumscope_engine::analysis::verdict::{Status, Verdict, verdicts};
+        }
+    }
+
+    /// Script actions and Byzantine behaviours.
+    pub mod fault {
+        pub use quorumscope_engine::fault::{Behaviour, Fault, FaultInjection, Scope};
+
+        /// The behaviours that fit any system, and the parts of new ones.
+        pub mod behaviours {
+            pub use quorumscope_engine::fault::behaviours::{
+                DELAY, PER_MILLE, REPLAY, SILENT, TO, WITHHOLD, rule,
+            };
+        }
+    }
+
+    /// The parts of a system.
+    pub mod model {
+        /// Settings and their values.
+        pub mod knob {
+            pub use quorumscope_engine::model::parameter::{
+                Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
+            };
+        }
+        /// Roles, and how many nodes play each.
+        pub mod membership {
+            pub use quorumscope_engine::model::membership::{Membership, Place, Role};
+        }
+        /// The state machine of a node.
+        pub mod protocol {
+            pub use quorumscope_engine::model::protocol::{
+                About, AuthenticatedSender, Claim, DiskState, Effects, Input, Kind, Label, Message,
+                Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol, Rule, To,
+            };
+        }
+        /// The description of a system.
+        pub mod spec {
+            pub use quorumscope_engine::model::spec::{Spec, Uses, Words};
+        }
+        /// How the page draws a node.
+        pub mod stage {
+            pub use quorumscope_engine::model::stage::{Card, Observer, Row, Staging, Text};
+        }
+    }
+
+    /// What a Byzantine node does to its messages.
+    pub mod network {
+        pub use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
+    }
+
+    /// The input of a run.
+    pub mod scenario {
+        pub use quorumscope_engine::scenario::Scenario;
+    }
+
+    /// A run.
+    pub mod world {
+        pub use quorumscope_engine::world::{World, open};
     }
 }
 
-pub mod analysis;
+/// Presets and searches.
+pub mod analysis {
+    /// A named scenario, and what is expected of it.
+    pub mod preset {
+        pub use quorumscope_engine::declarations::preset::{Chapter, DropReason, Expect, Preset};
+    }
+    /// The search for faults that violate a property.
+    pub mod search {
+        pub use quorumscope_exploration::search::{Counterexample, Search, Step};
+    }
+}
+
+/// Reads scenario files, and writes reports.
+pub mod export {
+    /// The report of a run, as JSON.
+    pub mod report {
+        pub use quorumscope_explain::report::report;
+    }
+    /// Scenarios in YAML, JSON and Markdown.
+    pub mod source {
+        pub use quorumscope_export::source::{SourceError, decode, scenario};
+    }
+}
+
+/// The registry of systems.
+pub mod systems {
+    pub use quorumscope_systems::{System, add};
+
+    /// The presets of all systems.
+    pub mod presets {
+        pub use quorumscope_systems::presets::find;
+    }
+}
 
 /// The documented programs of the release keep working.
 #[cfg(doctest)]
 #[doc = include_str!("../../tests/compat/programs.md")]
 struct ReleasedPrograms;
-
-#[doc(inline)]
-pub use quorumscope_engine::{mark_text as text, t};
-#[doc(inline)]
-pub use quorumscope_systems::for_each_system;
-#[doc(inline)]
-pub use {
-    quorumscope_course as course, quorumscope_export as export, quorumscope_systems as systems,
-};
-
-#[doc(hidden)]
-pub use quorumscope_sandbox::on_shortage as on_memory_shortage;

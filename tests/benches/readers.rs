@@ -4,8 +4,8 @@
 //! an allocation beyond the cap ends it.
 
 use cap::Cap;
-use quorumscope_core::course::intake;
-use quorumscope_core::course::lesson::{Evaluation, Lesson};
+use quorumscope_course::intake;
+use quorumscope_course::lesson::{Evaluation, Lesson};
 use quorumscope_tests::files;
 use quorumscope_tests::hand_ins::{docx, mail, open_document, xlsx};
 use rand::rngs::Xoshiro256PlusPlus;

@@ -4,8 +4,8 @@
 //! It reads a JSON list of documents. It prints the parser's error for each (`null` if there is
 //! none), and every preset in three forms: as written, canonical, and with its defaults filled in.
 
-use quorumscope_core::export::source;
-use quorumscope_core::systems::presets;
+use quorumscope_export::source;
+use quorumscope_systems::presets;
 use serde_json::{Value, json};
 use std::io;
 

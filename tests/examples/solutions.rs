@@ -1,8 +1,8 @@
 //! Prints the course's stored solutions as JSON, for `tests/browser/solutions.test.mjs`.
 
-use quorumscope_core::course::lesson::Goal;
-use quorumscope_core::course::library;
-use quorumscope_core::export::source::SourceError;
+use quorumscope_course::lesson::Goal;
+use quorumscope_course::library;
+use quorumscope_export::source::SourceError;
 use serde_json::{Value, json};
 
 fn main() -> Result<(), SourceError> {

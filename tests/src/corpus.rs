@@ -2,11 +2,11 @@
 
 mod examples;
 
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{ENGINE, LinkExtras, encode, query_of, read_query};
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{ENGINE, LinkExtras, encode, query_of, read_query};
+use quorumscope_systems::presets;
 
 /// A stored link and the scenario that it must decode to.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ pub mod corpus;
 pub mod hand_ins;
 pub mod transcript;
 
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
 pub use quorumscope_testkit::*;
 pub use quorumscope_tidy as files;
 

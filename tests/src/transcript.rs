@@ -3,10 +3,10 @@
 //! `r0` is a replica and `c4` a client; `*` marks a node that is Byzantine at the end. The messages
 //! that a rule sends follow it: `prepared v0 s1 c4#1 → commit to all`.
 
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, value_name};
-use quorumscope_core::engine::scenario::action_to_value;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients, Transit};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId, value_name};
+use quorumscope_engine::scenario::action_to_value;
+use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients, Transit};
+use quorumscope_engine::world::World;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

@@ -4,11 +4,11 @@
 
 use cap::Cap;
 use quorumscope::fuzz::heavy::{Outcome, heavy, play};
-use quorumscope_core::analysis::budget::Budget;
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::analysis::budget::Budget;
+use quorumscope_explain::outcome;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use quorumscope_tests::sample;
 use serde_json::json;
 use std::alloc::System;
@@ -84,7 +84,7 @@ fn cost_of_script(system: &str, fault: &str, count: u64) -> usize {
 fn the_cost_of_a_run_grows_with_its_script_and_not_with_the_square() {
     let _guard = SERIAL.lock();
     let mut quadratic = Vec::new();
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         for fault in ["crash", "isolate"] {
             let [short, long] = [40, 320].map(|count| cost_of_script(spec.name, fault, count));
             if long > 16 * short {

@@ -1,10 +1,10 @@
 //! wasmi and wasmtime give the same runs: `cargo xtask weekly hosts`.
 
-use quorumscope_core::course::{labs, library};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems::own;
+use quorumscope_course::{labs, library};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_export::report::report;
+use quorumscope_systems::own;
 use quorumscope_sandbox::{Host, compiler, install, interpreter, ticks_spent};
 use quorumscope_testkit::{read, run};
 use serde_json::Value;

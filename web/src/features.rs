@@ -57,8 +57,8 @@ mod warnings;
 pub(crate) use interface::{Feature, Handout, Inset, Slot};
 
 use crate::browser::sandbox;
-use quorumscope_core::engine::model::removable::removed;
-use quorumscope_core::systems::LISTED;
+use quorumscope_engine::model::removable::removed;
+use quorumscope_systems::LISTED;
 use quorumscope_model::action::{Action, External};
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::conflicts::may_show_conflict;

@@ -16,7 +16,7 @@ use crate::browser::{app, sight, window};
 use crate::features::{Id, loader};
 use input::window::Browser;
 use loading::Loading;
-use quorumscope_core::course::library::TOUR;
+use quorumscope_course::library::TOUR;
 use quorumscope_model::action::{Action, External};
 use quorumscope_model::playback::Command;
 use quorumscope_model::state::startup::Startup;

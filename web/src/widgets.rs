@@ -32,7 +32,7 @@ pub(crate) use glossed::{glossed, mention};
 use crate::browser::icons::icon;
 use crate::browser::window;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::edit::number::parse_lenient;
 use quorumscope_model::edit::stops::{self, Scale};

@@ -4,7 +4,7 @@
 
 mod threads;
 
-use quorumscope_core::systems::{LISTED, removable_rules};
+use quorumscope_systems::{LISTED, removable_rules};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};

@@ -1,8 +1,8 @@
 //! `quorumscope chapters`: the course, chapter by chapter.
 
 use super::{Outcome, print};
-use quorumscope_core::course::lesson::Figures;
-use quorumscope_core::course::library;
+use quorumscope_course::lesson::Figures;
+use quorumscope_course::library;
 use serde_json::json;
 use std::process::ExitCode;
 

@@ -7,10 +7,10 @@ mod table;
 
 use super::workers::Threads;
 use super::{Outcome, interrupt, lesson, limits, output, print, style, wildcards};
-use quorumscope_core::course::code::{Finding, Marker};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
-use quorumscope_core::course::intake::{Content, Submission};
+use quorumscope_course::code::{Finding, Marker};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
+use quorumscope_course::intake::{Content, Submission};
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -6,11 +6,11 @@ use super::limits::{Exceeded, Limits};
 use super::runner::Runner;
 use super::{Outcome, print};
 use costs::Costs;
-use quorumscope_core::analysis::failover::FailoverCost;
-use quorumscope_core::engine::model::decision::{Cost, DELAY};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, declared};
+use quorumscope_engine::declarations::failover::FailoverCost;
+use quorumscope_engine::model::decision::{Cost, DELAY};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, declared};
 use std::io::{self, Write};
 use std::process::ExitCode;
 

@@ -7,10 +7,10 @@ mod sections;
 use super::{Outcome, print, system};
 use anstream::{AutoStream, ColorChoice};
 use outline::{Page, Section};
-use quorumscope_core::engine::base::json::clipped;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems;
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::language::t;
+use quorumscope_systems as systems;
 use std::io;
 use std::process::ExitCode;
 

@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgMatches, Command};
 use encoding_rs::Encoding;
-use quorumscope_core::export::source::{self, NamedEncoding};
+use quorumscope_export::source::{self, NamedEncoding};
 use std::rc::Rc;
 
 const ID: &str = "encoding";

@@ -11,7 +11,7 @@ use super::runner::Runner;
 use super::{Outcome, print, style, wildcards};
 use files::Note;
 use pictures::Pictures;
-use quorumscope_core::export::source::with_line_feeds;
+use quorumscope_export::source::with_line_feeds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 

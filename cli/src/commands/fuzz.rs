@@ -4,7 +4,7 @@ use super::output::open_input;
 use super::{Outcome, print, wildcards};
 use crate::fuzz::heavy::{self, heavy};
 use crate::fuzz::{Seeds, fuzz, input, read_now};
-use quorumscope_core::analysis::budget::Budget;
+use quorumscope_engine::analysis::budget::Budget;
 use std::process::ExitCode;
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};

@@ -8,9 +8,9 @@ mod variants;
 
 use super::link::Page;
 use super::{Outcome, print, style, wildcards};
-use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::lesson::{self, TEMPLATE};
-use quorumscope_core::course::library;
+use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_course::lesson::{self, TEMPLATE};
+use quorumscope_course::library;
 use quorumscope_model::address::share::is_long_lesson_link;
 use quorumscope_model::study::work::Assignment;
 use std::process::ExitCode;

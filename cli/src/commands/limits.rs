@@ -1,7 +1,7 @@
 //! The limits on a run's events and memory: their flags, and the messages when they are exceeded.
 
 use indicatif::HumanCount;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 use std::fmt;
 use std::process::ExitCode;
 

@@ -6,12 +6,12 @@ use super::run::warnings;
 use super::runner::Runner;
 use super::{Outcome, print, style};
 use clap::builder::{StringValueParser, TypedValueParser};
-use quorumscope_core::course::variants::with_parameter;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::exercise;
-use quorumscope_core::export::link::{ENGINE, LinkExtras, fragment, page_parameters};
+use quorumscope_course::variants::with_parameter;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_export::exercise;
+use quorumscope_export::link::{ENGINE, LinkExtras, fragment, page_parameters};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

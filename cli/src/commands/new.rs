@@ -6,10 +6,10 @@ mod starter;
 use super::{Outcome, print, system};
 use clap::builder::PossibleValuesParser;
 use document::Format;
-use quorumscope_core::course::labs;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::t;
+use quorumscope_course::labs;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::t;
 use serde_json::json;
 use std::process::ExitCode;
 

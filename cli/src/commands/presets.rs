@@ -1,8 +1,8 @@
 //! `quorumscope presets`: the presets, one line each, for people or for programs.
 
 use super::{Outcome, print};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_systems::presets;
 use serde_json::{Value, json};
 use std::process::ExitCode;
 

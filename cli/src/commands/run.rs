@@ -16,11 +16,11 @@ use super::link::Page;
 use super::runner::Runner;
 use super::{Outcome, output, print, style};
 use moments::Moments;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{report, trace_json};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_export::{report, trace_json};
 use std::io::Write;
 use std::process::ExitCode;
 
@@ -133,7 +133,7 @@ fn seed(text: &str) -> Result<u64, String> {
             Err(error) => Err(error.to_string()),
         },
         _ => {
-            quorumscope_core::engine::scenario::parse_seed(text).map_err(|why| why.message.clone())
+            quorumscope_engine::scenario::parse_seed(text).map_err(|why| why.message.clone())
         }
     }
 }

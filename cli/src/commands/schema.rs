@@ -2,8 +2,8 @@
 
 use super::{Outcome, print, system};
 use crate::reference::schema;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

@@ -3,10 +3,10 @@
 use super::{Outcome, print};
 use crate::soak::{Plan, audited, fault_free, light_load, search};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorumscope_core::engine::audit::is_offered;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::workload::has_sizes;
-use quorumscope_core::systems;
+use quorumscope_engine::audit::is_offered;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::workload::has_sizes;
+use quorumscope_systems as systems;
 use std::process::ExitCode;
 use std::thread::available_parallelism;
 

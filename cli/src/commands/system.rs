@@ -1,8 +1,8 @@
 //! The argument that names a system.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
 
 /// Parses the name of a system, in any letter case if the argument sets `ignore_case`.
 pub(super) fn named() -> impl TypedValueParser<Value = &'static Spec> {

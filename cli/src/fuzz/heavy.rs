@@ -2,12 +2,12 @@
 
 use crate::soak::{Plan, scenario};
 use crate::{SeededRng, pick};
-use quorumscope_core::analysis::budget::Budget;
-use quorumscope_core::analysis::forecast::forecast;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems;
+use quorumscope_engine::analysis::budget::Budget;
+use quorumscope_engine::analysis::forecast::forecast;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_systems as systems;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};

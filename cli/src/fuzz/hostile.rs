@@ -7,9 +7,9 @@ use crate::{SeededRng, pick};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::export::link::{LinkExtras, MAX_CODE, decode, encode, find_in};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_export::link::{LinkExtras, MAX_CODE, decode, encode, find_in};
+use quorumscope_systems::{self as systems, presets};
 use rand::RngExt;
 
 /// Decompressed sizes of the bombs: just above the limit, and far above it.

@@ -1,7 +1,7 @@
 //! Mutates the values, keys and structure of JSON documents.
 
 use crate::{SeededRng, pick};
-use quorumscope_core::systems;
+use quorumscope_systems as systems;
 use rand::RngExt;
 use serde_json::Value;
 

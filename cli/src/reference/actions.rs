@@ -1,10 +1,10 @@
 //! What the registry does not say about script actions: examples, and how their fields combine.
 
-use super::knobs::is_number_or_text;
-use quorumscope_core::engine::fault::{Fault, actions};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+use super::parameters::is_number_or_text;
+use quorumscope_engine::fault::{Fault, actions};
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
 use serde_json::json;
 
 /// One entry of a script for each action. An action without one is documented without an example.

@@ -1,10 +1,10 @@
 //! Describes the rules that the setting `broken` removes.
 
-use quorumscope_core::engine::model::removable::{self, RemovableRule};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems::removable_rules;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::t;
+use quorumscope_systems::removable_rules;
 
 /// The protocol rule that the setting `broken: name` disables.
 pub(crate) fn find(spec: &Spec, name: &str) -> Option<&'static RemovableRule> {

@@ -1,8 +1,8 @@
 //! Turns the narration templates of rules and stages into sentences, with symbols for their values.
 
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::template::{Fields, say};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::template::{Fields, say};
 
 /// The fields of a template, each with its symbol and its meaning. Asterisks enclose a variable.
 pub const SYMBOLS: [(&str, &str, &str); 7] = [

@@ -8,13 +8,13 @@ mod link_words;
 mod script;
 mod types;
 
-use super::knobs::default_value;
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::membership::Role;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::top_level;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems;
+use super::parameters::default_value;
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::top_level;
+use quorumscope_engine::text::language::t;
+use quorumscope_systems as systems;
 use serde_json::{Map, Value, json};
 use types::{closed, nullable, open, when};
 

@@ -2,15 +2,15 @@
 
 use super::generator::latency;
 use crate::{SeededRng, pick, some};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::declared::{self, Meaning};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::Fault;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems::declared::{self, Meaning};
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 

@@ -2,11 +2,11 @@
 
 use super::{Failure, Plan, any_system, fault_free, first_failure, flaw, generator};
 use crate::{SeededRng, pick, some};
-use quorumscope_core::engine::audit;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::attack;
+use quorumscope_engine::audit;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems::attack;
 use rand::{RngExt, SeedableRng};
 
 /// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
@@ -16,7 +16,6 @@ pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) 
 }
 
 /// Generates the scenario for a seed, for a system that offers the audit.
-#[doc(hidden)]
 #[must_use]
 pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let mut rng = SeededRng::seed_from_u64(!seed);

@@ -5,14 +5,14 @@
 
 use super::{Failure, any_system, first_failure};
 use crate::{SeededRng, pick};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::model::knob::{DefaultValue, Parameter, ParameterType};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems::declared;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems::declared;
 use rand::seq::SliceRandom;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
@@ -187,7 +187,7 @@ fn open_request(world: &dyn World) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::systems;
+    use quorumscope_systems as systems;
     use quorumscope_testkit::sample;
 
     fn assert_live(each: u64) {

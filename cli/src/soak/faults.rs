@@ -1,12 +1,12 @@
 //! Generates the fault scripts of the soak plans for Byzantine replication.
 
 use crate::{SeededRng, pick, some};
-use quorumscope_core::engine::base::quorum::Quorums;
-use quorumscope_core::engine::fault::Behaviour;
-use quorumscope_core::engine::model::knob::{NodeFilter, ParameterType};
-use quorumscope_core::engine::model::protocol::Op;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::model::parameter::{NodeFilter, ParameterType};
+use quorumscope_engine::model::protocol::Op;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
 use rand::RngExt;
 use serde_json::{Value, json};
 

@@ -4,10 +4,10 @@ use super::Plan;
 use super::any_system::parameters;
 use super::faults::{self, Cluster};
 use crate::{SeededRng, pick};
-use quorumscope_core::engine::base::quorum::Quorums;
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 

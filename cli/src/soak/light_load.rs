@@ -3,11 +3,11 @@
 
 use super::{Failure, first_failure, unanswered};
 use crate::{SeededRng, pick};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::sizes::SIGNED;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::sizes::SIGNED;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use rand::{RngExt, SeedableRng};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Shrinks a failing scenario to a minimal one that still fails.
 
-use quorumscope_core::engine::model::knob::{self, Value};
-use quorumscope_core::engine::model::workload;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::model::parameter::{self, Value};
+use quorumscope_engine::model::workload;
+use quorumscope_engine::scenario::Scenario;
 
 /// The smallest scenario reached from this one, step by step, that still fails.
 #[must_use]
@@ -45,7 +45,7 @@ fn simpler(scenario: &Scenario) -> Vec<Scenario> {
         .filter(|parameter| parameter.name != "requests")
     {
         with(&|s| {
-            let usual = knob::with(s.spec.workload, &s.workload, parameter.name, None);
+            let usual = parameter::with(s.spec.workload, &s.workload, parameter.name, None);
             if workload::check(&usual).is_ok() {
                 s.workload = usual;
             }

@@ -4,11 +4,11 @@ mod identity;
 mod imports;
 mod programs;
 
-use quorumscope_core::course::code;
-use quorumscope_core::course::lesson::{Lesson, TEMPLATE};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code;
+use quorumscope_course::lesson::{Lesson, TEMPLATE};
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -1,9 +1,9 @@
 //! Tests of the command line's contract: input, output and exit status.
 
-use quorumscope_core::course::code;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code;
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_testkit::sample;
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
@@ -469,8 +469,8 @@ fn shells_and_man_know_every_command() {
 #[test]
 fn a_run_leaves_in_every_format_and_in_part() {
     let usage = text(&quorumscope(&["export", "--help"], "").stdout);
-    for format in quorumscope_core::export::ALL {
-        let link = match quorumscope_core::export::LOGICAL_NAMES.contains(&format.name) {
+    for format in quorumscope_export::ALL {
+        let link = match quorumscope_export::LOGICAL_NAMES.contains(&format.name) {
             false => "?seed=7",
             true => "?protocol=logical",
         };
@@ -528,7 +528,7 @@ fn a_link_holds_the_scenario_and_the_digits_of_its_trace() {
     );
     let link = text(&link.stdout);
     assert!(link.starts_with("https://example.org/q/#s=1."), "{link}");
-    let (scenario, extras) = quorumscope_core::export::link::open(link.trim()).unwrap();
+    let (scenario, extras) = quorumscope_export::link::open(link.trim()).unwrap();
     assert_eq!(scenario.seed, 9);
     let report = quorumscope(&["run", link.trim()], "");
     let report: serde_json::Value = serde_json::from_slice(&report.stdout).unwrap();

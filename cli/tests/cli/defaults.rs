@@ -2,12 +2,12 @@
 
 use crate::commands::text;
 use crate::programs::{errors, folder};
-use quorumscope_core::course::assignment::Learner;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Lesson, TEMPLATE, Task, fingerprint};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{code, library};
-use quorumscope_core::export::{self, exercise, link};
+use quorumscope_course::assignment::Learner;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Lesson, TEMPLATE, Task, fingerprint};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{code, library};
+use quorumscope_export::{self as export, exercise, link};
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};

@@ -1,13 +1,13 @@
 //! `describe` and `new`: what they print is readable, complete, and accepted by the parser.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::no_effect;
-use quorumscope_core::engine::check::verdict::{Status, stall, verdicts};
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{issued_requests, open};
-use quorumscope_core::export::source;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::analysis::verdict::{Status, stall, verdicts};
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{issued_requests, open};
+use quorumscope_export::source;
+use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 use serde_json::{Value, json};
 use std::process::{Command, Output};

@@ -4,9 +4,9 @@
 mod file;
 
 use super::commands::{quorumscope, text};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{LinkExtras, fragment};
-use quorumscope_core::systems::LISTED;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{LinkExtras, fragment};
+use quorumscope_systems::LISTED;
 use serde_json::Value;
 
 fn table(args: &[&str]) -> String {

@@ -1,12 +1,12 @@
 //! `export` at a target size, and of the stage and the reason.
 
 use crate::commands::{quorumscope, text};
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::escape;
-use quorumscope_core::export::link::{LinkExtras, fragment};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_explain::outcome;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::escape;
+use quorumscope_export::link::{LinkExtras, fragment};
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_model::run::names::Names;
 use serde_json::json;
 
@@ -167,9 +167,9 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
         .unwrap();
     let scenario = serde_json::json!({ "protocol": system.name, "code": code, "title": TEXT, "names": [TEXT],
         "workload": { "type": "echo", "requests": 1 } });
-    let formats = quorumscope_core::export::ALL
+    let formats = quorumscope_export::ALL
         .iter()
-        .filter(|it| quorumscope_core::export::supports(system, it.name));
+        .filter(|it| quorumscope_export::supports(system, it.name));
     for (format, extension) in formats
         .map(|it| (it.name, it.extension))
         .chain([("stage-svg", "svg")])
@@ -192,7 +192,7 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
                 .into_iter::<serde_json::Value>()
                 .all(|it| it.is_ok()),
             "yaml" => {
-                quorumscope_core::export::source::scenario(&out)
+                quorumscope_export::source::scenario(&out)
                     .unwrap()
                     .canonical()["title"]
                     == TEXT

@@ -51,7 +51,7 @@ fn the_fuzzer_reaches_the_file_reader() {
     use quorumscope::fuzz::{Seeds, fuzz, input};
     let seeds = Seeds::new("");
     let inputs = (0..300).map(|number| input(&seeds, number));
-    let files = inputs.filter(|text| quorumscope_core::export::source::scenario(text).is_ok());
+    let files = inputs.filter(|text| quorumscope_export::source::scenario(text).is_ok());
     assert!(files.count() >= 5);
     fuzz(&seeds, 0, 300, 1).unwrap();
 }

@@ -1,7 +1,7 @@
 //! `lesson test`: a program against a lab.
 
 use crate::programs::{errors, folder};
-use quorumscope_core::course::labs;
+use quorumscope_course::labs;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;

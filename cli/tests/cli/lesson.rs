@@ -1,9 +1,9 @@
 //! An instructor starts, checks, links and marks a lesson on the command line.
 
-use quorumscope_core::course::code;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link::{self, LinkExtras};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -133,7 +133,7 @@ fn a_link_holds_a_course_with_its_images() {
 #[test]
 fn codes_are_marked_against_a_lesson_file_or_its_link() {
     let folder = folder("lesson-marks");
-    let template = quorumscope_core::course::lesson::TEMPLATE.to_owned();
+    let template = quorumscope_course::lesson::TEMPLATE.to_owned();
     fs::write(folder.join("a.md"), &template).unwrap();
     let (_, link) = run(&folder, &["lesson", "link", "a.md"]);
     let solution = Bundle::new("a.md", &template)

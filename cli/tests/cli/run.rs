@@ -1,14 +1,14 @@
 //! Tests of `run`: the human-readable summary, resource limits and streamed output.
 
-use quorumscope_core::analysis::forecast::beyond;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::verdict::verdicts;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::{self, Stretch, link};
-use quorumscope_core::systems::comparison::paired_with;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::analysis::forecast::beyond;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::report::report;
+use quorumscope_export::{self as export, Stretch, link};
+use quorumscope_systems::comparison::paired_with;
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::sample;
 use serde_json::{Value, json};
 use std::io::Write;

@@ -2,10 +2,10 @@
 
 mod sizes;
 
-use quorumscope_core::analysis::sweep::{Results, Sweep, fields};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
-use quorumscope_core::systems::{self, closed_forms};
+use quorumscope_exploration::sweep::{Results, Sweep, fields};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use quorumscope_systems::{self as systems, closed_forms};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};

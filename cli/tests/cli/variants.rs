@@ -1,11 +1,11 @@
 //! An instructor gives each student a variant of a lesson, and marks the answers.
 
-use quorumscope_core::course::assignment::Learner;
-use quorumscope_core::course::code;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Accusation, Evaluation, Lesson};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link::{pack, query_of};
+use quorumscope_course::assignment::Learner;
+use quorumscope_course::code;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Accusation, Evaluation, Lesson};
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link::{pack, query_of};
 use std::fs;
 use std::path::Path;
 use std::process::Command;

@@ -3,7 +3,7 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
-use quorumscope_engine::model::knob::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
 use quorumscope_engine::model::workload::{
     ARRIVALS, CONCURRENCY, GAP, RATE, READS, REQUEST_BYTES, REQUESTS,
 };

@@ -148,7 +148,6 @@ pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) ->
 }
 
 /// A client's latest request, filled by the matching replies.
-#[doc(hidden)]
 #[must_use]
 pub fn client_principal(world: &dyn World, node: NodeId) -> Principal {
     let mut principal = Principal::of_row(latest_request(world, node));

@@ -4,7 +4,6 @@ mod bundle;
 mod route;
 
 pub use bundle::{Bundle, FileError, MARK, MAX_BUNDLE};
-#[doc(hidden)]
 pub use route::Route;
 
 use super::lesson::markdown::{self, Block, is_local};
@@ -38,7 +37,6 @@ pub struct Curriculum {
     /// Whether it is the built-in course or the built-in labs, which share their progress.
     pub is_built_in: bool,
     /// The short route through it; only the built-in course has one.
-    #[doc(hidden)]
     #[serde(default)]
     pub route: Option<Route>,
     /// In an outline, the steps outside its lessons that have personal seeds, by their names in

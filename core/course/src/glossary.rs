@@ -16,7 +16,6 @@ mod hotstuff;
 mod mentions;
 mod mutex;
 mod nakamoto;
-#[doc(hidden)]
 pub mod questions;
 mod replication;
 mod scaling;
@@ -57,7 +56,6 @@ impl Term {
     }
 
     /// The chapter and the number of a step that shows it better than its preset does.
-    #[doc(hidden)]
     #[must_use]
     pub fn step(&self) -> Option<(&'static str, usize)> {
         let found = views::STEPS.iter().find(|it| it.0 == self.id);
@@ -65,7 +63,6 @@ impl Term {
     }
 
     /// The section of the primer whose figure is its example.
-    #[doc(hidden)]
     #[must_use]
     pub fn section(&self) -> Option<Section> {
         primer::sections().find(|section| self.is_shown_in(*section))

@@ -7,7 +7,6 @@ mod accusation;
 pub mod check;
 pub(super) mod evaluation;
 mod exhibit;
-#[doc(hidden)]
 pub mod fingerprint;
 pub mod formula;
 mod given;
@@ -29,22 +28,17 @@ mod stored;
 pub(super) mod withholding;
 
 pub use accusation::{Accusation, Ruling};
-#[doc(hidden)]
 pub use evaluation::lab::task as lab_task;
 pub use evaluation::{Evaluation, MAX_EVENTS, Moment, Outcome, Verdict};
 pub use exhibit::Exhibit;
 pub use goal::{Goal, Score};
 pub use plot::Plot;
-#[doc(hidden)]
 pub use prose::unbroken;
 pub use prose::{Figures, Node, Placeholder, Prose, Tag};
 pub use query::Query;
 pub use run::Run;
-#[doc(hidden)]
 pub use screen::{Detail, Screen};
-#[doc(hidden)]
 pub use secret::Secret;
-#[doc(hidden)]
 pub use shortage::is_shortage;
 
 use crate::glossary;
@@ -328,7 +322,6 @@ impl Step {
     }
 
     /// The time at which its run opens, in milliseconds, if that is given as a number.
-    #[doc(hidden)]
     #[must_use]
     pub fn literal_start_ms(&self) -> Option<u64> {
         self.start.as_ref()?.text().parse().ok()

@@ -13,7 +13,6 @@ pub mod labs;
 pub mod lesson;
 pub mod library;
 mod marking;
-#[doc(hidden)]
 pub mod prebuilt;
 pub mod progress;
 pub mod search;

@@ -14,7 +14,6 @@ const RETIRED: &str = "retired";
 /// The course file of the short route.
 const ROUTE: &str = "route";
 /// The lesson for a first visit. It belongs to no course, and keeps no progress.
-#[doc(hidden)]
 pub const TOUR: &str = "tour";
 
 /// The chapters of version 0.3.0, with how many steps each had. Their result codes name the steps

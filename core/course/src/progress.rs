@@ -64,7 +64,6 @@ impl Progress {
     }
 
     /// Whether a run's seed is this learner's personal one, in any version.
-    #[doc(hidden)]
     #[must_use]
     pub fn owns_seed(&self, step: &str, seed: u64) -> bool {
         [self.seed(step), self.seed_by_name(step)].contains(&Some(seed))

@@ -5,9 +5,7 @@
 
 mod bm25;
 mod documents;
-#[doc(hidden)]
 pub mod primer;
-#[doc(hidden)]
 pub mod sentence;
 mod stems;
 #[cfg(test)]
@@ -17,7 +15,7 @@ pub(crate) mod words;
 use crate::chapters;
 use crate::glossary::{self, Term};
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::text::language::t;
 use quorumscope_systems::{self as systems, Listed};
 use std::borrow::Borrow;

@@ -10,14 +10,10 @@ pub mod load;
 pub mod logical_time;
 pub mod no_effect;
 pub mod operations;
-#[doc(hidden)]
 pub mod requests;
-#[doc(hidden)]
 pub mod situation;
 pub mod space_time;
-#[doc(hidden)]
 pub mod staleness;
 pub mod stays;
 pub mod verdict;
-#[doc(hidden)]
 pub mod voters;

@@ -24,7 +24,7 @@ pub use transcripts::Statements;
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::check::monitor::Monitor;
-use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType, ValidationError, Value};
+use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType, ValidationError, Value};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;

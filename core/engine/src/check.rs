@@ -2,7 +2,6 @@
 
 pub mod assumptions;
 pub mod common_properties;
-#[doc(hidden)]
 pub mod condition;
 pub mod consistency;
 pub(crate) mod monitor;

@@ -10,26 +10,22 @@ pub mod behaviours;
 pub mod classes;
 mod kind;
 mod must_act;
-#[doc(hidden)]
 pub mod names;
 pub(crate) mod reference;
 mod sentence;
 
 use crate::base::setters::setters;
 use crate::base::time::Time;
-use crate::model::knob::{Args, NodeFilter, Parameter, ValidationError};
+use crate::model::parameter::{Args, NodeFilter, Parameter, ValidationError};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::t;
 
 pub use crate::network::{Network, NodeAction};
-#[doc(hidden)]
 pub use kind::ActionKind;
-#[doc(hidden)]
 pub use must_act::MUST_ACT;
 pub use reference::{NodeArgument, NodeReference};
-#[doc(hidden)]
 pub use sentence::brief::{brief, first_clause};
 pub use sentence::{Sending, sentence};
 
@@ -114,7 +110,6 @@ impl Fault {
     }
 
     /// Whether it is done to a single message.
-    #[doc(hidden)]
     #[must_use]
     pub fn targets_message(&self) -> bool {
         self.parameters
@@ -241,7 +236,6 @@ impl FaultInjection {
     }
 
     /// The nodes that it is done to. Of a partition, they are those of its smallest group.
-    #[doc(hidden)]
     #[must_use]
     pub fn subjects(&self) -> Vec<NodeId> {
         let groups = self
@@ -266,13 +260,11 @@ impl FaultInjection {
     }
 
     /// Whether it corrupts any messages without a checksum.
-    #[doc(hidden)]
     pub fn corrupts_messages(&self) -> bool {
         self.args.0.contains_key("checksum") && !self.args.flag("checksum")
     }
 
     /// Whether such messages arrive in a system, and are not just lost.
-    #[doc(hidden)]
     #[must_use]
     pub fn delivers_corruption(&self, spec: &Spec) -> bool {
         self.corrupts_messages() && spec.delivers_corruption()

@@ -3,20 +3,16 @@
 //! A [`scenario::Scenario`] goes in, and a [`world::World`] comes out. The engine names no system;
 //! it looks them up in the [`registry`].
 //!
-//! This crate is internal: programs use it as `quorumscope_core::engine` and
-//! `quorumscope_core::analysis`. Items that are hidden from the documentation are public only for
-//! the other crates of this workspace, and can change in any release.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #[forbid(unsafe_code)]
 pub mod analysis;
 #[forbid(unsafe_code)]
-#[doc(hidden)]
 pub mod audit;
 #[forbid(unsafe_code)]
 pub mod base;
 #[forbid(unsafe_code)]
 pub mod check;
-#[forbid(unsafe_code)]
 #[forbid(unsafe_code)]
 pub mod declarations;
 #[forbid(unsafe_code)]
@@ -26,13 +22,11 @@ pub mod model;
 #[forbid(unsafe_code)]
 pub mod network;
 #[forbid(unsafe_code)]
-#[doc(hidden)]
 pub mod outcome;
 pub mod registry;
 #[forbid(unsafe_code)]
 pub mod scenario;
 #[forbid(unsafe_code)]
-#[doc(hidden)]
 pub mod shared;
 #[forbid(unsafe_code)]
 pub mod simulation;

@@ -5,18 +5,15 @@ pub mod decision;
 pub mod extensions;
 pub mod illustration;
 pub mod key_value;
-pub mod knob;
+pub mod parameter;
 pub mod membership;
 pub mod node_view;
 pub mod omission;
-#[doc(hidden)]
 pub mod programmable;
 pub mod protocol;
 pub mod removable;
 
-#[doc(hidden)]
 pub mod schematic;
-#[doc(hidden)]
 pub mod sizes;
 pub mod spec;
 pub mod stage;

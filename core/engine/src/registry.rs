@@ -1,9 +1,7 @@
 //! The registry of systems: which exist, which are loaded, and what each one brings.
 
-#[doc(hidden)]
 #[forbid(unsafe_code)]
 pub mod deferred;
-#[doc(hidden)]
 pub mod linked;
 #[forbid(unsafe_code)]
 pub mod presets;
@@ -42,14 +40,12 @@ pub fn add(system: System) {
 }
 
 /// The name under which the auditor is [`Absent`].
-#[doc(hidden)]
 pub const AUDITOR: &str = "auditor";
 
 /// The declarations for the audit that were registered at run time.
 static AUDITED: RwLock<Vec<(&str, &Accountability)>> = RwLock::new(Vec::new());
 
 /// Registers the statements and offences of a system, in a program that loads it on demand.
-#[doc(hidden)]
 pub fn add_accountability(system: &'static str, declared: &'static Accountability) {
     let mut audited = AUDITED.write().unwrap_or_else(PoisonError::into_inner);
     audited.push((system, declared));
@@ -68,7 +64,6 @@ pub(crate) fn accountability_of(scenario: &Scenario) -> Option<&'static Accounta
 }
 
 /// The auditor, if it is not loaded. The page loads it like a system, with all declarations.
-#[doc(hidden)]
 #[must_use]
 pub fn absent_auditor() -> Option<Absent> {
     let audited = AUDITED.read().unwrap_or_else(PoisonError::into_inner);

@@ -34,7 +34,7 @@ use crate::base::quorum::Quorums;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
 use crate::fault::FaultInjection;
-use crate::model::knob::{Args, defaults};
+use crate::model::parameter::{Args, defaults};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
@@ -45,10 +45,8 @@ use serde_json::Value;
 mod action;
 pub mod code;
 mod commentary;
-#[doc(hidden)]
 pub mod costs;
 mod fifo;
-#[doc(hidden)]
 pub mod groups;
 mod key_value;
 mod names;
@@ -56,13 +54,10 @@ mod node;
 mod parameter;
 mod read;
 mod removed_rule;
-#[doc(hidden)]
 pub mod resize;
 mod seed;
 mod timeouts;
-#[doc(hidden)]
 pub mod tolerance;
-#[doc(hidden)]
 pub mod top_level;
 mod workload_defaults;
 mod write;
@@ -71,10 +66,8 @@ pub use action::{action_from_value, action_to_value};
 pub use commentary::{Commentary, Note};
 pub use names::MAX_NAME_CHARACTERS;
 pub use parameter::write_value;
-#[doc(hidden)]
 pub use read::FIELDS;
 pub use seed::{MAX_SEED_CHARACTERS, parse_seed, seed_of_text};
-#[doc(hidden)]
 pub use top_level::TOP_LEVEL_FIELDS;
 
 /// The version of the document that is written.
@@ -168,7 +161,6 @@ impl Scenario {
 
     /// The properties that its run checks, in the order of `World::properties`: those of its
     /// system, and then those of the audit.
-    #[doc(hidden)]
     pub fn properties(&self) -> impl DoubleEndedIterator<Item = &'static Property> + Clone + use<> {
         let audited = registry::accountability_of(self).map_or(&[][..], |it| it.properties);
         self.spec.properties.iter().chain(audited).copied()

@@ -59,7 +59,6 @@ pub const fn start<P: Protocol>() -> Start {
 
 impl Start {
     /// Opens a run of a scenario.
-    #[doc(hidden)]
     pub fn run(self, scenario: &Scenario) -> Box<dyn World> {
         Box::new(Simulation::new(
             &scenario.clone().with_node_names(),
@@ -68,7 +67,6 @@ impl Start {
     }
 
     /// Opens a run whose nodes notify `probe` when they skip a disabled protocol rule.
-    #[doc(hidden)]
     pub fn probed(self, scenario: &Scenario, probe: &Rc<dyn Probe>) -> Box<dyn World> {
         let scenario = &scenario.clone().with_node_names();
         Box::new(Simulation {
@@ -92,7 +90,6 @@ impl Simulation {
 
 /// The context of one node of a scenario, and a moment at its start, for tests of a single node.
 #[cfg(feature = "test-support")]
-#[doc(hidden)]
 pub fn single_node<P: crate::model::protocol::Protocol>(
     scenario: &Scenario,
     id: crate::model::protocol::NodeId,
@@ -111,7 +108,6 @@ pub fn single_node<P: crate::model::protocol::Protocol>(
 
 /// The most timer slots that a run has in use until an instant.
 #[cfg(feature = "test-support")]
-#[doc(hidden)]
 pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> usize {
     let mut world = Simulation::new(scenario, scenario.spec.start.open);
     world.run_until(until, u64::MAX);
@@ -120,7 +116,6 @@ pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> 
 
 /// The most bytes that the event queue takes in a run, and the most messages that are in flight.
 #[cfg(feature = "test-support")]
-#[doc(hidden)]
 pub fn peak_queue_size(scenario: &Scenario) -> (usize, usize) {
     let mut world = Simulation::new(scenario, scenario.spec.start.open);
     let (mut bytes, mut in_flight) = (0, 0);

@@ -2,8 +2,6 @@
 
 pub mod display_names;
 pub mod language;
-#[doc(hidden)]
 pub mod lines;
 pub mod template;
-#[doc(hidden)]
 pub mod times;

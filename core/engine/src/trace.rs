@@ -11,7 +11,6 @@ pub mod stats;
 pub(crate) mod waits;
 
 pub use crate::network::drop_reason::DropReason;
-#[doc(hidden)]
 pub use waits::Waits;
 
 use crate::base::time::Time;

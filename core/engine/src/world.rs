@@ -19,7 +19,6 @@ use std::rc::Rc;
 pub use crate::simulation::{Start, start};
 
 /// What has become of a script action that has begun.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct BegunAction<'a> {
@@ -96,7 +95,6 @@ pub struct NodeStatus {
 }
 
 /// A part of a server that handles one message at a time.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Device {
     /// Handles received messages, each for the scenario's `processing_ms`.
@@ -111,7 +109,6 @@ impl Device {
 }
 
 /// The load of one server's [`Device`].
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Usage {
@@ -205,20 +202,17 @@ pub trait World: Any {
 
     /// Whether a message may have been lost as it was sent, other than in its sender's last step
     /// before a crash.
-    #[doc(hidden)]
     fn has_sender_survived_loss(&self) -> bool {
         true
     }
 
     /// The script actions that have begun, in that order.
-    #[doc(hidden)]
     fn begun_actions(&self) -> Vec<BegunAction<'_>> {
         Vec::new()
     }
 
     /// The lasting faults that have begun and not ended, each with its index in the script. Unlike
     /// [`Self::begun_actions`], it costs nothing for those that are over.
-    #[doc(hidden)]
     fn ongoing_faults(&self) -> Vec<(usize, &FaultInjection)> {
         Vec::new()
     }
@@ -290,7 +284,6 @@ pub trait World: Any {
     fn request_count(&self, node: NodeId) -> usize;
 
     /// How many requests of the workload client `node` has yet to make.
-    #[doc(hidden)]
     fn requests_left(&self, _node: NodeId) -> usize {
         0
     }

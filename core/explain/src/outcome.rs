@@ -8,29 +8,23 @@ mod compare;
 mod deciding;
 mod grade;
 mod measure;
-#[doc(hidden)]
 pub mod story;
 mod subject;
-#[doc(hidden)]
 pub mod time_limit;
 mod word;
 
 use compare::Evidence;
 pub use compare::factors::Cause;
-#[doc(hidden)]
 pub use compare::factors::without;
-#[doc(hidden)]
 pub use deciding::{concluding_event, deciding_event};
 use explainer::{Backlog, Explainer, Reason};
 use figure::Figure;
-#[doc(hidden)]
 pub use grade::{Baseline, Grade, Judgement, Progress, Standing, judge};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::protocol::NodeId;
-#[doc(hidden)]
 pub use quorumscope_engine::outcome::{explainer, figure, replay, slices, timeouts, trials};
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::registry::linked::registry;
@@ -157,35 +151,30 @@ impl Outcome {
     }
 
     /// How well the run went.
-    #[doc(hidden)]
     #[must_use]
     pub const fn grade(&self) -> Grade {
         self.grade
     }
 
     /// The index of the violated property that it is about, if any.
-    #[doc(hidden)]
     #[must_use]
     pub const fn property(&self) -> Option<usize> {
         self.property
     }
 
     /// The inputs [`without`] which the replay that its reason tells was made.
-    #[doc(hidden)]
     #[must_use]
     pub fn remedy(&self) -> &[Cause] {
         &self.remedy
     }
 
     /// Its title, translated. That of a violation names the property.
-    #[doc(hidden)]
     #[must_use]
     pub fn title(&self) -> &str {
         &self.title
     }
 
     /// What happened and why, for a small frame.
-    #[doc(hidden)]
     #[must_use]
     pub fn brief(&self) -> &str {
         &self.brief
@@ -216,7 +205,6 @@ impl Outcome {
     }
 
     /// The picture of the reason.
-    #[doc(hidden)]
     #[must_use]
     pub const fn figure(&self) -> Option<&Figure> {
         self.reason.figure.as_ref()
@@ -263,7 +251,6 @@ pub fn of(world: &dyn World) -> Option<Outcome> {
 }
 
 /// The outcome of a scenario's run at an instant, in [`slices`].
-#[doc(hidden)]
 pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
     let world = Trials::with_budget(u64::MAX)
         .run_until(scenario, at, &|_| false)
@@ -272,7 +259,6 @@ pub async fn explain_at(scenario: &Scenario, at: Time) -> Option<Outcome> {
 }
 
 /// [`of`], in [`slices`].
-#[doc(hidden)]
 pub async fn explain(world: &dyn World) -> Option<Outcome> {
     let evidence = match subject::of(world).await {
         Some(violation) => Evidence::of_violation(world, violation).await,
@@ -289,20 +275,17 @@ pub fn kind_of(world: &dyn World) -> OutcomeKind {
 }
 
 /// [`kind_of`], in [`slices`] and with a given budget.
-#[doc(hidden)]
 pub async fn kind_within(world: &dyn World, trials: &Trials) -> OutcomeKind {
     judge(world, trials).await.kind
 }
 
 /// Whether an ended run has work left.
-#[doc(hidden)]
 #[must_use]
 pub fn is_unfinished(world: &dyn World) -> bool {
     backlog(world).remains(world)
 }
 
 /// The system's bound at the present instant of a run.
-#[doc(hidden)]
 #[must_use]
 pub fn bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
@@ -319,7 +302,6 @@ fn backlog(world: &dyn World) -> Backlog {
 }
 
 /// The whole run of a scenario, unless it takes more than `max_steps`.
-#[doc(hidden)]
 #[must_use]
 pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
     let mut world = open(scenario);
@@ -327,7 +309,6 @@ pub fn finished(scenario: &Scenario, max_steps: u64) -> Option<Box<dyn World>> {
 }
 
 /// The severity and the time of the violation that a run's outcome may explain, if there is one.
-#[doc(hidden)]
 #[must_use]
 pub fn violation(world: &dyn World) -> Option<(u8, Time)> {
     Violation::leading(world).map(|it| (it.property.severity, it.witness.at))

@@ -35,7 +35,6 @@ pub fn streamed(world: &dyn World) -> impl Serialize {
 }
 
 /// The report without `outcome` and `warnings`, which replay the run and link data of all systems.
-#[doc(hidden)]
 #[must_use]
 pub fn without_outcome(world: &dyn World) -> Value {
     serde_json::to_value(measurements(world)).unwrap_or_default()
@@ -120,7 +119,6 @@ fn metrics(world: &dyn World) -> Value {
 }
 
 /// A JSON number, written as an integer if it is whole.
-#[doc(hidden)]
 pub fn number(value: Option<f64>) -> Value {
     match value {
         Some(value) if value == libm::trunc(value) && value.abs() < 1e15 => json!(value as i64),

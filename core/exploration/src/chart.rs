@@ -44,7 +44,6 @@ impl Sweeping {
     }
 
     /// Repeats a run with twice the time while its limit leaves it without a measurement.
-    #[doc(hidden)]
     #[must_use]
     pub const fn extending_limits(mut self) -> Self {
         self.extends_limits = true;
@@ -53,7 +52,6 @@ impl Sweeping {
 
     /// Takes over the measurements of an earlier sweep of the same chart, as far as its runs are the
     /// same.
-    #[doc(hidden)]
     pub fn adopt(&mut self, earlier: &Self) {
         let pairs = self.runs.iter().zip(&earlier.runs);
         let shared = pairs.take_while(|(new, old)| new == old).count();

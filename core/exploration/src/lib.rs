@@ -3,7 +3,7 @@
 //!
 //! It names no system, and no system depends on it.
 //!
-//! This crate is internal: programs use it as part of `quorumscope_core::analysis`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 pub mod adversary;
 pub mod chart;

@@ -30,7 +30,6 @@ pub use coverage::Coverage;
 pub use explanation::{Counterexample, Step};
 pub use fault_model::{FaultClass, FaultModel};
 pub use shrink::Shrinking;
-#[doc(hidden)]
 pub use shrink_task::{Explaining, SHRINK_KIND, Shrunk, shrink_document, shrink_task};
 pub use trial::{RUNS_PER_TRIAL, Trial};
 
@@ -129,7 +128,6 @@ impl Search {
     }
 
     /// [`Self::run`] without the shrinking.
-    #[doc(hidden)]
     pub fn first_finding(&self, runs: u64, coverage: &mut Coverage) -> Option<Finding> {
         let trial =
             |number| Trial::new(self, number).finish(runs - number * RUNS_PER_TRIAL, coverage);

@@ -16,7 +16,6 @@ mod values;
 
 pub use execution::{Execution, MAX_EVENTS};
 pub use field::{SweepField, fields};
-#[doc(inline)]
 pub use quorumscope_engine::declarations::closed_form::ClosedForm;
 pub use results::{MAX_PLOTTED_RUNS, Point, Results};
 pub use row::{Row, Status};
@@ -182,7 +181,6 @@ impl Sweep {
     }
 
     /// What must be said beside a metric's values, if processing is free in all runs.
-    #[doc(hidden)]
     #[must_use]
     pub fn caveat(&self, metric: &Metric) -> Option<&'static str> {
         let is_varied = self

@@ -32,7 +32,6 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
 /// and job `n` of the task gives the `n`-th of those, from 0.
 ///
 /// Asked for in order, each job continues the one before. Any other repeats the earlier ones first.
-#[doc(hidden)]
 pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
     let shared = Rc::new((start, RefCell::new(None::<(u64, Job)>)));
     Box::new(move |number| {

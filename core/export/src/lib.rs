@@ -4,7 +4,7 @@
 //! function of the event log and a time range, so the page and the command line write the same
 //! bytes. All diagrams are written from one description, in `diagram.rs`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::export`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -14,10 +14,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
 
-#[doc(hidden)]
 pub mod critical_path;
 mod diagram;
-#[doc(hidden)]
 pub mod exercise;
 mod fitting;
 
@@ -33,9 +31,7 @@ mod writing;
 pub mod yaml;
 
 pub use fitting::{Exported, Refusal, export_at};
-#[doc(hidden)]
 pub use formats::FONT;
-#[doc(hidden)]
 pub use formats::csv::{inert, text_cell};
 pub use formats::space_time::escape;
 pub use quorumscope_explain::report;

@@ -26,25 +26,19 @@ use serde_json::{Map, Value};
 mod address;
 mod differences;
 pub(crate) mod names;
-#[doc(hidden)]
 pub mod payload;
 pub(crate) mod query;
 mod repair;
 pub(crate) mod sizes;
 
-#[doc(hidden)]
 pub use address::student_in;
 pub use address::{find_in, is_link, query_of};
-#[doc(hidden)]
 pub use differences::differences;
-#[doc(hidden)]
 pub use names::page_parameters;
 pub use names::warnings;
 pub use query::{field_of, is_parameter, read_query};
-#[doc(hidden)]
 pub use query::{general_parameters, read_over};
 pub use repair::repair;
-#[doc(hidden)]
 pub use repair::{has_stray_code, needs_repair};
 
 /// The maximum length of a link's payload (the text after `#s=`), in characters.
@@ -93,7 +87,6 @@ pub fn encode(scenario: &Scenario, extras: &LinkExtras) -> String {
 }
 
 /// Encodes any JSON document as a link payload (compressed, base64url), with a checksum.
-#[doc(hidden)]
 pub fn pack(document: &Value) -> String {
     packed(document, true)
 }
@@ -156,7 +149,6 @@ pub fn decode(code: &str) -> Result<(Scenario, LinkExtras), Problem> {
 }
 
 /// Decodes a link payload into JSON; rejects corrupted payloads and those of a newer version.
-#[doc(hidden)]
 pub fn read_packed(code: &str) -> Result<Value, Problem> {
     let refuse = |message: &str| Problem::new("link", t(message));
     if code.len() > MAX_CODE {
@@ -181,7 +173,6 @@ pub fn read_packed(code: &str) -> Result<Value, Problem> {
 }
 
 /// The error for a payload that is not whole.
-#[doc(hidden)]
 #[must_use]
 pub fn damaged() -> Problem {
     Problem::new(
@@ -194,7 +185,6 @@ pub fn damaged() -> Problem {
 ///
 /// # Errors
 /// Fails as [`repair`] does.
-#[doc(hidden)]
 pub fn repaired(text: &str) -> Result<String, Problem> {
     let is_intact = is_link(text) && find_in(text).is_some() && !needs_repair(text);
     let link = if is_intact { None } else { repair(text)? };
@@ -214,7 +204,6 @@ pub fn open(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
 ///
 /// # Errors
 /// Fails as [`open`] does.
-#[doc(hidden)]
 pub fn open_as_is(text: &str) -> Result<(Scenario, LinkExtras), Problem> {
     if let Some(code) = find_in(text) {
         return decode(code);

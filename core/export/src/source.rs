@@ -36,9 +36,7 @@ mod warnings;
 mod yaml;
 
 pub use encoding::decode;
-#[doc(hidden)]
 pub use encoding::{NamedEncoding, is_binary, with_encoding};
-#[doc(hidden)]
 pub use fragment::Fragment;
 pub(crate) use node_numbers::name_confusable_nodes;
 pub use warnings::{warnings, yaml_warnings};
@@ -54,12 +52,10 @@ pub struct Position {
 }
 
 impl Position {
-    #[doc(hidden)]
     pub const fn new(line: usize, column: usize) -> Self {
         Self { line, column }
     }
 
-    #[doc(hidden)]
     pub const START: Self = Self { line: 1, column: 1 };
 
     /// The line of `text` at this position, without its line end.
@@ -71,7 +67,6 @@ impl Position {
     }
 
     /// The position just after `text`, given that `text` starts at `self`.
-    #[doc(hidden)]
     pub fn after(self, text: &str) -> Self {
         match text.rsplit_once('\n') {
             Some((before, last)) => Self {
@@ -86,12 +81,10 @@ impl Position {
     }
 
     /// An error at this position.
-    #[doc(hidden)]
     pub fn refuse(self, message: impl Into<String>) -> SourceError {
         self.with(Problem::new("", message))
     }
 
-    #[doc(hidden)]
     pub fn with(self, problem: Problem) -> SourceError {
         SourceError {
             problem,
@@ -176,7 +169,6 @@ pub fn errors(text: &str) -> Vec<SourceError> {
 ///
 /// # Errors
 /// Fails if the text holds several links, or one whose end is uncertain.
-#[doc(hidden)]
 pub fn link_in(text: &str) -> Result<Option<String>, Problem> {
     let text = with_line_feeds(text);
     let is_image = ["<svg", "<?xml"]
@@ -204,7 +196,6 @@ fn is_markdown_link(text: &str) -> bool {
 }
 
 /// The text without a byte order mark, and with LF for every line end.
-#[doc(hidden)]
 pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
     let text = text.trim_start_matches('\u{feff}');
     match text.contains('\r') {

@@ -4,7 +4,7 @@
 
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::json::{clipped, quoted};
-use quorumscope_engine::model::knob::{Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
 use quorumscope_systems::declared::{self, Meaning};

@@ -9,7 +9,7 @@ use proptest::sample::{Index, select};
 use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::knob::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;

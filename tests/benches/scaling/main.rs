@@ -6,9 +6,9 @@
 mod cases;
 
 use cap::Cap;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use quorumscope_tests::channels::with;
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::{read, systems};

@@ -1,8 +1,8 @@
 //! An example scenario for each fault, behaviour, latency model and field.
 
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 pub(super) fn documents() -> impl Iterator<Item = Scenario> {

@@ -3,11 +3,11 @@
 mod exports;
 mod sentences;
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_tests::sample;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};
@@ -114,11 +114,11 @@ fn a_scenario_owns_its_commentary() {
 
 #[test]
 fn request_names_replace_numbers_and_change_no_run() {
-    use quorumscope_core::analysis::operations::Operations;
-    use quorumscope_core::engine::model::protocol::{NodeId, Op};
-    use quorumscope_core::export::{source, yaml};
+    use quorumscope_engine::analysis::operations::Operations;
+    use quorumscope_engine::model::protocol::{NodeId, Op};
+    use quorumscope_export::{source, yaml};
     let mut accepted = 0;
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         let parse =
             |names| Scenario::from_value(&json!({ "protocol": spec.name, "request_names": names }));
         let Ok(named) = parse(json!(["pay A", "no"])) else {

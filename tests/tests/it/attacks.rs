@@ -1,19 +1,19 @@
 //! The settings n, f and behaviour set up attacks that act, and idle traitors are reported.
 
-use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::no_effect::warnings;
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems::attack::{leading, occasion, with_servers, with_traitors};
-use quorumscope_core::systems::{self, declared, presets};
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::analysis::no_effect::warnings;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::report::report;
+use quorumscope_systems::attack::{leading, occasion, with_servers, with_traitors};
+use quorumscope_systems::{self as systems, declared, presets};
 use quorumscope_tests::assertions::guarantee;
 use quorumscope_tests::{broken, finish, read, run};
 use serde_json::{Value, json};

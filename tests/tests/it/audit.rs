@@ -3,15 +3,15 @@
 mod judge;
 
 use quorumscope::soak::{Plan, audited, flaw};
-use quorumscope_core::engine::audit::{self, Audit, Servers, Statement};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link;
-use quorumscope_core::export::report::{report, without_outcome};
-use quorumscope_core::systems;
+use quorumscope_engine::audit::{self, Audit, Servers, Statement};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link;
+use quorumscope_export::report::{report, without_outcome};
+use quorumscope_systems as systems;
 use quorumscope_testkit::{finish, read, run};
 use quorumscope_tests::sample;
 use serde_json::{Value, json};

@@ -1,11 +1,11 @@
 //! The measured map of the bound agrees with theory.
 
-use quorumscope_core::analysis::outcome::OutcomeKind::{self, *};
-use quorumscope_core::engine::base::quorum::Quorums;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::{leading, with_servers, with_traitors};
-use quorumscope_core::systems::bound_map::{BoundMap, Cell, Measurement, traitor_bound, worst};
-use quorumscope_core::systems::declared::{Meaning, named};
+use quorumscope_explain::outcome::OutcomeKind::{self, *};
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::attack::{leading, with_servers, with_traitors};
+use quorumscope_systems::bound_map::{BoundMap, Cell, Measurement, traitor_bound, worst};
+use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_tests::systems;
 
 fn map_of(document: &str) -> BoundMap {

@@ -1,9 +1,9 @@
 //! The quorums of pBFT's successors, what a crash costs them, and the lies that one of their checks defeats.
 
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::link;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems::attack::with_traitors;
+use quorumscope_engine::world::World;
+use quorumscope_export::link;
+use quorumscope_export::report::report;
+use quorumscope_systems::attack::with_traitors;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::short_runs::act;
 use quorumscope_tests::inspect::latencies;

@@ -1,11 +1,11 @@
 //! Chart captions and the texts in the cluster view agree with the run that they describe.
 
-use quorumscope_core::analysis::chart::{Plot, Shape, Source};
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems::{System, hadoop, raft, store};
+use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems::{System, hadoop, raft, store};
 use quorumscope_tests::read;
 use serde_json::{Value, json};
 

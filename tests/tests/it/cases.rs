@@ -1,12 +1,10 @@
 //! The cases of the game "Find the traitor", for every system that has any.
 
-use quorumscope_core::analysis::outcome::finished;
-use quorumscope_core::engine::audit::{self, Audit, Servers};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::cases::{
-    Case, Ruling, deal, differing, judge, level, next, traitors,
-};
-use quorumscope_core::systems::declared::{self, NAMES, has_cases};
+use quorumscope_explain::outcome::finished;
+use quorumscope_engine::audit::{self, Audit, Servers};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::cases::{Case, Ruling, deal, differing, judge, level, next, traitors};
+use quorumscope_systems::declared::{self, NAMES, has_cases};
 use std::collections::BTreeSet;
 
 const CASES: u32 = 270;
@@ -41,14 +39,14 @@ macro_rules! declarations {
     ($($system:ident,)*) => {
         /// A system's statements and offences.
         fn accountability(name: &str) -> &'static audit::Accountability {
-            let all = [$(quorumscope_core::systems::$system::EXTRAS.accountability),*];
+            let all = [$(quorumscope_systems::$system::EXTRAS.accountability),*];
             let row = NAMES.iter().position(|it| *it == name);
             row.and_then(|row| all[row]).expect("a system with cases has the audit")
         }
     };
 }
 
-quorumscope_core::for_each_system!(declarations);
+quorumscope_systems::for_each_system!(declarations);
 
 fn everybody(case: &Case) -> Servers {
     (0..case.scenario.servers()).map(NodeId).collect()

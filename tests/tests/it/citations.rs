@@ -1,9 +1,9 @@
 //! Rules and properties cite only sections that exist, by each work's table of contents.
 
-use quorumscope_core::engine::check::property::Property;
-use quorumscope_core::engine::model::protocol::Rule;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems::{pbft, raft};
+use quorumscope_engine::check::property::Property;
+use quorumscope_engine::model::protocol::Rule;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems::{pbft, raft};
 
 /// A cited work: the names that citations use, and its section numbers.
 struct Work {

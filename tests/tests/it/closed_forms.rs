@@ -3,11 +3,11 @@
 //! Each system with formulas has `tests/closed-forms.json`: scenarios within their assumptions. These
 //! are then changed in one field at a time, which leaves many of them outside.
 
-use quorumscope_core::analysis::sweep::{Results, Sweep};
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, closed_forms};
+use quorumscope_exploration::sweep::{Results, Sweep};
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, closed_forms};
 use quorumscope_tests::{files, read, run};
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -3,12 +3,12 @@
 //! The corpus is append-only. Before a release, `KEEP_LINKS=1 cargo test --test it corpus::` adds
 //! that version's missing links.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::link::{self, ENGINE};
-use quorumscope_core::systems;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::world::open;
+use quorumscope_export::link::{self, ENGINE};
+use quorumscope_systems as systems;
+use quorumscope_systems::presets;
 use quorumscope_tests::corpus::{CorpusEntry, of_this_version, read};
 use std::collections::BTreeSet;
 use std::fs;

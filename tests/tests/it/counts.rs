@@ -1,12 +1,12 @@
 //! One count of voters in the headline and the reason, and assumptions that follow what acted.
 
-use quorumscope_core::analysis::voters::{best_roll, lacks_quorum};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::assumptions::{FaultAssumptions, FaultEffect};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems;
+use quorumscope_engine::analysis::voters::{best_roll, lacks_quorum};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems as systems;
 use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 

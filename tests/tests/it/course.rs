@@ -4,12 +4,10 @@ mod generate;
 mod plots;
 mod stored;
 
-use quorumscope_core::course::glossary;
-use quorumscope_core::course::lesson::{
-    Choice, Figures, Lesson, Node, Prose, Step, Tag, Task, check,
-};
-use quorumscope_core::course::library;
-use quorumscope_core::systems::presets;
+use quorumscope_course::glossary;
+use quorumscope_course::lesson::{Choice, Figures, Lesson, Node, Prose, Step, Tag, Task, check};
+use quorumscope_course::library;
+use quorumscope_systems::presets;
 use std::rc::Rc;
 
 fn chapters() -> Vec<Rc<Lesson>> {
@@ -164,7 +162,7 @@ fn pbft_is_not_used_before_byzantine_failures_are_the_point() {
         for step in &chapter.steps {
             let runs = step.scenarios().unwrap();
             let mut pbft = runs.iter().filter(|run| run.spec.name == "pbft");
-            let has_byzantine = |run: &quorumscope_core::engine::scenario::Scenario| {
+            let has_byzantine = |run: &quorumscope_engine::scenario::Scenario| {
                 run.script.iter().any(|it| it.fault.name == "corrupt")
             };
             assert!(pbft.all(has_byzantine), "{}", step.name);

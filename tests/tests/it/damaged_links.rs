@@ -1,10 +1,10 @@
 //! A link survives mail, chat and Markdown, and a broken one never opens another run.
 
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, ENGINE, LinkExtras};
-use quorumscope_core::export::source;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, ENGINE, LinkExtras};
+use quorumscope_export::source;
+use quorumscope_systems::{self as systems, presets};
 
 const PAGE: &str = "https://quorumscope.example/?embed=1&theme=dark";
 

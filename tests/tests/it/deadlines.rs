@@ -1,8 +1,8 @@
 //! A message that arrives exactly at its deadline is in time, in every system with a stated bound.
 
-use quorumscope_core::engine::check::property::Guarantee;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, open};
 use quorumscope_tests::assertions::guarantee;
 use quorumscope_tests::{finish, read};
 use serde_json::{Value, json};

@@ -3,12 +3,12 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use quorumscope::soak::{self, Plan};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::report::report;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::report::report;
 use quorumscope_tests::sample;
 use quorumscope_tests::{finish, replicas, run};
 use serde_json::json;

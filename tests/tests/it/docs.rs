@@ -1,7 +1,7 @@
 //! The scenarios and links in the README and the guides are valid.
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{link, source};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{link, source};
 use quorumscope_tests::files::guides::{blocks, check, spans};
 use quorumscope_tests::files::read;
 use quorumscope_tests::systems;

@@ -1,8 +1,8 @@
 //! Echo, a system from outside the core, works like a built-in one.
 
-use quorumscope_core::export::link;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems::add;
+use quorumscope_export::link;
+use quorumscope_export::report::report;
+use quorumscope_systems::add;
 use quorumscope_tests::{broken, read, report_on, run};
 use serde_json::{Value, json};
 

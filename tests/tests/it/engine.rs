@@ -20,7 +20,7 @@ mod surge;
 #[test]
 #[should_panic(expected = "invalid preset two-of-four")]
 fn an_invalid_preset_does_not_run_the_default_scenario() {
-    let mut preset = *quorumscope_core::systems::presets::find("two-of-four").unwrap();
+    let mut preset = *quorumscope_systems::presets::find("two-of-four").unwrap();
     preset.document = r#"{ "protocol": "rafft" }"#;
     let _ = preset.scenario();
 }

@@ -5,9 +5,9 @@ mod diagrams;
 mod exam;
 mod logical_time;
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{self, Stretch};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_export::{self as export, Stretch};
 use quorumscope_tests::channels::recorded;
 
 fn part(format: &str, world: &dyn World, stretch: Stretch) -> String {

@@ -1,10 +1,10 @@
 //! An option of a fault acts as the reference says, or gets a warning.
 
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::engine::check::ignored;
-use quorumscope_core::engine::check::no_effect::warnings;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::ALL;
+use quorumscope_explain::outcome;
+use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::analysis::no_effect::warnings;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::ALL;
 use quorumscope_tests::{read, run, systems};
 use serde_json::{Value, json};
 

@@ -2,11 +2,11 @@
 
 mod random;
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::{source, yaml};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::{source, yaml};
 use quorumscope_tests::channels::{recorded, rejected_field, with};
 use quorumscope_tests::expected::{configurations, expected};
 use quorumscope_tests::{read, run, systems};

@@ -2,9 +2,9 @@
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it glossary::` writes that page anew.
 
-use quorumscope_core::course::chapters;
-use quorumscope_core::course::glossary::{TOPICS, Term, terms};
-use quorumscope_core::systems::{charts_of, presets};
+use quorumscope_course::chapters;
+use quorumscope_course::glossary::{TOPICS, Term, terms};
+use quorumscope_systems::{charts_of, presets};
 use quorumscope_tests::files::{read, root};
 use quorumscope_tests::run;
 use std::collections::{BTreeMap, BTreeSet};

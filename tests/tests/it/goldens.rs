@@ -6,9 +6,9 @@
 pub(crate) mod file;
 pub(crate) mod systems;
 
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::link::ENGINE;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::world::open;
+use quorumscope_export::link::ENGINE;
+use quorumscope_systems::presets;
 use quorumscope_tests::transcript::transcript;
 use quorumscope_tests::{finish, read, run};
 use serde_json::{Value, json};

@@ -2,10 +2,10 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use quorumscope_core::course::code;
-use quorumscope_core::course::intake::{Content, Submission, read};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code;
+use quorumscope_course::intake::{Content, Submission, read};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_tests::files;
 use std::io::{Cursor, Write};
 use zip::ZipWriter;

@@ -7,15 +7,15 @@ mod pauses;
 mod services;
 mod shortage;
 
-use quorumscope_core::course::code::{self, Finding};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Step, Verdict, check};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{labs, library};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code::{self, Finding};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Evaluation, Lesson, Step, Verdict, check};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{labs, library};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_export::link::{self, LinkExtras};
 use std::rc::Rc;
 
 const ECHO: &str = include_str!("labs/echo.js");

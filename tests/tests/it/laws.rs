@@ -20,16 +20,16 @@ mod templates;
 use crate::outcomes::{attacked, first_screen, with_latency};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
-use quorumscope_core::analysis::cue::Sign;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::outcome::story::{self, Part};
-use quorumscope_core::analysis::outcome::{self, Grade, Outcome, OutcomeKind};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::export::link;
-use quorumscope_core::systems::{self, declared};
+use quorumscope_engine::declarations::cue::Sign;
+use quorumscope_engine::declarations::demo;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::story::{self, Part};
+use quorumscope_explain::outcome::{self, Grade, Outcome, OutcomeKind};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::t;
+use quorumscope_export::link;
+use quorumscope_systems::{self as systems, declared};
 use quorumscope_model::edit::setup::opening_run;
 use quorumscope_model::failure_table::{Cell, Question};
 use quorumscope_testkit::read;
@@ -235,7 +235,7 @@ impl Court {
                 .map(story::Story::start)
                 .find(|at| *at > story.start());
             let wear = run.events().iter().find(|event| {
-                use quorumscope_core::engine::trace::EventKind::{RandomCrash, Repaired};
+                use quorumscope_engine::trace::EventKind::{RandomCrash, Repaired};
                 event.at > story.start() && matches!(event.kind, RandomCrash | Repaired)
             });
             let end = later.into_iter().chain(wear.map(|event| event.at)).min();

@@ -11,7 +11,7 @@ mod queries;
 mod screens;
 mod withholding;
 
-use quorumscope_core::course::lesson::{Lesson, Step, check};
+use quorumscope_course::lesson::{Lesson, Step, check};
 use std::rc::Rc;
 
 /// A lesson of one step, whose heading is on line 2 and whose body begins on line 3.
@@ -55,7 +55,7 @@ fn the_template_and_the_example_of_the_reference_have_no_diagnostics() {
     let reference = include_str!("../../../docs/guides/lessons.md");
     let example = reference.split("````markdown\n").nth(1).unwrap();
     for text in [
-        quorumscope_core::course::lesson::TEMPLATE,
+        quorumscope_course::lesson::TEMPLATE,
         example.split("````").next().unwrap(),
     ] {
         assert_eq!(

@@ -1,10 +1,10 @@
 //! With limited bandwidth, repair traffic does not stop a cluster that has capacity to spare.
 
 use quorumscope::soak::light_load::{check, scenario};
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::workload::has_sizes;
-use quorumscope_core::systems::known;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::workload::has_sizes;
+use quorumscope_systems::known;
 use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::json;

@@ -1,9 +1,9 @@
 //! A client that stays connected to a quorum is served, whatever keeps happening to the other nodes.
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::report::without_outcome;
-use quorumscope_core::systems;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_export::report::without_outcome;
+use quorumscope_systems as systems;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 use std::fs;

@@ -1,10 +1,10 @@
 //! A counterexample's narration includes the step at which the removed rule would have acted.
 
-use quorumscope_core::analysis::search::Counterexample;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::removable::RemovableRule;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems::{LISTED, removable_rules};
+use quorumscope_exploration::search::Counterexample;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::world::open;
+use quorumscope_systems::{LISTED, removable_rules};
 
 fn rules() -> impl Iterator<Item = &'static RemovableRule> {
     LISTED.iter().flat_map(|it| removable_rules(it.name))

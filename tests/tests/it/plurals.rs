@@ -1,7 +1,7 @@
 //! The plural rules of each language match Unicode's CLDR.
 
 use icu_plurals::{PluralCategory, PluralRules, PluralRulesOptions};
-use quorumscope_core::engine::text::language::Plurals;
+use quorumscope_engine::text::language::Plurals;
 use quorumscope_tests::files::files;
 
 #[test]

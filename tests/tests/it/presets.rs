@@ -1,13 +1,13 @@
 //! Each preset meets its expectations: violated properties, responses, views and drop reasons.
 
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::world::World;
+use quorumscope_systems::presets;
 use quorumscope_tests::sample;
 use quorumscope_tests::{broken, run};
 
@@ -103,7 +103,7 @@ fn exactly_one_of_two_counterparts_has_a_violation() {
 fn the_sample_has_every_opening_run_and_all_presets_of_an_unsampled_system() {
     let sampled = Vec::from_iter(sample::presets().iter().map(|preset| preset.name));
     let unsampled = std::env::var("UNSAMPLED").unwrap_or_default();
-    for system in quorumscope_core::systems::LISTED {
+    for system in quorumscope_systems::LISTED {
         let demos = demo::all(system.name).iter().map(|demo| demo.name);
         let mut opening = demos.chain(Opening::of(system.name).preset);
         assert!(

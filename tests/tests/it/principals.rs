@@ -1,11 +1,11 @@
 //! The principal values of all systems with cards, which are all that small nodes show.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Card, Principal, Row};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems::presets_of;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Principal, Row};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems::presets_of;
 use quorumscope_testkit::read;
 use quorumscope_tests::systems;
 use serde_json::json;

@@ -1,14 +1,14 @@
 //! What the engine adds for the user's program: `code`, message kinds, client links and errors.
 
-use quorumscope_core::analysis::search::{FaultClass, FaultModel};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::{source, yaml};
-use quorumscope_core::systems::own;
+use quorumscope_exploration::search::{FaultClass, FaultModel};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::report::report;
+use quorumscope_export::{source, yaml};
+use quorumscope_systems::own;
 use serde_json::{Value, json};
 
 /// Two servers that run `code` from line 2, and a client without requests.

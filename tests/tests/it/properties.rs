@@ -4,13 +4,13 @@
 //! `quorumscope soak` runs more of the same scenarios, with the same seeds.
 
 use quorumscope::soak::{Plan, flaw, scenario, search, shrink};
-use quorumscope_core::analysis::comparable::family;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::fault::{Fault, FaultInjection};
-use quorumscope_core::engine::network::latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::comparable::family;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::fault::{Fault, FaultInjection};
+use quorumscope_engine::network::latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};

@@ -18,8 +18,8 @@ mod schema;
 mod states;
 mod system_pages;
 
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
 use quorumscope_tests::files::root;
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,10 +1,10 @@
 //! The list of systems agrees with the systems themselves.
 
-use quorumscope_core::analysis::lesson::Reason;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared::{self, Meaning};
-use quorumscope_core::systems::{ALL, FIRST, LISTED, add, first, presets, reasons_of, unseen};
+use quorumscope_engine::declarations::lesson::Reason;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_systems::{ALL, FIRST, LISTED, add, first, presets, reasons_of, unseen};
 use quorumscope_tests::systems;
 
 #[test]

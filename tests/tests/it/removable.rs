@@ -2,12 +2,12 @@
 //!
 //! Each system's `flaws.rs` violates each rule's property, through `assert_flaw_detected`.
 
-use quorumscope_core::engine::check::verdict::verdicts;
-use quorumscope_core::engine::model::removable::{self, RemovableRule};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::systems::{self, raft, removable_rules};
+use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::model::removable::{self, RemovableRule};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_systems::{self as systems, raft, removable_rules};
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

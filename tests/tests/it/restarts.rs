@@ -1,7 +1,7 @@
 //! Guarantees when messages outlive a restart of their recipient.
 
 use quorumscope::soak::{self, Plan, flaw};
-use quorumscope_core::engine::scenario::action_from_value;
+use quorumscope_engine::scenario::action_from_value;
 use quorumscope_testkit::short_runs::verdict;
 use quorumscope_testkit::{read, report_on};
 use quorumscope_tests::expected::configurations;

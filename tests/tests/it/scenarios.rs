@@ -1,9 +1,9 @@
 //! Property tests of the scenario and link formats: round trips, and no panic on any input.
 
 use proptest::prelude::*;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_tests::arbitrary::scenarios_of;
 use serde_json::Value;
 

@@ -5,8 +5,8 @@ mod references;
 mod values;
 mod warnings;
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 

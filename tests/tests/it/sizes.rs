@@ -1,10 +1,10 @@
 //! A size or an attack means the same in a link, in a file and on the page's slider.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::resize::resized;
-use quorumscope_core::export::{link, source};
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::resize::resized;
+use quorumscope_export::{link, source};
+use quorumscope_systems as systems;
 use quorumscope_tests::sample;
 
 /// The spellings of one more node in a role that give another run than the slider.

@@ -8,11 +8,11 @@ mod traitors;
 mod typed;
 mod values;
 
-use quorumscope_core::engine::model::knob::defaults;
-use quorumscope_core::engine::scenario::{Scenario, parse_seed, seed_of_text, write_value};
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::{link, recorded, report, source};
-use quorumscope_core::systems;
+use quorumscope_engine::model::parameter::defaults;
+use quorumscope_engine::scenario::{Scenario, parse_seed, seed_of_text, write_value};
+use quorumscope_engine::world::open;
+use quorumscope_export::{link, recorded, report, source};
+use quorumscope_systems as systems;
 use quorumscope_tests::sample;
 use serde_json::{Value, json};
 

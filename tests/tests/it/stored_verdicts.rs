@@ -3,9 +3,10 @@
 //! `tests/corpus/verdicts.txt` has what each released version found. It is append-only; before a
 //! release, `KEEP_VERDICTS=1 cargo test --test it stored_verdicts:: -- --ignored` adds that version's.
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, ENGINE};
-use quorumscope_core::export::{recorded, report::report, source};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, ENGINE};
+use quorumscope_export::{recorded, source};
+use quorumscope_export::report::report;
 use quorumscope_tests::corpus::{self, CorpusEntry};
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
@@ -160,7 +161,7 @@ fn generated_updates_do_not_hide_the_loss_of_a_scripted_one() {
 fn a_call_that_changes_earlier_values_is_not_added_by_a_fork() {
     let mut scenario = read(&lost_value());
     let (call, partition) = (scenario.script.remove(1), scenario.script.remove(0));
-    let world = quorumscope_core::engine::world::open(&scenario);
+    let world = quorumscope_engine::world::open(&scenario);
     assert!(world.fork(vec![partition]).is_some() && world.fork(vec![call]).is_none());
 }
 

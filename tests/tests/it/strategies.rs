@@ -1,7 +1,7 @@
 //! Byzantine behaviours that replace a node's strategy, with a selfish miner as the example.
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::{World, open};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::{World, open};
 use quorumscope_testkit::{finish, read};
 use serde_json::{Value, json};
 

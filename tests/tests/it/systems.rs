@@ -3,25 +3,25 @@
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::analysis::chart::sweep::Sweeping;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::check::property::ClaimFilter;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::fault::{Fault, FaultInjection};
-use quorumscope_core::engine::model::knob::{self, Args, Parameter};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::engine::trace::{EventKind, MessageId, Transit};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::report::{report, without_outcome};
-use quorumscope_core::export::{self, Stretch, export};
-use quorumscope_core::systems::{charts_of, presets, presets_of};
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_exploration::chart::Sweeping;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::ClaimFilter;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::fault::{Fault, FaultInjection};
+use quorumscope_engine::model::parameter::{self, Args, Parameter};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_engine::trace::{EventKind, MessageId, Transit};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::report::{report, without_outcome};
+use quorumscope_export::{self as export, Stretch, export};
+use quorumscope_systems::{charts_of, presets, presets_of};
 use quorumscope_tests::arbitrary::{applicable, scenarios_of, scenarios_with};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::sample;
@@ -297,7 +297,7 @@ fn omitted_settings_take_their_defaults_and_round_trip() {
 }
 
 /// The value of a setting or workload parameter.
-fn value_of(scenario: &Scenario, parameter: &Parameter) -> Option<knob::Value> {
+fn value_of(scenario: &Scenario, parameter: &Parameter) -> Option<parameter::Value> {
     let value = |args: &Args| args.0.get(parameter.name).cloned();
     value(&scenario.settings).or_else(|| value(&scenario.workload))
 }
@@ -393,7 +393,7 @@ fn descriptions(spec: &Spec) -> [(&'static str, Vec<(&'static str, &'static str)
         .properties
         .iter()
         .map(|one| (one.name, one.description));
-    let metrics = quorumscope_core::systems::metrics_of(spec.name)
+    let metrics = quorumscope_systems::metrics_of(spec.name)
         .iter()
         .map(|one| (one.name, one.description));
     [

@@ -1,10 +1,10 @@
 //! Every system's texts use standard terms, and none that are specific to another system.
 
-use quorumscope_core::course::glossary::terms;
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::model::membership::Role;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, System};
+use quorumscope_course::glossary::terms;
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, System};
 use quorumscope_tests::expected::expected;
 
 /// All user-facing texts of a system, normalized to lowercase words between spaces.
@@ -143,7 +143,7 @@ fn display_names_leave_identifiers_alone() {
         Scenario::parse(r#"{ "protocol": "hadoop", "cast": { "workers": 3 } }"#).unwrap();
     let (membership, master) = (
         &scenario.membership,
-        quorumscope_core::engine::model::protocol::NodeId(0),
+        quorumscope_engine::model::protocol::NodeId(0),
     );
     assert_eq!(
         [membership.name(master), membership.short(master)],

@@ -1,16 +1,16 @@
 //! A top-level field means the same in a link, a file, the schema, a sweep, a cause and a goal.
 
 use quorumscope::reference::schema;
-use quorumscope_core::analysis::outcome::{Cause, without};
-use quorumscope_core::analysis::sweep::Sweep;
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::course::library;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::knob;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::top_level::{self, FieldType, Purpose};
-use quorumscope_core::export::{link, source, yaml};
-use quorumscope_core::systems::{self, attack, presets};
+use quorumscope_explain::outcome::{Cause, without};
+use quorumscope_exploration::sweep::Sweep;
+use quorumscope_course::lesson::Lesson;
+use quorumscope_course::library;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::parameter;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::top_level::{self, FieldType, Purpose};
+use quorumscope_export::{link, source, yaml};
+use quorumscope_systems::{self as systems, attack, presets};
 use serde_json::json;
 
 /// A value in YAML that is not the default; `None` for a field that has no such value in pBFT.
@@ -234,7 +234,7 @@ fn with_each_forgery(honest: &Scenario) -> Vec<Scenario> {
             let mut forged = honest.clone();
             let changed = &mut forged.script[index];
             match changed.args.0.get_mut(name) {
-                Some(knob::Value::Node(node)) => node.0 ^= 2,
+                Some(parameter::Value::Node(node)) => node.0 ^= 2,
                 Some(_) => drop(changed.args.0.remove(name)),
                 None => changed.at = action.at + Span(1),
             }

@@ -1,10 +1,10 @@
 //! The report fields common to all systems: property statuses, stalls and node states.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::report::without_outcome;
-use quorumscope_core::systems::ALL;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world::open;
+use quorumscope_export::report::without_outcome;
+use quorumscope_systems::ALL;
+use quorumscope_systems::presets;
 use quorumscope_tests::{read, run};
 use serde_json::{Value, json};
 

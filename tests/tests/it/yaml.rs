@@ -1,9 +1,9 @@
 //! Scenarios written as YAML read back unchanged, and updating a source keeps its comments.
 
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{source, yaml};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{source, yaml};
+use quorumscope_systems::{self as systems, presets};
 use serde_json::{Value, json};
 
 fn read(text: &str) -> Scenario {

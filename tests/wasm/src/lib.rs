@@ -1,12 +1,12 @@
 //! The core as a wasm module for Node, so that its runs can be compared with native ones.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world;
+use quorumscope_export::report::report;
+use quorumscope_systems as systems;
+use quorumscope_systems::presets;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Registers the system `own`; the caller provides its engine.

@@ -16,17 +16,17 @@ use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
     StepDirection, StepUnit, Target, Theme,
 };
-use quorumscope_core::analysis::experiment::Experiment;
-use quorumscope_core::course::glossary::Term;
-use quorumscope_core::course::library::TOUR;
-use quorumscope_core::course::prebuilt;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{EventId, MessageId};
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::systems::Presentation;
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_course::glossary::Term;
+use quorumscope_course::library::TOUR;
+use quorumscope_course::prebuilt;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{EventId, MessageId};
+use quorumscope_export::link::query_of;
+use quorumscope_systems::Presentation;
 use std::fmt;
 use std::rc::Rc;
 
@@ -451,7 +451,7 @@ into_action! {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::analysis::experiment::RECOVERIES;
+    use quorumscope_engine::declarations::experiment::RECOVERIES;
     use serde_json::Value;
 
     /// One of each variant; the exhaustive match keeps the list complete.

@@ -6,14 +6,11 @@ use crate::place::TOOLS;
 use crate::run::trail::Trail;
 use crate::study::ROUTE;
 use link_view::LinkView;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::course::{assignment, code, curriculum};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{
-    ENGINE, LinkExtras, damaged, decode, find_in, fragment, has_stray_code, is_parameter, query_of,
-    read_query,
-};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_course::{assignment, code, curriculum};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{ENGINE, LinkExtras, damaged, decode, find_in, fragment, has_stray_code, is_parameter, query_of, read_query};
 use serde_json::json;
 
 /// The key of the run's `Trail` in a link's view object, where older pages ignore it.

@@ -13,9 +13,9 @@ pub mod player;
 
 pub mod status;
 
-use quorumscope_core::engine::base::json;
-use quorumscope_core::export::link;
-use quorumscope_core::systems::Absent;
+use quorumscope_engine::base::json;
+use quorumscope_export::link;
+use quorumscope_systems::Absent;
 
 /// A message from the host page.
 #[derive(Clone, Debug, PartialEq)]

@@ -19,12 +19,12 @@ pub use verdict::Cell;
 use crate::edit::variation::{Variation, apply_variation};
 use hearing::Run;
 use plan::Plan;
-use quorumscope_core::analysis::outcome::Baseline;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::t;
+use quorumscope_explain::outcome::Baseline;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::t;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -56,7 +56,7 @@ impl Question {
         }
     }
 
-    /// Makes all runs, in [slices](quorumscope_core::analysis::outcome::slices).
+    /// Makes all runs, in [slices](quorumscope_explain::outcome::slices).
     ///
     /// # Errors
     /// Fails with a sentence if the runs are too long, or a further column cannot be run.

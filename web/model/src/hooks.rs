@@ -17,7 +17,7 @@ use crate::run::conflict::{Conflict, Finder};
 use crate::run::{node_panel as panel_data, tally};
 use crate::scene::picture::Picture;
 use crate::scene::{atlas, conflict, illustration, node_panel, quiet, schematic};
-use quorumscope_core::engine::model::schematic::Schematic;
+use quorumscope_engine::model::schematic::Schematic;
 use std::cell::Cell;
 
 /// Whether the program arrives in parts.

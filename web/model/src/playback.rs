@@ -28,7 +28,7 @@ pub use frame::Limits;
 pub use rest::{Approach, Rest};
 
 use clock::Clock;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 /// Why playback stands still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

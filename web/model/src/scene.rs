@@ -432,7 +432,7 @@ impl Mark {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::model::protocol::NodeId;
+    use quorumscope_engine::model::protocol::NodeId;
 
     #[test]
     fn a_disc_is_hit_before_the_line_that_it_lies_on() {

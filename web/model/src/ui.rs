@@ -6,11 +6,11 @@ mod part;
 
 pub use part::Part;
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{EventId, MessageId};
-use quorumscope_core::systems::{charts_of, opening};
-use quorumscope_core::text;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{EventId, MessageId};
+use quorumscope_systems::{charts_of, opening};
+use quorumscope_engine::text;
 use std::rc::Rc;
 
 /// A selectable object, shared by all views.
@@ -123,9 +123,9 @@ impl BottomPanel {
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         match opening(scenario).panel {
-            quorumscope_core::analysis::opening::Panel::SpaceTime
-            | quorumscope_core::analysis::opening::Panel::LargeSpaceTime => Self::SpaceTime,
-            quorumscope_core::analysis::opening::Panel::Chart(index) => Self::Chart(index),
+            quorumscope_engine::declarations::opening::Panel::SpaceTime
+            | quorumscope_engine::declarations::opening::Panel::LargeSpaceTime => Self::SpaceTime,
+            quorumscope_engine::declarations::opening::Panel::Chart(index) => Self::Chart(index),
         }
     }
 

@@ -16,8 +16,8 @@ use crate::run::exercise::{Concealment, reveals_fault};
 use crate::run::knowledge::can_observe;
 use crate::study::Study;
 use crate::ui::BottomPanel;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{Event, EventId};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventId};
 
 /// A kind of knowledge about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,11 +4,11 @@
 
 use super::{app, language, loader, parts, tasks, window};
 use js_sys::{Array, Reflect, Uint8Array};
-use quorumscope_core::course::curriculum::{Curriculum, Entry};
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::course::prebuilt;
-use quorumscope_core::systems::{Absent, LISTED};
-use quorumscope_core::t;
+use quorumscope_course::curriculum::{Curriculum, Entry};
+use quorumscope_course::lesson::Lesson;
+use quorumscope_course::prebuilt;
+use quorumscope_systems::{Absent, LISTED};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::study::CourseAction;
 use quorumscope_model::ui::Notice;
@@ -73,7 +73,7 @@ pub(crate) fn retry_after(download: impl Future<Output = bool> + 'static) {
 pub(crate) async fn fetch_outline(id: &str) -> bool {
     // Making the tour's file plays its runs.
     #[cfg(not(feature = "split"))]
-    parts::fetch(Absent::Whole(quorumscope_core::systems::first().name)).await;
+    parts::fetch(Absent::Whole(quorumscope_systems::first().name)).await;
     fetch(&[id.into()]).await;
     outline(id).is_some()
 }

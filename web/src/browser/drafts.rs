@@ -2,7 +2,7 @@
 
 use super::lms::Package;
 use super::{saving, window};
-use quorumscope_core::course::progress::Progress;
+use quorumscope_course::progress::Progress;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts, KEY};
 use quorumscope_model::study::work;
 use std::cell::RefCell;

@@ -2,7 +2,7 @@
 
 use super::js::method;
 use js_sys::{Array, Promise, Reflect};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileList};

@@ -1,6 +1,6 @@
 //! Inline SVG icons, so that no icon font is needed.
 
-use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_engine::model::spec::Spec;
 use quorumscope_model::run::marks::TickKind;
 use quorumscope_model::scene::shapes::{
     colour, letter_offset, letter_size, shape, style, svg_points,

@@ -1,8 +1,8 @@
 //! Tests programs against their labs on the worker pool.
 
 use super::pool::{Pool, Staffing};
-use quorumscope_core::course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
-use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
+use quorumscope_engine::base::problem::Problem;
 
 /// The catalogues that hold the sentences of a failed test.
 const CATALOGUES: &[&str] = &["", "-course", "-own"];

@@ -1,7 +1,7 @@
 //! The page's language, which the loader chooses, and the loading of its catalogues.
 
 use js_sys::{Promise, Uint8Array};
-use quorumscope_core::engine::text::language::load_catalogue;
+use quorumscope_engine::text::language::load_catalogue;
 use quorumscope_model::ui::LANGUAGE_KEY;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
@@ -48,7 +48,7 @@ pub async fn load(part: &str) -> bool {
 #[cfg(not(feature = "split"))]
 pub(crate) async fn load_built_in_systems() {
     // The default system's texts are in the main catalogue.
-    for system in &quorumscope_core::systems::LISTED[1..] {
+    for system in &quorumscope_systems::LISTED[1..] {
         load(&format!("-{}", system.name)).await;
     }
 }

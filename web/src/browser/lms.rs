@@ -3,8 +3,8 @@
 pub(crate) mod manifest;
 
 use js_sys::Reflect;
-use quorumscope_core::course::assignment::Learner;
-use quorumscope_core::course::curriculum::Curriculum;
+use quorumscope_course::assignment::Learner;
+use quorumscope_course::curriculum::Curriculum;
 
 /// The script that a package adds to the page, to report progress to the LMS.
 pub(crate) const SCRIPT: &str = include_str!("../../../static/lms.js");

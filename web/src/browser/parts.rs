@@ -8,12 +8,12 @@
 
 use crate::browser::tasks::TaskGuard;
 use crate::browser::{language, sandbox};
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::engine::model::illustration::NodePanel;
-use quorumscope_core::engine::model::schematic::Schematic;
-use quorumscope_core::engine::text::display_names;
-use quorumscope_core::systems::deferred::{self, Deferred};
-use quorumscope_core::systems::{self, Absent, System};
+use quorumscope_course::lesson::Step;
+use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::text::display_names;
+use quorumscope_systems::deferred::{self, Deferred};
+use quorumscope_systems::{self as systems, Absent, System};
 use quorumscope_model::scene::schematic::Kind;
 
 /// Registers a system, after what it needs. The conditions are constant, so that each call is linked
@@ -123,7 +123,7 @@ macro_rules! system_parts {
     };
 }
 
-quorumscope_core::for_each_system!(system_parts);
+quorumscope_systems::for_each_system!(system_parts);
 
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(auditor, fallible)]

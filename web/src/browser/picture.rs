@@ -1,7 +1,7 @@
 //! Rasterizes SVG images.
 
 use js_sys::{Function, Promise};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};

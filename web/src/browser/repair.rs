@@ -3,7 +3,7 @@
 //! Few links need that, so the code is in the lazily loaded wasm chunk `repairing`.
 
 use super::window;
-use quorumscope_core::export::link;
+use quorumscope_export::link;
 
 /// The interface of the chunk.
 trait Repairer {

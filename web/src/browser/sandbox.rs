@@ -1,13 +1,13 @@
 //! Loads what only the system `own` needs: the JavaScript engine, its polyfills and the code editor.
 
 use super::{loader, tasks, window};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
 /// The name of the system that runs the user's code.
-pub(crate) const SYSTEM: &str = quorumscope_core::systems::own::SPEC.name;
+pub(crate) const SYSTEM: &str = quorumscope_systems::own::SPEC.name;
 
 /// The names of the site's files that only this system needs.
 pub(crate) const FILES: [&str; 4] = [

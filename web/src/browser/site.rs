@@ -3,7 +3,7 @@
 use super::js::method;
 use super::window;
 use js_sys::{JSON, Promise, Uint8Array, encode_uri_component};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ReadableStreamDefaultReader, ReadableStreamReadResult, Response};

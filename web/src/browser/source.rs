@@ -1,12 +1,12 @@
 //! Reads the source text of a scenario, and loads the system that it names.
 
 use crate::browser::{parts, sandbox, window};
-use quorumscope_core::engine::base::json;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{link, source};
-use quorumscope_core::systems::{self, Absent, polyfills};
-use quorumscope_core::t;
+use quorumscope_engine::base::json;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{link, source};
+use quorumscope_systems::{self as systems, Absent, polyfills};
+use quorumscope_engine::t;
 use quorumscope_model::edit::draft::SourceProblem;
 
 /// Reads YAML or JSON, and loads the system that it names.

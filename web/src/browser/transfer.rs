@@ -3,7 +3,7 @@
 
 use super::app;
 use gloo_events::{EventListener, EventListenerOptions};
-use quorumscope_core::text;
+use quorumscope_engine::text;
 use quorumscope_model::action::External;
 use std::cell::Cell;
 use std::rc::Rc;

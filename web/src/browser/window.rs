@@ -2,7 +2,7 @@
 
 use super::loader;
 use js_sys::{Function, Reflect};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::ui::Picture;
 use std::cell::Cell;
 use std::panic::PanicHookInfo;

@@ -2,10 +2,10 @@
 
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
-use quorumscope_core::course::curriculum;
-use quorumscope_core::engine::audit::Statement;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_course::curriculum;
+use quorumscope_engine::audit::Statement;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::state::snippet::Drawn;
 use quorumscope_model::state::{Controller, State};

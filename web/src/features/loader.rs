@@ -3,7 +3,7 @@
 use super::{Feature, Id, Inset, Slot, TABLE};
 use crate::browser::{app, language, loader, parts, tasks, window};
 use crate::widgets::PageContext;
-use quorumscope_core::systems::Absent;
+use quorumscope_systems::Absent;
 use quorumscope_model::action::External;
 use quorumscope_model::state::Need;
 use std::cell::Cell;

@@ -9,8 +9,8 @@ use crate::browser::{chapters, language, parts};
 use crate::features::{Id, loader};
 use crate::player;
 use gloo_render::{AnimationFrame, request_animation_frame};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::t;
 use quorumscope_model::playback::Command;
 use quorumscope_model::run::board::ActiveNodes;
 use quorumscope_model::run::present::Present;
@@ -42,7 +42,7 @@ pub fn start() {
     // Yew sets a hook of its own unless it is given this one.
     yew::set_custom_panic_hook(Box::new(window::report_panic));
     #[cfg(feature = "echo")]
-    quorumscope_core::systems::add(quorumscope_echo::SYSTEM);
+    quorumscope_systems::add(quorumscope_echo::SYSTEM);
     wasm_bindgen_futures::spawn_local(async {
         let translated = language::load("").await;
         #[cfg(not(feature = "split"))]

@@ -7,10 +7,10 @@
 mod covers;
 
 use crate::browser::theme;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{LISTED, presets};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{LISTED, presets};
 use quorumscope_model::edit::setup::{first_run, opening_run};
 use quorumscope_model::run::present::Present;
 use quorumscope_model::run::session::Session;
@@ -112,7 +112,7 @@ fn the_loader_has_the_title_of_every_system_and_preset() {
 /// A system's opening run, at the instant chosen for its thumbnail.
 fn opening(system: &str) -> Present {
     let opening = Opening::of(system);
-    let scenario = opening_run(quorumscope_core::systems::find(system).expect(system));
+    let scenario = opening_run(quorumscope_systems::find(system).expect(system));
     let mut session = Session::open(&scenario);
     session.seek(Time(opening.thumbnail_ms * 1_000));
     session.continue_move(&mut || true);

@@ -5,8 +5,8 @@ use super::loading::load_error;
 use crate::browser::theme::{self, Theme};
 use crate::browser::{app, language, parts, sandbox, tasks, window};
 use crate::features::loader;
-use quorumscope_core::systems::Absent;
-use quorumscope_core::t;
+use quorumscope_systems::Absent;
+use quorumscope_engine::t;
 use quorumscope_model::action::{External, UiAction};
 use quorumscope_model::state::Effect;
 use quorumscope_model::ui::Notice;
@@ -81,7 +81,7 @@ fn system_load_error(absent: Absent) -> Notice {
     if let Some(reason) = sandbox::unavailable().filter(|_| system == sandbox::SYSTEM) {
         return load_error(&t!("Labs are not available: {reason}.", reason));
     }
-    if system == quorumscope_core::systems::polyfills::NAME {
+    if system == quorumscope_systems::polyfills::NAME {
         return load_error(t!(
             "The modules of Node.js that the program uses could not be loaded."
         ));

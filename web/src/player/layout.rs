@@ -18,7 +18,7 @@ use super::activity::ActivityProbe;
 use super::stage::{caption, legend, note, phase_bar, ring, transport};
 use crate::features::{Id, Slot, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// The whole page. `retry` repeats the downloads that have failed.

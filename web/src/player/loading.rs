@@ -6,8 +6,8 @@ use crate::browser::{chapters, tasks, window};
 use crate::features::{Id, TABLE, likely_next, loader};
 use gloo_timers::callback::Timeout;
 use js_sys::JSON;
-use quorumscope_core::course::library::TOUR;
-use quorumscope_core::t;
+use quorumscope_course::library::TOUR;
+use quorumscope_engine::t;
 use quorumscope_model::state::{Need, State};
 use quorumscope_model::ui::Notice;
 use serde_json::json;
@@ -150,7 +150,7 @@ impl Loading {
 }
 
 const FAILED: &str =
-    quorumscope_core::text!("Part of the page could not be loaded. You can still play the run.");
+    quorumscope_engine::text!("Part of the page could not be loaded. You can still play the run.");
 
 /// The notice that a feature did not load.
 pub(super) fn load_failure() -> Notice {

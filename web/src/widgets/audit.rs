@@ -1,7 +1,8 @@
 //! What the audit, the game and the help share: the marks on nodes, and loading an auditor.
 
 use crate::browser::{parts, tasks, window};
-use quorumscope_core::{systems, t};
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 use quorumscope_model::evidence::Standing;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The lines that explain a program's failure. Each leads to its moment in the run.
 
 use super::PageContext;
-use quorumscope_core::course::lesson::{Outcome, Verdict};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::t;
+use quorumscope_course::lesson::{Outcome, Verdict};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::browser::{tasks, window};
 use crate::widgets::PageContext;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::address::share::is_long_lesson_link;
 use std::net::IpAddr;

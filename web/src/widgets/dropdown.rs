@@ -4,7 +4,7 @@ use crate::browser::icons::icon;
 use crate::browser::window::document;
 use crate::widgets::PageContext;
 use gloo_events::EventListener;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::commands::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};

@@ -10,9 +10,9 @@ pub(crate) mod parameters;
 pub(crate) mod plot;
 
 use crate::widgets::{NumberProps, PageContext};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::setup::{Field, is_loss, loss, with_count, with_loss};
 use quorumscope_model::edit::sliders::Move;

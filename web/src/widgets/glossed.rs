@@ -3,8 +3,8 @@
 
 use super::annotated::unbroken_times;
 use gloo_events::EventListener;
-use quorumscope_core::course::glossary::{Mentions, Term};
-use quorumscope_core::t;
+use quorumscope_course::glossary::{Mentions, Term};
+use quorumscope_engine::t;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -1,7 +1,7 @@
 //! What a screen reader is told of a node on the stage.
 
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::t;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::run::regions;
 use quorumscope_model::scene::cut;

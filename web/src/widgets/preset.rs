@@ -1,9 +1,9 @@
 //! Finds a preset whose system may not be loaded yet.
 
 use crate::browser::{parts, window};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::systems::{self, presets};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_systems::{self as systems, presets};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Notice;
 use yew::Callback;

@@ -1,7 +1,7 @@
 //! The QR code of a link.
 
 use qrcodegen::{QrCode, QrCodeEcc};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 
 use super::dialog::focus_when_ready;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::removable::RemovableRule;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::edit::rules;
 use quorumscope_model::ui::{Dialog, Notice, PageRegion, Panel};

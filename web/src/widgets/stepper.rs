@@ -6,7 +6,7 @@ use super::{
     wrapping,
 };
 use crate::browser::icons::icon;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A row of tabs; the caller renders their contents.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// The properties of a tab bar.

@@ -1,6 +1,6 @@
 //! The message that a traitor is about to send to one recipient. Each press changes it.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// The button, which shows what the `recipient` is to get.

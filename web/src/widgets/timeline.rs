@@ -1,7 +1,7 @@
 //! Times and positions on the timeline.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::text::language::decimal;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::text::language::decimal;
 
 /// Half the thumb's width in pixels, by which the track is inset at each end.
 pub(crate) const THUMB: f64 = 8.0;

@@ -1,6 +1,6 @@
 //! The names of the reasons to distribute a system.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 
 /// The title of the demo with this name.
 pub(crate) fn title(demo: &str) -> Option<&'static str> {

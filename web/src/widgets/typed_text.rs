@@ -2,7 +2,7 @@
 
 use super::committed::Committed;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::engine::model::knob::MAX_CHARACTERS;
+use quorumscope_engine::model::parameter::MAX_CHARACTERS;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

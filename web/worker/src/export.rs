@@ -1,12 +1,12 @@
 //! Exports a run in slices, so that the page stays responsive.
 
 use js_sys::Array;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::recorded::{MAX_BYTES, MAX_EVENTS};
-use quorumscope_core::export::{self, Piece, Size, Stretch, find};
-use quorumscope_core::t;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::recorded::{MAX_BYTES, MAX_EVENTS};
+use quorumscope_export::{self as export, Piece, Size, Stretch, find};
+use quorumscope_engine::t;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag};

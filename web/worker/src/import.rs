@@ -1,8 +1,8 @@
 //! Imports a scenario or a recorded run, and compares a recording with its replay.
 
 use crate::language::translated;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{recorded, source};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{recorded, source};
 use serde_json::json;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -1,6 +1,6 @@
 //! The page's language, for error messages and the verdicts of labs. Exported files are always English.
 
-use quorumscope_core::engine::text::language::{Translator, load_catalogue};
+use quorumscope_engine::text::language::{Translator, load_catalogue};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 

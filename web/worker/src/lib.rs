@@ -8,7 +8,7 @@ pub mod import;
 pub mod language;
 pub mod task;
 
-use quorumscope_core::systems;
+use quorumscope_systems as systems;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Registers every system when the module loads.

@@ -1,8 +1,8 @@
 //! The steps of the figures that need no replay in the page: every preset's, and the primer's.
 
 use anyhow::{Result, anyhow};
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::systems::{LISTED, presets_of};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_systems::{LISTED, presets_of};
 use quorumscope_model::address;
 use quorumscope_model::state::features::figure::prebuilt;
 use quorumscope_model::state::snippet::Snippet;

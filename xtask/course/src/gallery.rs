@@ -2,8 +2,8 @@
 
 use crate::primer::draw;
 use anyhow::{Context, Result};
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems::{LISTED, Listed, point_of, presets_of};
+use quorumscope_engine::text::language::t;
+use quorumscope_systems::{LISTED, Listed, point_of, presets_of};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

@@ -4,8 +4,8 @@
 //! takes over. Controls above the text are inert, and those below it are left out.
 
 use html_escape::encode_text;
-use quorumscope_core::course::lesson::{Choice, Figures, Lesson, Node, Prose, Tag, Task, unbroken};
-use quorumscope_core::engine::text::language::t;
+use quorumscope_course::lesson::{Choice, Figures, Lesson, Node, Prose, Tag, Task, unbroken};
+use quorumscope_engine::text::language::t;
 
 const TABS: [&str; 5] = ["Lesson", "Settings", "Faults", "Event log", "Inspect"];
 

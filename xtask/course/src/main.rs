@@ -13,8 +13,8 @@ mod screen;
 mod tests;
 
 use anyhow::{Context, Result, ensure};
-use quorumscope_core::course::{library, prebuilt};
-use quorumscope_core::engine::text::language::{Translator, load_catalogue};
+use quorumscope_course::{library, prebuilt};
+use quorumscope_engine::text::language::{Translator, load_catalogue};
 use std::path::{Path, PathBuf};
 use std::{env, fs, thread};
 

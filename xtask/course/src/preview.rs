@@ -2,11 +2,11 @@
 
 use crate::{html, screen};
 use anyhow::Result;
-use quorumscope_core::course::lesson::{Lesson, Step};
-use quorumscope_core::course::library::TOUR;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::systems::overview;
+use quorumscope_course::lesson::{Lesson, Step};
+use quorumscope_course::library::TOUR;
+use quorumscope_engine::base::time::Time;
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_systems::overview;
 use serde_json::{Value, json};
 
 /// The pages of the lesson with this number, by the parameter `step`. The first is its

@@ -7,10 +7,10 @@
 use crate::html::prose;
 use anyhow::{Context, Result};
 use html_escape::encode_double_quoted_attribute as escaped;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Screen, Step};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_course::lesson::{Evaluation, Lesson, Screen, Step};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::run::plain::{self, Card, Request, Votes};
 use quorumscope_model::run::session::Session;
 use std::cmp::Ordering;

@@ -1,10 +1,10 @@
 //! The chapter files against the lessons that they are made of.
 
 use crate::preview;
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Outcome, Prose, Step, Task};
-use quorumscope_core::course::{library, prebuilt};
-use quorumscope_core::export::link;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::{Evaluation, Lesson, Outcome, Prose, Step, Task};
+use quorumscope_course::{library, prebuilt};
+use quorumscope_export::link;
 use std::rc::Rc;
 
 fn outline(id: &str) -> Curriculum {

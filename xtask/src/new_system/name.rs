@@ -55,7 +55,7 @@ impl Name {
         } else if steps::names().iter().any(|check| check == name) {
             "taken by a check of `cargo xtask test`"
         } else if identifiers(&registry).any(|word| word == name) {
-            "taken by an item of `quorumscope_core::systems`"
+            "taken by an item of `quorumscope_systems`"
         } else if RESERVED.split(' ').any(|word| word == name) {
             "reserved"
         } else {
@@ -121,7 +121,7 @@ mod tests {
             ("loop", "a keyword"),
             ("echo", "a package"),
             ("share", "cargo xtask test"),
-            ("presets", "quorumscope_core::systems"),
+            ("presets", "quorumscope_systems"),
             ("std", "reserved"),
             ("it", "reserved"),
         ] {

@@ -2,8 +2,8 @@
 
 use crate::commands::output::open_input;
 use crate::commands::style;
-use quorumscope_core::course::gradebook::place;
-use quorumscope_core::course::intake::{self, Ambiguity, Content, Submission};
+use quorumscope_course::gradebook::place;
+use quorumscope_course::intake::{self, Ambiguity, Content, Submission};
 use std::io::{self, Read, Write};
 use std::path::Path;
 use walkdir::{DirEntry, WalkDir};

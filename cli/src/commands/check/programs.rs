@@ -1,7 +1,7 @@
 //! Writes the students' programs to a folder, for `check --programs`.
 
 use crate::commands::style;
-use quorumscope_core::course::gradebook::Gradebook;
+use quorumscope_course::gradebook::Gradebook;
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::Path;

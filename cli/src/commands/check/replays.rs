@@ -2,10 +2,10 @@
 
 use crate::commands::interrupt;
 use crate::commands::progress::Progress;
-use quorumscope_core::course::code::Finding;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::gradebook::{Gradebook, Marking, Replay};
-use quorumscope_core::course::intake::Submission;
+use quorumscope_course::code::Finding;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::gradebook::{Gradebook, Marking, Replay};
+use quorumscope_course::intake::Submission;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};

@@ -2,8 +2,8 @@
 
 use crate::commands::style::plain;
 use console::{Alignment, measure_text_width, pad_str};
-use quorumscope_core::course::code::{Finding, Marker};
-use quorumscope_core::course::gradebook::{Gradebook, Student, place};
+use quorumscope_course::code::{Finding, Marker};
+use quorumscope_course::gradebook::{Gradebook, Student, place};
 use quorumscope_model::narration::answer;
 use std::io::{self, Write};
 

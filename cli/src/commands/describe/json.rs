@@ -1,14 +1,14 @@
 //! The description of a system as JSON.
 
 use crate::reference::actions::{accepted, accepted_fields};
-use crate::reference::knobs::{choices, default_value, derived_from, type_of};
+use crate::reference::parameters::{choices, default_value, derived_from, type_of};
 use crate::reference::rules::sentence;
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::removable::RemovableRule;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::systems;
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::text::template::capital;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 /// A system's roles, parameters, actions and so on, each with its identifier, title and

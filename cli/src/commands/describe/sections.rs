@@ -2,21 +2,21 @@
 
 use super::outline::{Entry, Section};
 use crate::reference::actions::{NODE_WORDS, accepted, accepted_fields, example, note};
-use crate::reference::knobs::{default_and_meaning, derived_from, says_more, type_of};
+use crate::reference::parameters::{default_and_meaning, derived_from, says_more, type_of};
 use crate::reference::latency::{Field, MODELS, Model};
 use crate::reference::removable;
 use crate::reference::rules::{legend, sentence};
 use crate::reference::top_level::MAIN_FIELDS;
-use quorumscope_core::engine::fault::{Behaviour, Fault};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::KNOWN_REGIONS;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::systems;
+use quorumscope_engine::fault::{Behaviour, Fault};
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::KNOWN_REGIONS;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::text::template::capital;
+use quorumscope_systems as systems;
 use serde_json::Value;
 
 /// The sections that have entries for a system.

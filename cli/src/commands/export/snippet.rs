@@ -3,8 +3,8 @@
 use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::state::snippet::Snippet;
 use std::process::ExitCode;
 

@@ -2,7 +2,7 @@
 
 use crate::commands::file::identity;
 use crate::commands::wildcards;
-use quorumscope_core::export::source;
+use quorumscope_export::source;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Read};

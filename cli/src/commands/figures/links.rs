@@ -1,8 +1,8 @@
 //! Tells links to a run from those of other sites, which have parameters of the same names.
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{is_parameter, query_of};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{is_parameter, query_of};
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_model::address::options::options;
 use quorumscope_model::state::snippet::Snippet;
 

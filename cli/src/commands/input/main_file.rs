@@ -1,6 +1,6 @@
 //! Where the main file of a program for the system `own` is on disk. A run knows only its name.
 
-use quorumscope_core::systems::own::foreign::bundle_command;
+use quorumscope_systems::own::foreign::bundle_command;
 use std::path::Path;
 
 /// The two names of a main file. Both are empty if the program did not come from `--code`.

@@ -3,9 +3,9 @@
 use super::super::output::open_input;
 use super::super::style;
 use super::MainFile;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::export::source;
-use quorumscope_core::systems::own::{folder, foreign};
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_export::source;
+use quorumscope_systems::own::{folder, foreign};
 use std::fs;
 use std::io::Read;
 use std::path::{Component, Path, PathBuf};

@@ -2,7 +2,7 @@
 
 use super::files;
 use crate::commands::{Outcome, print, style, wildcards};
-use quorumscope_core::course::lesson::check::{self, Diagnostic};
+use quorumscope_course::lesson::check::{self, Diagnostic};
 use std::process::ExitCode;
 
 #[derive(clap::Args)]

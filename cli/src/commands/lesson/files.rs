@@ -4,7 +4,7 @@ use crate::commands::input::{diagnostic, link_in};
 use crate::commands::output::open_input;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use quorumscope_core::course::curriculum::{Bundle, Curriculum, FileError, MARK, MAX_BUNDLE};
+use quorumscope_course::curriculum::{Bundle, Curriculum, FileError, MARK, MAX_BUNDLE};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 

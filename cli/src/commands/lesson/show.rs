@@ -2,8 +2,8 @@
 
 use super::files;
 use crate::commands::{Outcome, print, style, wildcards};
-use quorumscope_core::course::lesson::{self, Evaluation, Figures, Step, Task};
-use quorumscope_core::export::source::SourceError;
+use quorumscope_course::lesson::{self, Evaluation, Figures, Step, Task};
+use quorumscope_export::source::SourceError;
 use std::process::ExitCode;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Writes a document with comments, as YAML or as JSON.
 
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::yaml;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::yaml;
 use serde_json::Value;
 use textwrap::{Options, WordSplitter};
 

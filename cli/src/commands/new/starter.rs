@@ -1,17 +1,17 @@
 //! The contents of a starter scenario, chosen from a system's specification.
 
 use super::document::{Content, Item};
-use crate::reference::knobs::{choices, default_value};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::knob::{DefaultValue, Parameter, ParameterType};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::spec::{Spec, Words};
-use quorumscope_core::engine::model::workload::{GAP, READS, REQUESTS};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems::declared::{self, Meaning};
+use crate::reference::parameters::{choices, default_value};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::spec::{Spec, Words};
+use quorumscope_engine::model::workload::{GAP, READS, REQUESTS};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::world::open;
+use quorumscope_systems::declared::{self, Meaning};
 use serde_json::{Value, json};
 
 /// How many settings a starter shows. A system lists its most important ones first.

@@ -2,10 +2,10 @@
 
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, STRONG};
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::audit::{self, Audit, Proof, Servers};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::audit::{self, Audit, Proof, Servers};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
 
 /// The most proofs, and the most lines of each other kind; the report has all.
 const MOST: usize = 6;

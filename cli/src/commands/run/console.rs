@@ -3,8 +3,8 @@
 use super::warnings;
 use crate::commands::input::MainFile;
 use crate::commands::style;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::own;
+use quorumscope_engine::world::World;
+use quorumscope_systems::own;
 use std::io::{self, Write};
 
 /// Warns of the errors that have stopped Byzantine servers, which violate no property.

@@ -1,10 +1,10 @@
 //! Collects the notable events of a run as it goes, for the summary's timeline.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId, Rule};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::declared;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Rule};
+use quorumscope_engine::trace::{Event, EventId, EventKind};
+use quorumscope_engine::world::World;
+use quorumscope_systems::declared;
 use std::collections::BTreeSet;
 
 /// The maximum number of events stored per `Rank`; further ones are only counted. Script actions

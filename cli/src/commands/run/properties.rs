@@ -2,14 +2,14 @@
 
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, GOOD, PLAIN, STRONG};
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::check::property::{Property, PropertyStatus};
-use quorumscope_core::engine::check::verdict::{Status, verdicts};
-use quorumscope_core::engine::model::programmable;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::check::property::{Property, PropertyStatus};
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
+use quorumscope_engine::model::programmable;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 
 /// The most lines of a list of names, a witness or a reason.
 const LINES: usize = 16;

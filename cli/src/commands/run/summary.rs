@@ -10,18 +10,15 @@ use crate::commands::limits::Resource;
 use crate::commands::link::Page;
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, QUOTED, STRONG};
 use crate::reference;
-use quorumscope_core::analysis::metric::{
-    ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER,
-    Metric, STALE, THROUGHPUT, Unit, throughput_caveat,
-};
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::ignored;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems;
-use quorumscope_core::systems::comparison::title_alone;
+use quorumscope_engine::declarations::metric::{ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT, Unit, throughput_caveat};
+use quorumscope_explain::outcome;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_systems as systems;
+use quorumscope_systems::comparison::title_alone;
 
 /// The most lines of one entry in the timeline.
 const ENTRY_LINES: usize = 3;

@@ -3,16 +3,16 @@
 use super::moments::{Moment, Moments, Rank};
 use super::sheet::{DOT, listed};
 use super::warnings::stalled;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::verdict::stall;
-use quorumscope_core::engine::fault::{FaultInjection, sentence};
-use quorumscope_core::engine::model::protocol::{About, Claim, NodeId};
-use quorumscope_core::engine::model::stage::duration;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::{Fields, capital, list, say};
-use quorumscope_core::engine::trace::event_log::RequestRecord;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::verdict::stall;
+use quorumscope_engine::fault::{FaultInjection, sentence};
+use quorumscope_engine::model::protocol::{About, Claim, NodeId};
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Fields, capital, list, say};
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::World;
 use std::collections::BTreeMap;
 
 /// An item of the timeline.

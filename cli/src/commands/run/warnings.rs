@@ -1,12 +1,13 @@
 //! Warnings on standard error about inputs without effect and about stalled runs.
 
 use crate::commands::style;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::verdict::{Stall, stall};
-use quorumscope_core::engine::check::{ignored, no_effect};
-use quorumscope_core::engine::fault::sentence;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::verdict::{Stall, stall};
+use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::fault::sentence;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use std::io::{self, Write};
 
 /// The most warnings of one kind.

@@ -7,14 +7,12 @@ use super::types::{
 };
 use crate::reference::latency::{Field, FieldType, MODELS, Model};
 use crate::reference::top_level::{MAIN_FIELDS, OTHER_FIELDS};
-use quorumscope_core::engine::base::json::MAX_WHOLE;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::KNOWN_REGIONS;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::engine::scenario::{
-    Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION, costs,
-};
-use quorumscope_core::engine::text::language::t;
+use quorumscope_engine::base::json::MAX_WHOLE;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::KNOWN_REGIONS;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_engine::scenario::{Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION, costs};
+use quorumscope_engine::text::language::t;
 use serde_json::{Value, json};
 
 const MAX_ACTIONS: usize = 10_000;

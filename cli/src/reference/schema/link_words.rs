@@ -2,11 +2,11 @@
 
 use super::types::{described, integer, list, one_of, properties};
 use super::{Properties, reference};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::top_level;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::export::link::field_of;
-use quorumscope_core::systems::presets_of;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::top_level;
+use quorumscope_engine::text::language::t;
+use quorumscope_export::link::field_of;
+use quorumscope_systems::presets_of;
 use serde_json::{Value, json};
 
 /// The names of a system's presets.

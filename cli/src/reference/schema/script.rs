@@ -6,10 +6,10 @@
 use super::types::{self, closed, described, ms, one_of, open, properties, when, with_default};
 use super::{Definitions, Properties, reference};
 use crate::reference::actions::{accepted, accepted_fields, note};
-use quorumscope_core::engine::fault::{Behaviour, Fault, MUST_ACT, actions};
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::language::t;
+use quorumscope_engine::fault::{Behaviour, Fault, MUST_ACT, actions};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::language::t;
 use serde_json::{Value, json};
 
 /// Defines `action`: any action that one of these systems accepts.

@@ -2,15 +2,15 @@
 
 use super::{Properties, reference};
 use crate::reference::actions::NODE_WORDS;
-use crate::reference::knobs::{choices, default_value, is_number_or_text, says_more};
+use crate::reference::parameters::{choices, default_value, is_number_or_text, says_more};
 use crate::reference::removable;
-use quorumscope_core::engine::base::json::MAX_WHOLE;
-use quorumscope_core::engine::base::time::{MAX_MS, max_ms_of};
-use quorumscope_core::engine::model::knob::{MAX_CHARACTERS, Parameter, ParameterType};
-use quorumscope_core::engine::model::removable::SETTING;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::engine::text::template::capital;
+use quorumscope_engine::base::json::MAX_WHOLE;
+use quorumscope_engine::base::time::{MAX_MS, max_ms_of};
+use quorumscope_engine::model::parameter::{MAX_CHARACTERS, Parameter, ParameterType};
+use quorumscope_engine::model::removable::SETTING;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::language::t;
+use quorumscope_engine::text::template::capital;
 use serde_json::{Value, json};
 
 /// The values that a parameter accepts in a system.

@@ -1,7 +1,7 @@
 //! Marks reach the right student, in the form that each learning management system imports.
 
 use super::{CLASS, Checked, check, check_codes, line, student};
-use quorumscope_core::course::intake::{Ambiguity, Content, read};
+use quorumscope_course::intake::{Ambiguity, Content, read};
 
 /// Replaces `$A`, `$B` and `$C` by codes without their `#`, which earn 3, 2 and 2 points.
 fn filled(table: &str) -> String {

@@ -1,9 +1,9 @@
 //! Marking labs: what is marked, copies, threads, Ctrl-C, other versions and the folder of programs.
 
 use super::{CLASS, Checked, check, check_codes, folder, line, student};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::export::link::{self, ENGINE, LinkExtras};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_export::link::{self, ENGINE, LinkExtras};
 use std::fs;
 #[cfg(unix)]
 use std::{process::Command, process::Stdio, time::Duration};

@@ -1,9 +1,9 @@
 //! A user sweeps the size of a cluster.
 
 use super::sweep;
-use quorumscope_core::analysis::sweep::Sweep;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_exploration::sweep::Sweep;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use serde_json::json;
 
 #[test]

@@ -71,14 +71,12 @@ pub struct Outcome {
     pub exhibits: Vec<Exhibit>,
     /// When the events occur, in the displayed runs, that the step names: its `evidence`, and those
     /// whose time is read by its text, its `figures` or its `show` list.
-    #[doc(hidden)]
     pub named_times: Vec<Time>,
     /// The answer to a numeric question.
     pub number: Option<f64>,
     /// The index of the one option whose condition holds, in a question that varies.
     pub option: Option<usize>,
     /// In the plain layout, the index of the result that applies.
-    #[doc(hidden)]
     pub result: Option<usize>,
     /// The events of the first run that are correct selections, in order.
     pub accepted: Vec<EventId>,
@@ -93,7 +91,6 @@ pub struct Outcome {
     /// Why a program fails a lab, for the learner. `stop` is then the moment that shows its cause.
     pub failure: Option<String>,
     /// The lines that explain that failure, each with its moment in the failing run.
-    #[doc(hidden)]
     pub clues: Vec<(Time, String)>,
     /// The properties that no run of a lab has checked, if that is why the program fails.
     pub(super) unchecked: Vec<String>,
@@ -174,7 +171,6 @@ impl Evaluation {
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does.
-    #[doc(hidden)]
     pub fn of_changed_run(step: &Rc<Step>, attempt: &Scenario) -> Result<Self, SourceError> {
         let mut scenarios = step.scenarios()?;
         let (Some(goal), Some(given)) = (step.goal(), scenarios.first()) else {
@@ -209,7 +205,6 @@ impl Evaluation {
     }
 
     /// Leaves out the runs that nothing shows or reads, such as the hidden tests of a lab.
-    #[doc(hidden)]
     #[must_use]
     pub const fn without_unread_runs(mut self) -> Self {
         self.skips_unread = true;
@@ -420,7 +415,6 @@ pub(crate) fn outcome(
 impl Outcome {
     /// The events whose selection earns the point: those of [`Self::accepted`], the rule that
     /// produces one, and what an accepted rule produces.
-    #[doc(hidden)]
     pub fn right_selections(&self) -> impl Iterator<Item = EventId> {
         self.accepted.iter().chain(&self.equivalent).copied()
     }

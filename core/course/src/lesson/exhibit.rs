@@ -56,7 +56,6 @@ pub struct Exhibit {
     /// The start and end of an interval.
     pub interval: Option<(Time, Time)>,
     /// Whether it reads a hidden run, so that the stage cannot confirm it.
-    #[doc(hidden)]
     pub is_off_stage: bool,
     /// The runs that it reads.
     pub(super) read: RunSet,

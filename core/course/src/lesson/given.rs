@@ -14,7 +14,6 @@ impl Goal {
     }
 
     /// Whether a lab always takes the file with this name from its first run.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_given(&self, name: &str) -> bool {
         self.given.iter().any(|it| it == name)
@@ -22,7 +21,6 @@ impl Goal {
 
     /// The program that is tested for an `attempt`. If any file is given, it has the given files of
     /// the `starter` and those that the attempt lacks, and a given main file stays the main one.
-    #[doc(hidden)]
     #[must_use]
     pub fn program(&self, starter: &Code, attempt: &Code) -> Code {
         if self.given.is_empty() {

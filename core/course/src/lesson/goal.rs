@@ -97,7 +97,6 @@ impl Goal {
 
     /// The paths of the fields that the learner may change, such as `settings.r` or `cast`; `None`
     /// if that is the whole set-up.
-    #[doc(hidden)]
     #[must_use]
     pub fn allowed_fields(&self) -> Option<Vec<&str>> {
         let paths = self.allowed.iter().filter_map(|it| match it {
@@ -108,7 +107,6 @@ impl Goal {
     }
 
     /// The text of the query by which solutions are scored; empty if they are not.
-    #[doc(hidden)]
     #[must_use]
     pub fn score_query(&self) -> &str {
         self.score.as_ref().map_or("", |it| it.count.text())
@@ -134,7 +132,6 @@ impl Goal {
     }
 
     /// Whether it is only reached if a property is violated.
-    #[doc(hidden)]
     #[must_use]
     pub fn needs_violation(&self) -> bool {
         (self.conditions.iter()).any(|it| it.needed_violation().is_some())

@@ -61,7 +61,6 @@ impl Step {
     ///
     /// # Errors
     /// Names the system that must be loaded first.
-    #[doc(hidden)]
     pub fn precomputed_scenarios(
         &self,
         choice: Option<usize>,
@@ -74,7 +73,6 @@ impl Step {
     }
 
     /// The start, stop, result, evidence and figures of those scenarios.
-    #[doc(hidden)]
     #[must_use]
     pub fn precomputed_outcome(&self, choice: Option<usize>) -> Option<Outcome> {
         let stored = self.stored(choice)?;

@@ -43,7 +43,6 @@ impl Query {
     ///
     /// # Errors
     /// Describes why the query is invalid.
-    #[doc(hidden)]
     pub fn holds(
         text: &str,
         runs: &[(&str, &dyn World)],
@@ -61,7 +60,6 @@ impl Query {
     ///
     /// # Errors
     /// Describes why the query is invalid.
-    #[doc(hidden)]
     pub fn shown(text: &str, world: &dyn World) -> Result<String, SourceError> {
         let query = Self::parse(text, Position::START)?;
         Scope::new(vec![("", world)], &[])?.read(&query, |value| Ok(value.shown()))

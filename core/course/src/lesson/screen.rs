@@ -7,7 +7,7 @@ use super::{Node, Prose, Query, Step, Tag};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::behaviours::{SPLIT_CLIENTS, TWO_FACED};
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -214,7 +214,6 @@ pub(super) fn items(text: &Prose) -> &[Node] {
 
 impl Step {
     /// What it offers, if it has the plain layout.
-    #[doc(hidden)]
     #[must_use]
     pub const fn screen(&self) -> Option<&Screen> {
         self.screen.as_ref()
@@ -222,7 +221,6 @@ impl Step {
 
     /// Whether it has the plain layout, and the cards fit every run of every choice. Any other
     /// screen has the ordinary stage.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_cards(&self) -> bool {
         let Some(screen) = &self.screen else {
@@ -238,7 +236,6 @@ impl Step {
     ///
     /// # Errors
     /// Fails as [`Step::scenarios`] does, or if the run does not suit the plain layout.
-    #[doc(hidden)]
     pub fn scenarios_of_choice(&self, choice: usize) -> Result<Vec<Scenario>, SourceError> {
         let Some(screen) = &self.screen else {
             return self.scenarios();
@@ -264,7 +261,6 @@ impl Step {
     }
 
     /// The text of the result with this index, or the whole explanation if there is none.
-    #[doc(hidden)]
     #[must_use]
     pub fn result_text(&self, result: Option<usize>) -> Prose {
         match result.and_then(|index| items(&self.explanation).get(index)) {

@@ -44,7 +44,6 @@ impl Step {
     }
 
     /// What an earlier step with the same run still hides from a learner with these answers.
-    #[doc(hidden)]
     #[must_use]
     pub fn inherited_secret(&self, answers: &Progress) -> Option<&Secret> {
         let mut secrets = self.secrets.iter();

@@ -22,7 +22,6 @@ pub(crate) fn unless_short<T>(
 }
 
 /// Whether an error says that the machine is out of memory. A worker hands over only its text.
-#[doc(hidden)]
 #[must_use]
 pub fn is_shortage(error: &SourceError) -> bool {
     let text = error.to_string();

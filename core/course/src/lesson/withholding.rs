@@ -211,7 +211,6 @@ fn run_block(info: &str, text: &str) -> String {
 
 impl Lesson {
     /// Warnings about the answers that students can still read in the copy without the key.
-    #[doc(hidden)]
     #[must_use]
     pub fn withholding_warnings(&self) -> Vec<String> {
         let has_one_script = |step: &&Rc<Step>| {

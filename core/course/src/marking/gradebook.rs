@@ -20,7 +20,6 @@ mod tokens;
 
 pub use copies::SharedRun;
 pub use flag::Flag;
-#[doc(hidden)]
 pub use replays::Replay;
 pub use selection::UnknownLesson;
 pub use sheets::Lms;

@@ -6,7 +6,7 @@
 //! [`beyond`].
 
 use crate::base::time::{Span, Time};
-use crate::model::knob::{self, Value};
+use crate::model::parameter::{self, Value};
 use crate::model::membership::Membership;
 use crate::model::workload::{ARRIVALS, CONCURRENCY, RATE, REQUESTS};
 use crate::scenario::Scenario;
@@ -251,11 +251,11 @@ fn single_client(scenario: &Scenario, mut membership: Membership) -> Scenario {
     }
     let spec = scenario.spec;
     let asked = Some(Value::Number(OPERATIONS as i64 + 1));
-    let workload = knob::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
-    let workload = knob::with(spec.workload, &workload, CONCURRENCY.name, None);
+    let workload = parameter::with(spec.workload, &scenario.workload, REQUESTS.name, asked);
+    let workload = parameter::with(spec.workload, &workload, CONCURRENCY.name, None);
     Scenario {
         membership,
-        workload: knob::with(spec.workload, &workload, ARRIVALS.name, None),
+        workload: parameter::with(spec.workload, &workload, ARRIVALS.name, None),
         settings: spec.with(&scenario.settings, "quorum", None),
         script: Vec::new(),
         until: Time::ZERO + Span(u64::MAX / 4),

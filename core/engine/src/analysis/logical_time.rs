@@ -5,7 +5,6 @@
 //! (Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978). The
 //! nodes themselves do not see these timestamps.
 
-#[doc(hidden)]
 pub mod timeline;
 
 use crate::analysis::causality::Cone;

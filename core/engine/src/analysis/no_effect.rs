@@ -2,7 +2,7 @@
 
 use crate::base::table::lookup;
 use crate::fault::{FaultInjection, names};
-use crate::model::knob::{NodeFilter, ParameterType};
+use crate::model::parameter::{NodeFilter, ParameterType};
 use crate::registry::deferred;
 use crate::registry::linked::registry;
 use crate::t;

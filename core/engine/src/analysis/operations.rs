@@ -61,7 +61,6 @@ impl<'a> Operations<'a> {
     }
 
     /// The first request that a message is about, if it is about one.
-    #[doc(hidden)]
     #[must_use]
     pub fn carried(&self, transit: &Transit) -> Option<Op> {
         let (label, about) = (
@@ -279,7 +278,6 @@ fn digits(text: &str) -> Option<(u32, &str)> {
 }
 
 /// A fact of an omission as a value in a sentence, with the names that it has in this run.
-#[doc(hidden)]
 #[must_use]
 pub fn fact_value(world: &dyn World, fact: Fact<'_>) -> Arg {
     let names = Operations::of(world);

@@ -3,7 +3,7 @@
 use crate::base::time::{Span, Time};
 use crate::check::condition::Condition;
 use crate::fault::{ActionKind, FaultInjection, names};
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::protocol::NodeId;
 use crate::model::workload::REQUESTS;
 use crate::trace::event_log::RequestRecord;
@@ -74,7 +74,6 @@ fn per_client(world: &dyn World) -> usize {
 }
 
 /// How many requests a client is to make in all, as far as the workload tells at present.
-#[doc(hidden)]
 #[must_use]
 pub fn planned(world: &dyn World, client: NodeId) -> usize {
     let mut script = world.scenario().script.iter();
@@ -85,7 +84,6 @@ pub fn planned(world: &dyn World, client: NodeId) -> usize {
 }
 
 /// The same for all clients together.
-#[doc(hidden)]
 #[must_use]
 pub fn all_planned(world: &dyn World) -> usize {
     let clients = world.scenario().membership.matching(NodeFilter::Requesting);

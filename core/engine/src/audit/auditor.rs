@@ -174,7 +174,6 @@ impl<'a> Audit<'a> {
     }
 
     /// Whether these statements are one proof, no more and no less, given these transcripts.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_proof(&self, picked: &[Statement], pool: Servers) -> bool {
         let is_shown = |case: &Case| {

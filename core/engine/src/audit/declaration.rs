@@ -4,7 +4,7 @@ use super::transcripts::Transcripts;
 use super::{Audit, Recorder, Statements};
 use crate::base::quorum::Quorums;
 use crate::check::property::Property;
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
 use serde_json::Value;

@@ -6,13 +6,10 @@ use crate::{mark_text as text, t};
 use serde_json::{Map, Value};
 
 mod closest;
-#[doc(hidden)]
 pub mod object;
 mod strict;
 
-#[doc(hidden)]
 pub use closest::closest;
-#[doc(hidden)]
 pub use strict::MAX_TEXT;
 pub use strict::parse;
 
@@ -195,7 +192,6 @@ impl<'a> Object<'a> {
 }
 
 /// A duration as a JSON number of milliseconds; an integer if possible.
-#[doc(hidden)]
 pub fn ms(span: Span) -> Value {
     if span.0.is_multiple_of(1000) {
         return (span.0 / 1000).into();
@@ -204,7 +200,6 @@ pub fn ms(span: Span) -> Value {
 }
 
 /// Whether a text has the form of a number, however large: `-5`, `1.5` or `2e3`.
-#[doc(hidden)]
 pub fn is_numeral(text: &str) -> bool {
     let digits = |part: &str| {
         let part = part.trim_start_matches(['+', '-', '−']);
@@ -216,7 +211,6 @@ pub fn is_numeral(text: &str) -> bool {
 }
 
 /// The error message for an unknown name, with the closest match or a list of the known names.
-#[doc(hidden)]
 pub fn unknown(what: &str, text: &str, names: &[&str]) -> String {
     let name = quoted(&clipped(text));
     match closest(text, names) {
@@ -242,7 +236,6 @@ pub fn unknown(what: &str, text: &str, names: &[&str]) -> String {
 }
 
 /// Quotes a string from a document for a message; quoted text is never translated.
-#[doc(hidden)]
 pub fn quoted(text: &str) -> String {
     format!("\"{text}\"")
 }

@@ -67,7 +67,6 @@ impl Quorums {
 
     /// Quorums of more than two thirds: floor(2n / 3) + 1, which equals n - f. If 3 divides `n`,
     /// that is one vote more than [`Self::byzantine`] needs.
-    #[doc(hidden)]
     #[must_use]
     pub const fn supermajority(n: u32) -> Self {
         Self::byzantine(n).overridden(Some(2 * n / 3 + 1))

@@ -13,7 +13,6 @@ pub const MAX_MS: f64 = 1e9;
 
 /// The largest value of the time in the field with this name. A mean time to failure or to repair is
 /// no instant, and may be far longer than the run: about 31 years.
-#[doc(hidden)]
 #[must_use]
 pub fn max_ms_of(field: &str) -> f64 {
     if matches!(field, "mttf_ms" | "mttr_ms") {
@@ -50,7 +49,6 @@ impl Time {
     }
 
     /// The fraction of an interval that lies after this instant; `None` if the interval is empty.
-    #[doc(hidden)]
     #[must_use]
     pub fn share_left(self, start: Self, end: Self) -> Option<f32> {
         (end > start).then(|| end.since(self).0 as f32 / end.since(start).0 as f32)

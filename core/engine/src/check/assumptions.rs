@@ -14,7 +14,7 @@ use crate::base::time::{Span, Time};
 use crate::check::condition::Condition;
 use crate::check::property::{Guarantee, Property};
 use crate::fault::{Family, FaultInjection, names};
-use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType};
+use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::model::removable;
@@ -37,7 +37,6 @@ const UNDETECTED_CORRUPTION: &str =
 /// depends on it: see [`FaultAssumptions::accepted_replies`]. In a system that does not list it, it
 /// reads as off. One that does supplies the default that the description states, which depends on its
 /// own settings.
-#[doc(hidden)]
 pub const REPLY_QUORUM: Parameter = Parameter::setting(
     "reply_quorum",
     "Reply quorum",
@@ -310,7 +309,6 @@ impl FaultAssumptions {
 
     /// How many matching replies convince a client: f + 1, or a quorum if that is smaller or the
     /// settings ask for one.
-    #[doc(hidden)]
     #[must_use]
     pub fn accepted_replies(&self) -> u32 {
         match self.settings.flag(REPLY_QUORUM.name) {

@@ -17,12 +17,9 @@ use crate::check::property::{Guarantee, Property};
 
 pub use agreement::AGREEMENT;
 pub use answer::ANSWER;
-#[doc(hidden)]
-#[doc(hidden)]
 pub use answer::reply_checker;
 pub use exactly_once::EXACTLY_ONCE;
 pub use fresh::FRESH;
-#[doc(hidden)]
 pub use fresh::{Fresh, Write, describe_write, times, write_of};
 pub use linearizable::ATOMIC;
 pub use order::ORDER;
@@ -43,5 +40,4 @@ pub const fn always(_: &FaultAssumptions) -> Guarantee {
 }
 
 /// The maximum number of witnesses stored per property.
-#[doc(hidden)]
 pub const MAX_WITNESSES: usize = 8;

@@ -85,7 +85,6 @@ pub fn silences(world: &dyn World) -> impl Fn(NodeId, Time) -> bool {
 
 /// The nodes that a failure of the script still affects: they are down, cut off, slow or lossy.
 /// Random crashes do not count, since each is repaired.
-#[doc(hidden)]
 pub struct Struck<'a> {
     cast: &'a Membership,
     all: Vec<(NodeId, Time)>,
@@ -149,7 +148,6 @@ impl<'a> Struck<'a> {
 impl Scenario {
     /// The same run, in which checkers excuse only crashes and traitors. Result codes from before
     /// version 0.17.0 were earned under that rule.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_former_fault_model(mut self) -> Self {
         self.membership.has_former_fault_model = true;
@@ -157,7 +155,6 @@ impl Scenario {
     }
 
     /// Whether it comes from [`Self::with_former_fault_model`].
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_former_fault_model(&self) -> bool {
         self.membership.has_former_fault_model

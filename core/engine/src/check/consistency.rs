@@ -40,7 +40,6 @@ pub struct Operation {
 
 impl Operation {
     /// An operation of a run, as far as it is known at an instant.
-    #[doc(hidden)]
     pub fn of(asked: &RequestRecord, now: Time) -> Self {
         let RequestRecord { op, at, .. } = *asked;
         let answered = asked.response.filter(|(at, _)| *at <= now);
@@ -263,11 +262,9 @@ pub const fn value_of(result: u64) -> u64 {
 }
 
 /// Marks, in the high bits of a read's result, that the read also returned concurrent versions.
-#[doc(hidden)]
 pub const SIBLINGS: u64 = 0x1f << 48;
 
 /// Whether a read returned several concurrent versions, of which its result names one.
-#[doc(hidden)]
 pub const fn has_siblings(result: u64) -> bool {
     result ^ value_of(result) == SIBLINGS
 }

@@ -216,7 +216,6 @@ pub struct EvaluationContext<'a> {
 }
 
 /// Tells how long a node has been able to work with a quorum, whatever happens to the other nodes.
-#[doc(hidden)]
 pub trait Reachability {
     /// Since when a node and `count` of its peers have been up, with no fault on its links to them,
     /// and no script action but crashes and restarts of others. `None` if that is not so now, if a
@@ -259,7 +258,6 @@ impl RunStatus {
 }
 
 /// What a Byzantine node did. It is never checked, but can justify what a correct node does.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub enum ByzantineEvent<'a> {
     /// Its protocol code reported this at that time, whatever it then told the others.
@@ -288,23 +286,19 @@ pub trait Checker {
     /// Whether the property binds only correct nodes. A silent server is faulty, so
     /// [`Self::changed`] then lists it as down, and its silence as no fault of the network. Its
     /// claims still arrive. A uniform property, such as mutual exclusion, binds every running node.
-    #[doc(hidden)]
     fn excuses_silence(&self) -> bool {
         false
     }
 
     /// Called after [`Self::changed`], with the connections that the change has left.
-    #[doc(hidden)]
     fn reconnected(&mut self, _reach: &dyn Reachability) {}
 
     /// Called when a script action begins. One that is added to a running simulation is not in the
     /// scenario from which the checker was made.
-    #[doc(hidden)]
     fn began(&mut self, _action: &crate::fault::FaultInjection) {}
 
     /// Called for each script action that has had an effect. For a fault of links, that is after it
     /// has first met a message, and before the next claim is checked.
-    #[doc(hidden)]
     fn took_effect(&mut self, _action: &crate::fault::FaultInjection) {}
 
     /// Called when a node restarts from the state on its disk.
@@ -318,7 +312,6 @@ pub trait Checker {
     fn claim(&mut self, _claim: &Claim, _context: &mut CheckContext<'_>) {}
 
     /// Called for what a Byzantine node does; for a `Claim`, if the property subscribes to its kind.
-    #[doc(hidden)]
     fn overheard(&mut self, _traitor: AuthenticatedSender, _event: ByzantineEvent<'_>) {}
 
     /// Called for each fact that a correct node reports with `Effects::inform`.

@@ -8,7 +8,7 @@ use crate::base::table::lookup;
 use crate::base::time::Time;
 use crate::fault::behaviours::TWO_FACED;
 use crate::fault::{FaultInjection, actions};
-use crate::model::knob::{Args, NodeFilter, Value};
+use crate::model::parameter::{Args, NodeFilter, Value};
 use crate::model::protocol::NodeId;
 use crate::scenario::resize::{is_initial_corruption, resized};
 use crate::scenario::{Scenario, action_from_value, tolerance};

@@ -5,7 +5,6 @@ use crate::scenario::Scenario;
 
 /// What every formula assumes: the protocol has all its rules, no message waits for a processor or
 /// an uplink, and each client has one request in flight.
-#[doc(hidden)]
 #[must_use]
 pub fn is_ideal(scenario: &Scenario) -> bool {
     removable::removed(&scenario.settings).is_none()
@@ -28,7 +27,6 @@ pub struct ClosedForm {
 
 impl ClosedForm {
     /// A formula for the metric of this name.
-    #[doc(hidden)]
     #[must_use]
     pub const fn new(metric: &'static str, predict: fn(&Scenario) -> Option<f64>) -> Self {
         Self {
@@ -39,14 +37,12 @@ impl ClosedForm {
     }
 
     /// The prediction, if the scenario meets all assumptions.
-    #[doc(hidden)]
     #[must_use]
     pub fn value(&self, scenario: &Scenario) -> Option<f64> {
         is_ideal(scenario).then(|| (self.predict)(scenario))?
     }
 
     /// Sets the formula text for the legend.
-    #[doc(hidden)]
     #[must_use]
     pub const fn written(self, formula: fn(&Scenario) -> &'static str) -> Self {
         Self { formula, ..self }

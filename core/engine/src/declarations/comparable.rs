@@ -91,7 +91,6 @@ impl Comparable {
 
 /// The systems of this one's family, itself included, in menu order and whether or not they are
 /// loaded. Empty if it has no family.
-#[doc(hidden)]
 #[must_use]
 pub fn family(system: &str) -> Vec<&'static str> {
     let all = registry().families;
@@ -117,7 +116,6 @@ pub struct Counterpart {
 
 impl Counterpart {
     /// A counterpart in the system of this name.
-    #[doc(hidden)]
     #[must_use]
     pub const fn new(
         system: &'static str,

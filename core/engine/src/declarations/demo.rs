@@ -11,7 +11,7 @@ use crate::declarations::closed_form::ClosedForm;
 use crate::declarations::experiment::Experiment;
 use crate::declarations::metric::Metric;
 use crate::fault::FaultInjection;
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::registry::deferred;
 use crate::registry::linked::registry;
 use crate::scenario::Scenario;

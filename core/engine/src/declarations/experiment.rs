@@ -221,7 +221,6 @@ fn last_action_began(world: &dyn World) -> bool {
 }
 
 /// Whether no time has passed.
-#[doc(hidden)]
 #[must_use]
 pub fn is_at_start(world: &dyn World) -> bool {
     world.now() == Time::ZERO
@@ -235,7 +234,6 @@ pub fn has_leader(world: &dyn World) -> bool {
 }
 
 /// Whether at least a fifth of the planned requests are still to be issued.
-#[doc(hidden)]
 #[must_use]
 pub fn has_requests_left(world: &dyn World) -> bool {
     let scenario = world.scenario();
@@ -248,7 +246,6 @@ pub fn has_requests_left(world: &dyn World) -> bool {
 }
 
 /// Whether each client has had about three responses, and [`has_requests_left`].
-#[doc(hidden)]
 #[must_use]
 pub fn is_under_way(world: &dyn World) -> bool {
     let requests = Requests::of(world);
@@ -257,14 +254,12 @@ pub fn is_under_way(world: &dyn World) -> bool {
 }
 
 /// Whether at least a third of the time limit is left.
-#[doc(hidden)]
 #[must_use]
 pub fn has_time_left(world: &dyn World) -> bool {
     world.now().0 <= world.scenario().until.0 / 3 * 2
 }
 
 /// Whether a message of this kind is in flight to the node that [`on_spare`] picks in a role.
-#[doc(hidden)]
 #[must_use]
 pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
     let (node, mut found) = (spare(world.scenario(), role), false);
@@ -276,7 +271,6 @@ pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
 }
 
 /// Whether the script applies the action `name` to a node of a role.
-#[doc(hidden)]
 #[must_use]
 pub fn is_scripted(scenario: &Scenario, name: &str, role: usize) -> bool {
     let nodes = scenario.membership.nodes_of(role);
@@ -298,7 +292,6 @@ fn spare(scenario: &Scenario, role: usize) -> Option<u16> {
 }
 
 /// The last server that the script does not crash.
-#[doc(hidden)]
 #[must_use]
 pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
     (0..scenario.servers()).rfind(|node| {
@@ -309,7 +302,6 @@ pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
 }
 
 /// Whether an action of the script is about this node.
-#[doc(hidden)]
 #[must_use]
 pub fn is_named(scenario: &Scenario, node: NodeId) -> bool {
     let mut script = scenario.script.iter();

@@ -50,7 +50,6 @@ impl Fact {
     }
 
     /// This fact, and one that repeats it or must not follow it.
-    #[doc(hidden)]
     #[must_use]
     pub fn and(self, again: Self) -> Facts {
         let (all, is_pair) = (vec![self, again], false);

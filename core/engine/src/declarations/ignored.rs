@@ -7,7 +7,7 @@ use crate::base::rng::mix;
 use crate::base::time::Time;
 use crate::declarations::needs::{self, Need};
 use crate::fault::{Family, FaultInjection, names};
-use crate::model::knob::{Args, Value};
+use crate::model::parameter::{Args, Value};
 use crate::registry::deferred;
 use crate::registry::linked::registry;
 use crate::scenario::Scenario;
@@ -90,7 +90,6 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
 }
 
 /// Whether a setting has what it needs for an effect, even if the scenario does not state it.
-#[doc(hidden)]
 #[must_use]
 pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let Some(value) = scenario.settings.0.get(setting) else {

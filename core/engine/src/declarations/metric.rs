@@ -54,7 +54,6 @@ impl Metric {
     }
 
     /// Whether it is a time or a share of the responses, which failed requests can make look better.
-    #[doc(hidden)]
     #[must_use]
     pub fn omits_failures(&self) -> bool {
         self.unit == Unit::Ms || self.name == STALE.name
@@ -106,7 +105,6 @@ impl Unit {
 }
 
 /// The number of nodes that the pooled transcripts of all correct nodes prove faulty.
-#[doc(hidden)]
 pub const CULPRITS: Metric = Metric {
     name: "culprits",
     title: "Culprits",
@@ -173,7 +171,6 @@ pub const THROUGHPUT: Metric = Metric {
 };
 
 /// What must be said beside the throughput of a scenario whose servers do all their work at once.
-#[doc(hidden)]
 #[must_use]
 pub fn throughput_caveat(scenario: &Scenario) -> Option<&'static str> {
     let is_free = scenario.processing() == Span::ZERO && !scenario.spec.uses.work;
@@ -184,7 +181,6 @@ pub fn throughput_caveat(scenario: &Scenario) -> Option<&'static str> {
 }
 
 /// The utilization of the busiest processor.
-#[doc(hidden)]
 pub const PROCESSOR_UTILIZATION: Metric = Metric {
     name: "processor_utilization",
     title: "Processor utilization",
@@ -195,7 +191,6 @@ pub const PROCESSOR_UTILIZATION: Metric = Metric {
 };
 
 /// The utilization of the busiest uplink.
-#[doc(hidden)]
 pub const UPLINK_UTILIZATION: Metric = Metric {
     name: "uplink_utilization",
     title: "Uplink utilization",
@@ -206,7 +201,6 @@ pub const UPLINK_UTILIZATION: Metric = Metric {
 };
 
 /// Bytes sent per response.
-#[doc(hidden)]
 pub const BYTES_PER_ANSWER: Metric = Metric {
     name: "bytes_per_answer",
     title: "Bytes per response",
@@ -326,7 +320,6 @@ pub const DEFAULTS: &[&Metric] = &[
 ];
 
 /// The latency of each response accepted so far.
-#[doc(hidden)]
 pub fn response_times(world: &dyn World) -> impl Iterator<Item = Span> {
     let now = world.now();
     issued_requests(world).filter_map(move |asked| {
@@ -356,7 +349,6 @@ pub fn rank(sorted: &[Span], per_cent: usize) -> Option<Span> {
 }
 
 /// The index of the nearest-rank percentile among `count` sorted values.
-#[doc(hidden)]
 #[must_use]
 pub fn rank_index(count: usize, per_cent: usize) -> usize {
     (count * per_cent).div_ceil(100).max(1) - 1

@@ -1,7 +1,7 @@
 //! What a setting, an action's argument or a removable rule needs in order to have an effect.
 
 use crate::fault::Family;
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 use crate::scenario::Scenario;
 use crate::{t, text};
 

@@ -2,7 +2,6 @@
 
 mod voting;
 
-#[doc(hidden)]
 pub use voting::{Subject, Vote, VoteCount, Voting};
 
 use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};
@@ -31,7 +30,6 @@ pub struct Overview {
     pub briefs: &'static [Brief],
     /// The steps in which votes are counted, in order. A vote without a single threshold, as in joint
     /// consensus, is not listed, and so has no tally.
-    #[doc(hidden)]
     pub votings: &'static [Voting],
     /// The condition on the settings that its algorithm needs.
     pub bound: fn(&Scenario) -> Option<Bound>,
@@ -46,7 +44,6 @@ pub struct Overview {
 
 impl Overview {
     /// Whether it has phases, and they consist of messages.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_message_phases(&self) -> bool {
         self.phases
@@ -107,7 +104,6 @@ impl Topic {
 }
 
 /// The few words that name a step during playback.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Brief {
@@ -160,7 +156,6 @@ impl Brief {
 }
 
 /// What a message says about a value.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Speech {
@@ -209,7 +204,6 @@ impl Phase {
     }
 
     /// The name of the rule that begins it, if it consists of work.
-    #[doc(hidden)]
     #[must_use]
     pub fn rule(&self) -> Option<&'static str> {
         self.kinds.first()?.strip_prefix("rule:")
@@ -256,7 +250,6 @@ impl Bound {
 
     /// The bound at the present instant of a run, with the nodes that are absent then. Its sentences
     /// fit one line of a narrow frame, so that a crash does not move the stage.
-    #[doc(hidden)]
     #[must_use]
     pub fn amid(self, world: &dyn World, electorates: fn(&dyn World) -> Vec<Electorate>) -> Self {
         if !self.holds

@@ -138,7 +138,6 @@ impl PresetPoint {
     }
 
     /// Two lists as one of length `N`, for a system whose points fill two files.
-    #[doc(hidden)]
     #[must_use]
     pub const fn joined<const N: usize>(first: &[Self], second: &[Self]) -> [Self; N] {
         let mut all = [first[0]; N];

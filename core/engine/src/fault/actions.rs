@@ -6,7 +6,7 @@ mod node;
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::{Fault, Scope};
-use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::{LinkEffect, LinkRule, MessagePattern, Network};
@@ -208,7 +208,7 @@ fn add_link_rule(
 
 /// The check for actions whose parameters need no validation in combination.
 const fn always_valid(
-    _: &crate::model::knob::Args,
-) -> Result<(), crate::model::knob::ValidationError> {
+    _: &crate::model::parameter::Args,
+) -> Result<(), crate::model::parameter::ValidationError> {
     Ok(())
 }

@@ -3,7 +3,7 @@
 //! A [`Spec`](crate::model::spec::Spec) lists those that apply to it, along with its own.
 
 use crate::fault::Scope;
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 mod delay;
@@ -17,7 +17,6 @@ pub use delay::DELAY;
 pub use puppet::PUPPET;
 pub use replay::REPLAY;
 pub use silent::SILENT;
-#[doc(hidden)]
 pub use two_faced::SPLIT_CLIENTS;
 pub use two_faced::TWO_FACED;
 pub use withhold::WITHHOLD;

@@ -26,7 +26,6 @@ pub enum ActionKind {
 
 impl FaultInjection {
     /// The part that it plays.
-    #[doc(hidden)]
     #[must_use]
     pub fn kind(&self) -> ActionKind {
         match self.fault.name {
@@ -42,28 +41,24 @@ impl FaultInjection {
     }
 
     /// Whether its kind is [`ActionKind::Failure`].
-    #[doc(hidden)]
     #[must_use]
     pub fn is_failure(&self) -> bool {
         self.kind() == ActionKind::Failure
     }
 
     /// Whether it gives the clients more of their workload.
-    #[doc(hidden)]
     #[must_use]
     pub fn prolongs_workload(&self) -> bool {
         self.fault.name == names::REQUEST && self.args.number(PER_CLIENT.name).is_some()
     }
 
     /// Whether [`Scenario::without_faults_after`] has moved it.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_postponed(&self) -> bool {
         self.at == POSTPONED
     }
 
     /// Whether it makes random draws, which depend on its index in the script.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_random(&self) -> bool {
         let share = self.args.number("per_mille");
@@ -75,7 +70,6 @@ impl FaultInjection {
     }
 
     /// Whether the run without faults has it.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_in_baseline(&self) -> bool {
         matches!(self.kind(), ActionKind::Stress | ActionKind::Input)
@@ -85,7 +79,6 @@ impl FaultInjection {
 impl Scenario {
     /// The same run, in which no fault or repair begins after an instant. Those that would are
     /// moved past every time limit, since the draws of a random fault depend on its index.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_faults_after(&self, now: Time) -> Self {
         let mut changed = self.clone();
@@ -102,7 +95,6 @@ impl Scenario {
     }
 
     /// The same run without faults, against which their effects are measured.
-    #[doc(hidden)]
     #[must_use]
     pub fn baseline(&self) -> Self {
         let mut baseline = self.unannotated();

@@ -13,14 +13,12 @@ pub const MUST_ACT: &str = "must_act";
 
 impl FaultInjection {
     /// Whether it queues behind an earlier action that waits, since its meaning depends on that one.
-    #[doc(hidden)]
     #[must_use]
     pub fn follows_in_order(&self) -> bool {
         self.must_act && (self.is_bound() || !self.is_resolved() || self.fault.name == names::HEAL)
     }
 
     /// Whether it pauses this node, or cuts it off.
-    #[doc(hidden)]
     #[must_use]
     pub fn sidelines(&self, node: NodeId) -> bool {
         matches!(self.fault.name, names::PAUSE | names::ISOLATE)
@@ -35,7 +33,6 @@ impl FaultInjection {
     }
 
     /// Its start as the document has it, even if it has waited in a run.
-    #[doc(hidden)]
     #[must_use]
     pub fn written_at(&self) -> Time {
         match self.written.starts {

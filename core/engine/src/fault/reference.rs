@@ -8,7 +8,7 @@
 //! Only this module knows the placeholders. Other code sees a [`NodeArgument`].
 
 use super::FaultInjection;
-use crate::model::knob::{Args, Value};
+use crate::model::parameter::{Args, Value};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::t;

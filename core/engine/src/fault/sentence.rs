@@ -12,7 +12,7 @@ use super::{Behaviour, FaultInjection, NodeArgument};
 use crate::base::json::quoted;
 use crate::fault::names;
 use crate::model::key_value::key_name;
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 use crate::model::protocol::{About, Kind, Label, NodeId};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;

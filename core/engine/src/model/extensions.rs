@@ -9,7 +9,7 @@ use crate::base::time::Span;
 use crate::check::assumptions::FaultAssumptions;
 use crate::fault::{Family, Fault};
 use crate::model::illustration::{Illustrate, NodePanel, Stays};
-use crate::model::knob::{Args, Parameter, ValidationError, interned};
+use crate::model::parameter::{Args, Parameter, ValidationError, interned};
 use crate::model::membership::Membership;
 use crate::model::programmable::Programmable;
 use crate::model::protocol::{Label, NodeId};
@@ -32,25 +32,17 @@ type ValueHue = fn(&Scenario, &EventLog, &Transit) -> Option<Hue>;
 type ArgumentCheck = fn(&Args, &Args) -> Result<(), ValidationError>;
 
 /// The shape of a request.
-#[doc(hidden)]
 pub const DOT: u8 = 0;
 /// The shape of a response.
-#[doc(hidden)]
 pub const DIAMOND: u8 = 3;
-#[doc(hidden)]
 pub const TRIANGLE_UP: u8 = 2;
-#[doc(hidden)]
 pub const PENTAGON: u8 = 5;
-#[doc(hidden)]
 pub const STAR: u8 = 6;
-#[doc(hidden)]
 pub const TRIANGLE_DOWN: u8 = 7;
 /// The shape of a rejection, which no kind has by default.
-#[doc(hidden)]
 pub const CROSS: u8 = u8::MAX;
 
 /// What a run is about so far, and so what its verdict says while all is well.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Focus {
     /// The gravest property that holds.
@@ -75,10 +67,8 @@ pub struct Extensions {
     pub check_action_settings: fn(&Args, &Args, &Membership) -> Result<(), ValidationError>,
     /// Whether the messages of an action at the first node go to the second. `arrives_ms` lists the
     /// times of these recipients only.
-    #[doc(hidden)]
     pub is_recipient: fn(&Scenario, NodeId, NodeId) -> bool,
     /// Set if the `value` of a `write` is the argument of a call: rejects one that is unsuitable.
-    #[doc(hidden)]
     pub check_argument: Option<ArgumentCheck>,
     /// Rejects a scenario whose fields are valid one by one, such as an algorithm and a latency.
     pub check_scenario: fn(&Scenario) -> Result<(), Problem>,
@@ -86,14 +76,11 @@ pub struct Extensions {
     pub assumptions: fn(&dyn World, &mut FaultAssumptions),
     /// The property that a scenario gives up for the sake of its subject, as hedged requests do
     /// with duplicate work. Its violation is listed, but never leads the verdict.
-    #[doc(hidden)]
     pub trade_off: fn(&Scenario) -> Option<&'static str>,
     /// What a run is about, where the gravest property would say little.
-    #[doc(hidden)]
     pub focus: fn(&dyn World) -> Focus,
     /// The settings that nodes get, if one follows from the script. A fork keeps its nodes, so only
     /// the actions at time zero may count.
-    #[doc(hidden)]
     pub node_settings: fn(&Scenario) -> Args,
     node_names: Option<NodeNames>,
     /// Whether channels are FIFO with these settings, unless the scenario says otherwise.
@@ -117,24 +104,18 @@ pub struct Extensions {
     /// The intervals that diagrams draw as bars, such as stays in a critical section.
     pub stays: Option<Stays>,
     /// The values that its messages state, if they can conflict.
-    #[doc(hidden)]
     pub values: Option<&'static Values>,
     /// The colours of its first kinds of message, where those should differ from the usual order.
-    #[doc(hidden)]
     pub hues: &'static [Hue],
     /// Their shapes likewise, each as the index of the kind that usually has it, or as [`CROSS`].
-    #[doc(hidden)]
     pub shapes: &'static [u8],
     /// Set if colours stand for values. Kinds of message then have no colour of their own.
-    #[doc(hidden)]
     pub value_hue: Option<ValueHue>,
     /// Its own picture for the stage.
     pub illustration: Option<Illustrate>,
     /// A picture of its mechanism, for the runs that it suits.
-    #[doc(hidden)]
     pub schematic: Option<Schematic>,
     /// A panel beside the ordinary stage, if it has no illustration.
-    #[doc(hidden)]
     pub node_panel: Option<NodePanel>,
     /// How many rows of a node's `Card` are shown until it is expanded; two by default. The number
     /// must not change during a run.
@@ -147,10 +128,8 @@ pub struct Extensions {
     /// Whether sentences call its requests jobs.
     pub jobs: bool,
     /// Whether any of its messages has a [`garbled`](super::protocol::Message::garbled) form.
-    #[doc(hidden)]
     pub has_garbled_messages: bool,
     /// Whether it declares votings. The stage leaves room for their tally before they have loaded.
-    #[doc(hidden)]
     pub has_votings: bool,
     /// Whether its requests are numbered across all clients, as `m3`.
     pub numbers_requests: bool,
@@ -169,7 +148,6 @@ pub struct Extensions {
     /// The setting that says how many servers are members at first, if not all are.
     pub members_setting: Option<&'static str>,
     /// Set if its servers run the user's program.
-    #[doc(hidden)]
     pub programmable: Option<&'static Programmable>,
 }
 
@@ -227,7 +205,6 @@ impl Extensions {
     }
 
     /// Lets the stage show conflicting values.
-    #[doc(hidden)]
     #[must_use]
     pub const fn values(mut self, values: &'static Values) -> Self {
         self.values = Some(values);
@@ -235,7 +212,6 @@ impl Extensions {
     }
 
     /// Declares that corrupted messages can arrive.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_garbled_messages(mut self) -> Self {
         self.has_garbled_messages = true;
@@ -243,7 +219,6 @@ impl Extensions {
     }
 
     /// Leaves room for a tally on the stage.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_votings(mut self) -> Self {
         self.has_votings = true;
@@ -251,7 +226,6 @@ impl Extensions {
     }
 
     /// Adds a panel that shows what one node knows.
-    #[doc(hidden)]
     #[must_use]
     pub const fn node_panel(mut self, panel: NodePanel) -> Self {
         self.node_panel = Some(panel);
@@ -259,7 +233,6 @@ impl Extensions {
     }
 
     /// Gives kinds of message other colours, such as one for each value that they carry.
-    #[doc(hidden)]
     #[must_use]
     pub const fn hues(mut self, hues: &'static [Hue]) -> Self {
         self.hues = hues;
@@ -267,7 +240,6 @@ impl Extensions {
     }
 
     /// Gives kinds of message other shapes, so that a request keeps one along its way.
-    #[doc(hidden)]
     #[must_use]
     pub const fn shapes(mut self, shapes: &'static [u8]) -> Self {
         self.shapes = shapes;
@@ -275,7 +247,6 @@ impl Extensions {
     }
 
     /// Replaces the cards by a picture of the mechanism.
-    #[doc(hidden)]
     #[must_use]
     pub const fn schematic(mut self, schematic: Schematic) -> Self {
         self.schematic = Some(schematic);
@@ -283,7 +254,6 @@ impl Extensions {
     }
 
     /// Colours messages by the values that they carry, and not by their kinds.
-    #[doc(hidden)]
     #[must_use]
     pub const fn value_hue(mut self, hue: ValueHue) -> Self {
         self.value_hue = Some(hue);
@@ -291,7 +261,6 @@ impl Extensions {
     }
 
     /// Limits the recipients of an action's messages.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_recipient(mut self, test: fn(&Scenario, NodeId, NodeId) -> bool) -> Self {
         self.is_recipient = test;
@@ -299,7 +268,6 @@ impl Extensions {
     }
 
     /// Lets a `write` give its call an argument.
-    #[doc(hidden)]
     #[must_use]
     pub const fn check_argument(mut self, check: ArgumentCheck) -> Self {
         self.check_argument = Some(check);
@@ -380,7 +348,6 @@ impl Spec {
     }
 
     /// The colour of a kind of message: grey where colours stand for values.
-    #[doc(hidden)]
     #[must_use]
     pub fn kind_hue(&self, kind: u8) -> Hue {
         let Extensions {
@@ -398,7 +365,6 @@ impl Spec {
     }
 
     /// Checks the arguments of one of its own actions against the nodes and the settings.
-    #[doc(hidden)]
     pub fn check_own_action(
         &self,
         args: &Args,
@@ -429,7 +395,7 @@ impl Spec {
     #[must_use]
     pub fn lets_perform(&self, action: &Fault, node: NodeId, membership: &Membership) -> bool {
         let mut args = Args::default();
-        args.0.insert("node", super::knob::Value::Node(node));
+        args.0.insert("node", super::parameter::Value::Node(node));
         !self.owns(action) || (self.extensions().check_action)(&args, membership).is_ok()
     }
 }
@@ -439,7 +405,7 @@ impl Scenario {
     #[must_use]
     pub fn lets_perform(&self, action: &Fault, node: NodeId) -> bool {
         let mut args = Args::default();
-        args.0.insert("node", super::knob::Value::Node(node));
+        args.0.insert("node", super::parameter::Value::Node(node));
         !self.spec.owns(action)
             || self
                 .spec

@@ -10,13 +10,10 @@ mod plot;
 mod tree;
 mod vote_table;
 
-#[doc(hidden)]
 pub use chain::{Annotation, BlockState, Certificate, Chain, ChainBlock};
-#[doc(hidden)]
 pub use node_panel::{BuildPanel, NamedValue, NodePanel};
 pub use plot::Plot;
 pub use tree::{Branch, Tree, TreeBlock};
-#[doc(hidden)]
 pub use vote_table::{Tally, VoteRound, VoteTable};
 
 use crate::base::setters::setters;

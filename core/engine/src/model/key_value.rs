@@ -1,6 +1,6 @@
 //! The names of keys, and the values that a script writes to them.
 
-use crate::model::knob::{Args, Parameter, Value};
+use crate::model::parameter::{Args, Parameter, Value};
 use crate::model::protocol::Op;
 use crate::model::spec::Spec;
 use crate::model::workload;

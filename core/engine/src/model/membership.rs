@@ -1,7 +1,7 @@
 //! Cluster membership: the roles of a system and the number of nodes in each.
 
 use crate::base::setters::setters;
-use crate::model::knob::{NodeFilter, interned};
+use crate::model::parameter::{NodeFilter, interned};
 use crate::model::protocol::NodeId;
 use crate::{t, text};
 use std::ops::Range;
@@ -69,7 +69,6 @@ impl Role {
     };
 
     /// A node that the user's program has called, such as `lin-kv`. No system lists this role.
-    #[doc(hidden)]
     pub const SERVICE: Self = Self {
         name: text!("service node"),
         title: "Services",
@@ -236,13 +235,11 @@ impl Membership {
     }
 
     /// The entries of the scenario's field `request_names`, each with its request's number.
-    #[doc(hidden)]
     pub fn request_names(&self) -> impl Iterator<Item = (u64, &'static str)> + use<> {
         (1..).zip(self.request_names.lines())
     }
 
     /// The same as they are shown: those of the presets have translations.
-    #[doc(hidden)]
     pub fn shown_request_names(&self) -> impl Iterator<Item = (u64, String)> + use<> {
         // The context keeps an author's name from being taken for a word of the page.
         let shown = |name| crate::text::language::t(&format!("request name\u{4}{name}")).into();
@@ -269,7 +266,6 @@ impl Membership {
     }
 
     /// A node's entry in the scenario's field `names`.
-    #[doc(hidden)]
     pub fn explicit_name(&self, node: NodeId) -> Option<&'static str> {
         line(self.names, node)
     }
@@ -309,7 +305,6 @@ impl Membership {
     }
 
     /// The first name that is this number after some letters, such as `N7` or `P7` for 7.
-    #[doc(hidden)]
     pub fn name_with_number(&self, digits: &str) -> Option<&'static str> {
         let mut names = self.given_names().map(|(_, name)| name);
         names.find(|name| name.trim_start_matches(|it: char| it.is_ascii_alphabetic()) == digits)
@@ -334,7 +329,6 @@ impl Membership {
     }
 
     /// Whether each role has as many nodes as in `other`. Unlike `==`, it ignores names and costs.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_sizes_of(&self, other: &Self) -> bool {
         self.counts == other.counts
@@ -369,7 +363,6 @@ impl Membership {
 
     /// The node IDs of the services that a run has met, in order of first use. They follow all
     /// other nodes, are not in [`Self::total`], and pass no filter, so no action can name them.
-    #[doc(hidden)]
     #[must_use]
     pub fn services(&self) -> Range<u16> {
         let ends = self.service_names.bytes().filter(|it| *it == b'\n');
@@ -466,7 +459,6 @@ impl Membership {
     }
 
     /// What a node is called where its role is clear: `2`, or its given name.
-    #[doc(hidden)]
     pub fn bare_name(&self, node: NodeId) -> String {
         self.given_name(node)
             .map_or_else(|| node.to_string(), String::from)

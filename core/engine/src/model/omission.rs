@@ -86,7 +86,6 @@ impl<'a> From<&'a str> for Fact<'a> {
 
 /// Observes each step at which a node would skip a removed protocol rule, and may enforce the rule
 /// instead.
-#[doc(hidden)]
 pub trait Probe: Debug {
     /// Whether the node skips the rule. `names` holds the space-separated names of `facts`.
     fn skips(&self, node: NodeId, names: &'static str, facts: &[Fact<'_>]) -> bool;

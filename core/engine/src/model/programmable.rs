@@ -12,7 +12,7 @@ use crate::base::json::{self, Field};
 use crate::base::problem::Problem;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
-use crate::model::knob::{self, Args, interned};
+use crate::model::parameter::{self, Args, interned};
 use crate::model::protocol::{About, Kind, NodeId};
 use crate::model::spec::Spec;
 use crate::scenario::Scenario;
@@ -30,17 +30,14 @@ pub const OTHER: &str = "other";
 /// The most services in a run.
 const MAX_SERVICES: u16 = 4;
 /// The flag among the settings that withholds the services from a program.
-#[doc(hidden)]
 pub const NO_SERVICES: &str = "no_services";
 /// The longest name of a kind, in bytes.
 const MAX_NAME: usize = 100;
 
 /// The few changes of the servers' states up to a time that explain a run, each as a sentence.
-#[doc(hidden)]
 pub type Story = fn(&dyn World, Time) -> Vec<(Time, NodeId, String)>;
 
 /// What shows the cause of a property's first violation.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagnosis {
@@ -60,8 +57,8 @@ pub struct Programmable {
     available: fn() -> Result<(), &'static str>,
     pub(crate) read_code: fn(&Self, &mut Scenario, &Value) -> Result<(), Problem>,
     pub(crate) write_code: fn(&Scenario, bool, &mut Map<String, Value>),
-    pub(crate) read_kinds: fn(&Field<'_>) -> Result<knob::Value, Problem>,
-    pub(crate) read_body: fn(&Field<'_>) -> Result<knob::Value, Problem>,
+    pub(crate) read_kinds: fn(&Field<'_>) -> Result<parameter::Value, Problem>,
+    pub(crate) read_body: fn(&Field<'_>) -> Result<parameter::Value, Problem>,
     pub(crate) without_kinds: fn(&Spec) -> &'static Spec,
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
     pub(crate) add_service: fn(&mut &'static str, &str) -> u16,
@@ -80,7 +77,7 @@ pub struct Programmable {
 
 /// The default of a workload's parameter, if it depends on the scenario or on the major and minor
 /// number of the version that stored it. Without a version, the present default is meant.
-type WorkloadDefault = fn(&Scenario, &str, Option<(u32, u32)>) -> Option<knob::Value>;
+type WorkloadDefault = fn(&Scenario, &str, Option<(u32, u32)>) -> Option<parameter::Value>;
 
 impl Programmable {
     /// A system with this default program. Its scenarios are rejected unless it is `available`.
@@ -114,7 +111,6 @@ impl Programmable {
     }
 
     /// Lets defaults of the workload depend on the script, and on the version of stored data.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_workload_default(self, workload_default: WorkloadDefault) -> Self {
         Self {
@@ -124,7 +120,6 @@ impl Programmable {
     }
 
     /// Adds changes of the servers' states to the steps of a counterexample.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_story(self, story: Story) -> Self {
         Self { story, ..self }
@@ -147,7 +142,6 @@ impl Programmable {
 
     /// Tells a search whether the program claims to tolerate Byzantine servers, and adds to a
     /// scenario's code the default files of those in its script.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_traitors(
         self,
@@ -163,7 +157,6 @@ impl Programmable {
 
     /// Tells a search whether the program may assume that no message is lost, and if so, by how much
     /// all faults together may delay one.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_reliable_links(self, reliable_links: fn(&Scenario) -> Option<Span>) -> Self {
         Self {
@@ -173,14 +166,12 @@ impl Programmable {
     }
 
     /// Tells a lab what has happened in a run that lacks the violation that it asks for.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_account(self, account: fn(&dyn World) -> Option<(Time, String)>) -> Self {
         Self { account, ..self }
     }
 
     /// Finds the cause of the first violation of the property with an index.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_diagnosis(
         self,
@@ -191,7 +182,6 @@ impl Programmable {
 
     /// Tells a lab which properties apply to a scenario, and which request of a run was the first to
     /// go unanswered.
-    #[doc(hidden)]
     #[must_use]
     pub const fn tested(
         self,
@@ -207,7 +197,6 @@ impl Programmable {
 }
 
 /// Whether a program's run in this scenario can check a property.
-#[doc(hidden)]
 #[must_use]
 pub fn applies(scenario: &Scenario, property: &Property) -> bool {
     let system = scenario.spec.extensions().programmable;
@@ -215,7 +204,6 @@ pub fn applies(scenario: &Scenario, property: &Property) -> bool {
 }
 
 /// The end and the description of the first request that a program has not answered.
-#[doc(hidden)]
 #[must_use]
 pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
     (world
@@ -227,14 +215,12 @@ pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
 }
 
 /// A sentence on how a program's run has ended, and the time of that.
-#[doc(hidden)]
 #[must_use]
 pub fn account(world: &dyn World) -> Option<(Time, String)> {
     (world.scenario().spec.extensions().programmable?.account)(world)
 }
 
 /// The cause of a program's first violation of the property with this index.
-#[doc(hidden)]
 #[must_use]
 pub fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
     (world.scenario().spec.extensions().programmable?.diagnose)(world, property)
@@ -255,11 +241,10 @@ impl Scenario {
     }
 
     /// The same scenario, in which a program may use no service.
-    #[doc(hidden)]
     #[must_use]
     pub fn without_services(mut self) -> Self {
         if self.spec.is_programmable() {
-            self.settings.0.insert(NO_SERVICES, knob::Value::Flag(true));
+            self.settings.0.insert(NO_SERVICES, parameter::Value::Flag(true));
         }
         self
     }
@@ -283,7 +268,7 @@ fn read_code(system: &Programmable, scenario: &mut Scenario, value: &Value) -> R
             false => scenario
                 .settings
                 .0
-                .insert(FIELD, knob::Value::text(&code.to_string())),
+                .insert(FIELD, parameter::Value::text(&code.to_string())),
         };
     }
     Ok(())
@@ -297,7 +282,7 @@ fn write_code(scenario: &Scenario, brief: bool, fields: &mut Map<String, Value>)
     }
 }
 
-fn read_kinds(field: &Field<'_>) -> Result<knob::Value, Problem> {
+fn read_kinds(field: &Field<'_>) -> Result<parameter::Value, Problem> {
     let mut names = Vec::new();
     for entry in field.clone().list(MAX_KINDS)? {
         let name = entry.value.as_str().filter(|name| is_kind(name));
@@ -307,16 +292,16 @@ fn read_kinds(field: &Field<'_>) -> Result<knob::Value, Problem> {
     }
     match names.is_empty() {
         true => Err(field.refuse(t!("is empty: leave it out for all message types"))),
-        false => Ok(knob::Value::Names(names)),
+        false => Ok(parameter::Value::Names(names)),
     }
 }
 
 /// Reads a message body: a JSON object, or its text as typed into a form.
-fn read_body(field: &Field<'_>) -> Result<knob::Value, Problem> {
+fn read_body(field: &Field<'_>) -> Result<parameter::Value, Problem> {
     let parsed = field.value.as_str().and_then(|text| json::parse(text).ok());
     let body = parsed.as_ref().unwrap_or(field.value);
     match body["type"].as_str().is_some_and(is_kind) {
-        true => Ok(knob::Value::text(&body.to_string())),
+        true => Ok(parameter::Value::text(&body.to_string())),
         false => Err(field.refuse(t!("must be a JSON object whose field type is a text"))),
     }
 }

@@ -10,7 +10,7 @@
 
 use crate::base::time::{Span, Time};
 use crate::model::extensions::Extensions;
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::membership::Membership;
 use crate::model::sizes::{HEADER, Sizes};
 use crate::model::spec::Spec;
@@ -118,7 +118,6 @@ impl Op {
     }
 
     /// The key of its client and identity. A session has one request outstanding at a time.
-    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn session(&self) -> u32 {
@@ -176,13 +175,11 @@ pub trait Message: Clone + Debug + 'static {
     fn kind(&self) -> usize;
     /// In a programmable system, the name of its kind, which [`Effects::send`] uses in place of
     /// [`Self::kind`].
-    #[doc(hidden)]
     fn kind_name(&self) -> Option<&str> {
         None
     }
     /// In a programmable system, the name of the service that it goes to, whichever node
     /// [`Effects::send`] is given.
-    #[doc(hidden)]
     fn service(&self) -> Option<&str> {
         None
     }
@@ -205,7 +202,6 @@ pub trait Message: Clone + Debug + 'static {
         None
     }
     /// Its size in bytes, in a system whose workload has `request_bytes`.
-    #[doc(hidden)]
     fn size(&self, _sizes: &Sizes) -> u64 {
         HEADER
     }
@@ -311,18 +307,15 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// The outcome of a run that has come to rest, as a sentence without its full stop. With
     /// `None`, the caption counts the requests instead.
-    #[doc(hidden)]
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = |_| None;
 
     /// The principal value of a node's card, which it keeps at any size; with `None`, the first row.
     /// The page asks for that of every node in every frame.
-    #[doc(hidden)]
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
 
     /// The fraction that is left of a node's most urgent timeout, if it is not one of the
     /// [`alarms`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for
     /// that of every running node in every frame.
-    #[doc(hidden)]
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
 
     /// Its optional features, such as script actions of its own.
@@ -332,7 +325,6 @@ pub trait Protocol: Clone + Debug + 'static {
     fn settings(args: &Args, membership: &Membership) -> Self::Settings;
 
     /// Adds the workload's parameters to the settings, if nodes need them.
-    #[doc(hidden)]
     fn read_workload(_settings: &mut Self::Settings, _workload: &Args) {}
 
     /// Adds to the settings what is drawn once for all nodes, such as random identifiers.
@@ -363,24 +355,20 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Called after each step of a programmable system, with the true time for the node's log.
     /// Returns whether the node stops, as in a crash.
-    #[doc(hidden)]
     fn end_step(&mut self, _now: Time) -> bool {
         false
     }
 
     /// [`Self::end_step`] for one of all `nodes`, which a system replaces to limit their total work.
-    #[doc(hidden)]
     fn end_step_among(nodes: &mut [Self], node: NodeId, now: Time) -> bool {
         nodes[node.index()].end_step(now)
     }
 
     /// Called on the copy of a programmable system's node that becomes the twin with this index.
-    #[doc(hidden)]
     fn become_twin(&mut self, _index: u8) {}
 
     /// Precedes [`Self::end_step`] for a Byzantine node, whose step may have been that of a `twin`.
     /// Returns facts for the checkers.
-    #[doc(hidden)]
     fn end_byzantine_step(&mut self, _twin: Option<&mut Self>, _now: Time) -> Vec<Box<dyn Any>> {
         Vec::new()
     }
@@ -425,7 +413,6 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Tells a node with a [`Self::clock_correction`] how many microseconds its clock is ahead of
     /// true time, before and after each of its steps and each script action. For charts only.
-    #[doc(hidden)]
     fn observe_clock(&mut self, _now: Time, _ahead: i64) {}
 
     /// The display name of a timer or a piece of work; by default `unnamed`.

@@ -2,7 +2,7 @@
 //! that rule is needed.
 
 use crate::base::setters::setters;
-use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType};
+use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 
 /// The setting that names the removed rule.
 pub const SETTING: &str = "broken";
@@ -109,7 +109,7 @@ pub const fn parameter(values: &'static [&'static str]) -> Parameter {
     }
 }
 
-/// The values for [`knob`]; `COUNT` is one more than the number of rules. Computed at compile time,
+/// The values for [`parameter`]; `COUNT` is one more than the number of rules. Computed at compile time,
 /// they do not link the rules' texts into a program.
 #[must_use]
 pub const fn values<const COUNT: usize>(rules: &[RemovableRule]) -> [&'static str; COUNT] {

@@ -1,6 +1,6 @@
 //! The sizes of the parts of a message, in bytes.
 
-use super::knob::{DefaultValue, Parameter, ParameterType};
+use super::parameter::{DefaultValue, Parameter, ParameterType};
 use super::protocol::Voters;
 use super::workload::REQUEST_BYTES;
 use crate::scenario::Scenario;

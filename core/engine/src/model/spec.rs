@@ -9,7 +9,7 @@ use crate::base::time::Span;
 use crate::check::property::Property;
 use crate::fault::Behaviour;
 use crate::model::decision::Decision;
-use crate::model::knob::{self, Args, Parameter, ParameterType, ValidationError, Value};
+use crate::model::parameter::{self, Args, Parameter, ParameterType, ValidationError, Value};
 use crate::model::membership::{Membership, Role};
 use crate::model::node_view::Cell;
 use crate::model::protocol::{About, Kind, Label, NodeId, Protocol, Rule};
@@ -414,7 +414,6 @@ impl Spec {
     }
 
     /// The index of the role whose size is `n`: the first of the server roles that can grow most.
-    #[doc(hidden)]
     #[must_use]
     pub fn main_role(&self) -> usize {
         let servers = self.roles.iter().enumerate().filter(|it| it.1.serves);
@@ -427,14 +426,14 @@ impl Spec {
     /// The default settings.
     #[must_use]
     pub fn defaults(&self) -> Args {
-        knob::defaults(self.parameters)
+        parameter::defaults(self.parameters)
     }
 
     /// Sets one setting, or resets it for `None`. Settings that were at their defaults are
     /// recomputed.
     #[must_use]
     pub fn with(&self, args: &Args, name: &'static str, value: Option<Value>) -> Args {
-        knob::with(self.parameters, args, name, value)
+        parameter::with(self.parameters, args, name, value)
     }
 
     /// Adds a label's template fields, using the system's names for the slot and the value.

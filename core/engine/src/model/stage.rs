@@ -13,10 +13,8 @@ mod values;
 
 pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
 pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
-#[doc(hidden)]
 pub use principal::Principal;
 pub use spoken::duration;
-#[doc(hidden)]
 pub use values::{NodeDecision, Values};
 
 use crate::base::time::Time;
@@ -42,17 +40,14 @@ pub trait Visuals {
     /// The state of one node for reports.
     fn state(&self, node: NodeId) -> Value;
     /// What a node shows where its card does not fit.
-    #[doc(hidden)]
     fn principal(&self, node: NodeId) -> Principal {
         Principal::of_card(self.card(node))
     }
     /// The fraction that is left of a node's timeout, if the system keeps it apart from its timers.
-    #[doc(hidden)]
     fn timeout(&self, _node: NodeId) -> Option<f32> {
         None
     }
     /// The outcome of a run that has come to rest, if the system words its own.
-    #[doc(hidden)]
     fn conclusion(&self) -> Option<String> {
         None
     }
@@ -103,7 +98,6 @@ pub struct Observer<'a, P> {
 
 impl<'a, P> Observer<'a, P> {
     /// The view of a run, if its protocol is `P`.
-    #[doc(hidden)]
     #[must_use]
     pub fn of(world: &'a dyn World) -> Option<Self>
     where
@@ -144,14 +138,12 @@ impl<'a, P> Observer<'a, P> {
     }
 
     /// The reading of a node's clock, in microseconds.
-    #[doc(hidden)]
     #[must_use]
     pub fn local_time(&self, node: NodeId) -> i64 {
         self.now().0.cast_signed() + self.world.node_status(node).ahead
     }
 
     /// The same without the steps by which the clock was set.
-    #[doc(hidden)]
     #[must_use]
     pub fn monotonic_time(&self, node: NodeId) -> i64 {
         self.local_time(node) - self.world.node_status(node).set_ahead

@@ -24,7 +24,6 @@ impl Default for Bits {
 
 impl Voters {
     /// The heap size of a set for `n` replicas, in bytes.
-    #[doc(hidden)]
     pub const fn bytes_among(n: u32) -> usize {
         if n > 128 {
             n.next_power_of_two() as usize / 8
@@ -69,7 +68,6 @@ impl Voters {
     }
 
     /// Counts the votes of a certificate too.
-    #[doc(hidden)]
     pub fn merge(&mut self, other: &Self) {
         if let (Bits::Few(own), Bits::Few(others)) = (&mut self.bits, &other.bits) {
             *own = [own[0] | others[0], own[1] | others[1]];

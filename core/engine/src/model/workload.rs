@@ -7,7 +7,7 @@
 use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream, below};
 use crate::base::time::Span;
-use crate::model::knob::{Args, DefaultValue, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::{NodeId, Op};
 use crate::model::spec::Verb;
 use crate::t;
@@ -34,7 +34,6 @@ pub const REQUESTS: Parameter = Parameter::setting(
 
 /// The field with which the action `request` prolongs the workload. Its limit keeps the added load
 /// from being a steady one.
-#[doc(hidden)]
 pub const PER_CLIENT: Parameter = Parameter::optional(
     "per_client",
     ParameterType::Number { min: 1, max: 99 },
@@ -140,7 +139,6 @@ pub const SLOW_PER_MILLE: Parameter = Parameter::setting(
 );
 
 /// The size of a request.
-#[doc(hidden)]
 pub const REQUEST_BYTES: Parameter = Parameter::setting(
     "request_bytes",
     "Request size",
@@ -154,7 +152,6 @@ pub const REQUEST_BYTES: Parameter = Parameter::setting(
 
 /// How many requests a client may have in flight. A system that takes it uses
 /// [`Identities`](crate::shared::identities::Identities) as its client.
-#[doc(hidden)]
 pub const CONCURRENCY: Parameter = Parameter::setting(
     "concurrency",
     "Requests in flight",
@@ -164,7 +161,6 @@ pub const CONCURRENCY: Parameter = Parameter::setting(
 );
 
 /// Whether a system with these workload settings gives its messages sizes.
-#[doc(hidden)]
 #[must_use]
 pub const fn has_sizes(workload: &[Parameter]) -> bool {
     match workload {

@@ -4,7 +4,6 @@
 //! platform draws the same values. Published links depend on these exact numbers: the golden
 //! vectors in the tests must never change.
 
-#[doc(hidden)]
 pub mod scale;
 
 use crate::base::distributions::{exponential, normal, pareto};
@@ -119,7 +118,6 @@ impl Latency {
     }
 
     /// The mean delay, estimated by sampling. It sets the scale of a run's playback and pictures.
-    #[doc(hidden)]
     #[must_use]
     pub fn sampled_mean(&self) -> Span {
         const SAMPLES: u64 = 64;

@@ -125,7 +125,6 @@ impl Explainer {
     };
 
     /// A system's own explainer, or else the general one, without the code of its reasons.
-    #[doc(hidden)]
     #[must_use]
     pub const fn without_reasons(explainer: Option<&Self>) -> Self {
         Self {

@@ -1,7 +1,7 @@
 //! How a system's timeouts relate to the latency.
 
 use crate::base::time::Span;
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 use crate::network::latency::Latency;
 use crate::scenario::Scenario;
 

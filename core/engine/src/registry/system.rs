@@ -67,10 +67,8 @@ pub struct Extras {
     /// Its topic, protocol phases and correctness condition, such as n ≥ 3f + 1.
     pub overview: Overview,
     /// Its written accounts of runs. The first that fits a run is shown.
-    #[doc(hidden)]
     pub accounts: &'static [Written],
     /// The point of each preset.
-    #[doc(hidden)]
     pub points: &'static [PresetPoint],
     /// Its one-click experiments; the page offers the first three that fit the run.
     pub experiments: &'static [Experiment],

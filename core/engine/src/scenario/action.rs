@@ -8,7 +8,7 @@ use crate::base::time::Time;
 use crate::fault::reference::{follower_index, follower_name, refers};
 use crate::fault::{Fault, FaultInjection, MUST_ACT, NodeArgument, NodeReference};
 use crate::fault::{actions, names};
-use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::membership::Membership;
 use crate::model::protocol::{NodeId, ScriptedEvent};
 use crate::model::spec::Spec;
@@ -167,10 +167,10 @@ fn refuse_paths(
                 return Err(Problem::new(from.path_to("node"), message));
             }
             let mut asked = settings.clone();
-            let path = crate::model::knob::Value::Nodes(path.clone());
+            let path = crate::model::parameter::Value::Nodes(path.clone());
             asked
                 .0
-                .insert("node", crate::model::knob::Value::Node(node));
+                .insert("node", crate::model::parameter::Value::Node(node));
             asked.0.insert("path", path);
             (context.spec.check)(&asked, &context.membership).map_err(|error| {
                 let field = format!("{}[{place}]", from.path_to(parameter.name));
@@ -242,7 +242,7 @@ impl ArgumentParser<'_> {
                 (_, ParameterType::Nodes, _)
                     if self.is_own && field.value == &Value::Array(Vec::new()) =>
                 {
-                    crate::model::knob::Value::Nodes(Vec::new())
+                    crate::model::parameter::Value::Nodes(Vec::new())
                 }
                 (_, value_type, _) => read_argument(
                     field,

@@ -6,7 +6,7 @@
 use super::Scenario;
 use crate::base::json::{Field, clipped, quoted, unknown};
 use crate::base::problem::Problem;
-use crate::model::knob;
+use crate::model::parameter;
 use crate::{t, text};
 use serde_json::{Map, Value, json};
 
@@ -136,9 +136,8 @@ impl Code {
     }
 
     /// The program in a scenario's settings, or else the one with the `default` text.
-    #[doc(hidden)]
     #[must_use]
-    pub fn of(settings: &knob::Args, default: &str) -> Self {
+    pub fn of(settings: &parameter::Args, default: &str) -> Self {
         let given = settings
             .name(FIELD)
             .and_then(|text| Self::from_json(&text.parse().ok()?).ok());

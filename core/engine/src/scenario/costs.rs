@@ -44,21 +44,18 @@ impl Scenario {
     }
 
     /// Whether messages can queue for a server's processor or uplink.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_message_costs(&self) -> bool {
         self.membership.processing > 0 || self.membership.bandwidth > 0
     }
 
     /// Whether a node spends time on work or on messages, which a slow CPU would lengthen.
-    #[doc(hidden)]
     #[must_use]
     pub fn uses_cpu(&self, node: NodeId) -> bool {
         self.spec.uses.work || self.membership.processing > 0 && !self.membership.is_client(node)
     }
 
     /// How many requests a client may have in flight.
-    #[doc(hidden)]
     #[must_use]
     pub fn concurrency(&self) -> u16 {
         self.workload.number(CONCURRENCY.name).unwrap_or(1).max(1) as u16
@@ -71,14 +68,12 @@ impl Scenario {
 
     /// The longest time until a message is handled, unless a server is overloaded; `None` if the
     /// latency has no bound.
-    #[doc(hidden)]
     #[must_use]
     pub fn max_delay(&self) -> Option<Span> {
         Some(self.latency.upper_bound()? + self.queue_allowance())
     }
 
     /// Like [`Self::max_delay`], with the 99.9th percentile of the latency.
-    #[doc(hidden)]
     #[must_use]
     pub fn p999_delay(&self) -> Span {
         self.latency.p999() + self.queue_allowance()

@@ -6,7 +6,7 @@ use super::{names, read};
 use crate::base::json::Field;
 use crate::fault::reference::{follower_name, indexed_follower};
 use crate::fault::{NodeArgument, NodeReference};
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::spec::Spec;
 use serde_json::Value;
 

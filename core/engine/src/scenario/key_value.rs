@@ -4,7 +4,7 @@ use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::fault::{Fault, FaultInjection, names};
 use crate::model::key_value::{WrittenValue, key_name, key_named};
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 use crate::model::spec::Spec;
 use crate::t;
 

@@ -7,7 +7,7 @@ use crate::base::json::{Field, closest, quoted};
 use crate::base::problem::Problem;
 use crate::fault::reference::indexed_follower;
 use crate::fault::{NodeArgument, NodeReference};
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::membership::{Membership, Role};
 use crate::model::protocol::NodeId;
 use crate::t;

@@ -4,7 +4,7 @@ use super::action::ParseContext;
 use super::node::NodeParser;
 use crate::base::json::{self, Field, quoted};
 use crate::base::problem::Problem;
-use crate::model::knob::{self, MAX_CHARACTERS, MAX_DIGITS, NodeFilter, ParameterType, Value};
+use crate::model::parameter::{self, MAX_CHARACTERS, MAX_DIGITS, NodeFilter, ParameterType, Value};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::Partition;
@@ -152,7 +152,7 @@ fn sequences(field: Field<'_>) -> Result<Value, Problem> {
                 items.push(NodeId(item.whole(1, u16::MAX.into())? as u16));
             }
         } else {
-            let digits = knob::digits(entry.whole(0, MAX_DIGITS)?);
+            let digits = parameter::digits(entry.whole(0, MAX_DIGITS)?);
             items.extend(digits.into_iter().map(|digit| NodeId(digit as u16)));
         }
         sequences.push(items);

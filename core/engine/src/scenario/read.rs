@@ -11,7 +11,7 @@ use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::fault::FaultInjection;
-use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::membership::Membership;
 use crate::model::spec::Spec;
 use crate::model::{removable, workload};
@@ -20,7 +20,6 @@ use crate::{t, text};
 use serde_json::Value;
 
 /// Some of [`TOP_LEVEL_FIELDS`], for programs that use this name; its length is part of its type.
-#[doc(hidden)]
 pub const FIELDS: [&str; 18] = [
     "version",
     "protocol",

@@ -3,7 +3,7 @@
 use crate::base::json::{Field, closest, unknown};
 use crate::base::problem::Problem;
 use crate::base::table::lookup;
-use crate::model::knob::{Parameter, Value};
+use crate::model::parameter::{Parameter, Value};
 use crate::model::removable::{NONE, alias};
 use crate::model::spec::Spec;
 use crate::registry::linked::registry;

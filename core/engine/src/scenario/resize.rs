@@ -3,7 +3,7 @@
 use super::Scenario;
 use crate::base::time::Time;
 use crate::fault::{FaultInjection, NodeArgument};
-use crate::model::knob::{self, ParameterType, Value};
+use crate::model::parameter::{self, ParameterType, Value};
 use crate::model::membership::Membership;
 use crate::model::protocol::NodeId;
 use crate::network::latency::Latency;
@@ -99,7 +99,7 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
             {
                 list.resize(new.into(), *list.last()?);
             }
-            _ => *args = knob::with(parameters, args, name, None),
+            _ => *args = parameter::with(parameters, args, name, None),
         }
     }
     None

@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use crate::base::time::Span;
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 
 impl Scenario {
     /// The default of a setting in this scenario, if it is derived from the latency.
@@ -28,7 +28,6 @@ impl Scenario {
     }
 
     /// Resets the derived timeouts whose names pass the test.
-    #[doc(hidden)]
     pub fn derive_timeouts(&mut self, is_default: impl Fn(&str) -> bool) {
         for parameter in self
             .spec

@@ -9,7 +9,7 @@ use super::parameter::{read_value, write_value};
 use super::resize::is_initial_corruption;
 use crate::base::json::Field;
 use crate::base::problem::Problem;
-use crate::model::knob::{Parameter, Value};
+use crate::model::parameter::{Parameter, Value};
 use crate::t;
 
 /// The entry beside the settings that tells `Spec::derived_default` the number of traitors.

@@ -1,12 +1,11 @@
 //! Defaults of the workload that depend on the script, or differed in an earlier version.
 
 use super::Scenario;
-use crate::model::knob;
+use crate::model::parameter;
 use serde_json::Value;
 
 impl Scenario {
     /// Gives what a stored document omits the default of the version that wrote it, such as `0.8.0`.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_defaults_of(mut self, version: &str, document: &Value) -> Self {
         let mut numbers = version.split('.').map_while(|it| it.parse().ok());
@@ -29,7 +28,7 @@ impl Scenario {
         &self,
         name: &str,
         version: Option<(u32, u32)>,
-    ) -> Option<knob::Value> {
+    ) -> Option<parameter::Value> {
         (self.spec.extensions().programmable?.workload_default)(self, name, version)
     }
 }

@@ -6,7 +6,7 @@ use super::{Scenario, VERSION, action_to_value, costs, latency, names};
 use crate::base::json::ms;
 use crate::base::time::Time;
 use crate::fault::FaultInjection;
-use crate::model::knob::{self, Args, Parameter};
+use crate::model::parameter::{self, Args, Parameter};
 use crate::model::programmable::NO_SERVICES;
 use crate::registry;
 use serde_json::{Map, Value, json};
@@ -109,7 +109,7 @@ fn parameters(of: &Scenario, parameters: &[Parameter], args: &Args, brief: bool)
         .iter()
         .filter(|parameter| parameter.name != AT_TOP)
     {
-        let value = |value: Option<&knob::Value>| value.map_or(Value::Null, write_value);
+        let value = |value: Option<&parameter::Value>| value.map_or(Value::Null, write_value);
         let is = args.0.get(parameter.name);
         let default = of
             .default_timeout(parameter.name)

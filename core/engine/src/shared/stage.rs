@@ -8,7 +8,6 @@ use crate::scenario::Scenario;
 use crate::world::World;
 
 /// Tests whether a headline follows a server: the correct ones, or all if none is correct.
-#[doc(hidden)]
 pub fn followed(world: &dyn World) -> impl Fn(NodeId) -> bool + Copy {
     let is_correct = move |node| world.node_status(node).honest;
     let has_correct = (0..world.scenario().servers()).map(NodeId).any(is_correct);

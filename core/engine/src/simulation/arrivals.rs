@@ -6,7 +6,7 @@
 use super::item::Item;
 use super::run::Run;
 use crate::base::time::Span;
-use crate::model::knob::{Args, NodeFilter};
+use crate::model::parameter::{Args, NodeFilter};
 use crate::model::protocol::NodeId;
 use crate::model::workload::PER_CLIENT;
 

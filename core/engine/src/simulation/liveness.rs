@@ -8,7 +8,7 @@ use crate::check::assumptions::{FaultEffect, effect};
 use crate::check::common_properties::Unbounded;
 use crate::check::property::Reachability;
 use crate::fault::Family;
-use crate::model::knob::{ParameterType, Value};
+use crate::model::parameter::{ParameterType, Value};
 use crate::model::protocol::NodeId;
 use crate::model::sizes::{SIGNATURE, SIGNED, Sizes};
 use crate::model::workload::has_sizes;

@@ -13,7 +13,7 @@ pub(super) mod typed;
 use super::item::Multicast;
 use super::{Run, Simulation};
 use crate::base::time::{Span, Time};
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::protocol::{
     Command, DiskState, Facts, Label, NodeDetails, NodeId, NodeSummary, Op, ScriptedEvent,
 };

@@ -352,7 +352,6 @@ impl dyn World {
     }
 
     /// The field `accountability` of an audited run's report.
-    #[doc(hidden)]
     pub fn audit_report(&self) -> Option<serde_json::Value> {
         let (recorder, correct) = self.recorder()?;
         Some(recorder.report(self.scenario(), correct))
@@ -365,7 +364,6 @@ impl dyn World {
     }
 
     /// The state of every node, by ID, if the run's protocol is `P`.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_states<P: Protocol>(&self) -> Option<&[P]> {
         let nodes: &dyn Any = &*(self as &dyn Any).downcast_ref::<Simulation>()?.nodes;

@@ -4,7 +4,7 @@
 
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::{Span, Time};
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::protocol::{
     AuthenticatedSender, Claim, Effect, Input, Moment, NodeContext, NodeId, Op, Protocol, Resource,
     To,

@@ -25,7 +25,7 @@ use crate::base::time::{Span, Time};
 use crate::check::monitor::Monitor;
 use crate::fault::FaultInjection;
 use crate::model::key_value::WrittenValue;
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::programmable::MAX_KINDS;
 use crate::model::protocol::{Moment, NodeId};
 use crate::model::spec::Spec;

@@ -25,7 +25,7 @@ use super::run::{Held, Run};
 use crate::base::time::{Span, Time};
 use crate::fault::{FaultInjection, Scope};
 use crate::model::key_value::WrittenValue;
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::protocol::{Command, DiskState, NodeId};
 use crate::network::NodeAction;
 use crate::trace::annotation::Annotation;

@@ -73,7 +73,6 @@ impl dyn World {
     }
 
     /// The fraction that is left of a node's earliest running timer with one of these names.
-    #[doc(hidden)]
     #[must_use]
     pub fn timer_left(&self, node: NodeId, names: &[&str]) -> Option<f32> {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>()?;

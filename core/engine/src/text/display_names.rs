@@ -176,7 +176,6 @@ impl Spec {
     }
 
     /// The English name of what its nodes enter: a round, unless the word `entered-round` says otherwise.
-    #[doc(hidden)]
     #[must_use]
     pub fn entered_word(&self) -> Option<&'static str> {
         let own = self.display_name(|names| second(names.words, "entered-round"));

@@ -60,7 +60,6 @@ pub fn wrap(paragraph: &str, fits: &dyn Fn(&str) -> bool) -> Vec<String> {
 /// A name in at most `length` characters, of which an ellipsis takes one.
 ///
 /// The middle is left out, because names often differ only in their endings: `data…t-2`.
-#[doc(hidden)]
 #[must_use]
 pub fn elided(name: &str, length: usize) -> String {
     let all = name.chars().count();

@@ -186,7 +186,6 @@ pub fn filled(template: &str, values: &[(&'static str, &dyn Display)]) -> String
 
 impl Rendered {
     /// The sentence with the number of nodes in place of each list of more than `max_named`.
-    #[doc(hidden)]
     #[must_use]
     pub fn counting(self, membership: &Membership, max_named: usize) -> String {
         let Self { mut text, values } = self;

@@ -48,14 +48,12 @@ pub struct RequestRecord {
 
 impl RequestRecord {
     /// When it got its response, or its client gave up. The log may hold the future.
-    #[doc(hidden)]
     #[must_use]
     pub fn end(&self) -> Option<Time> {
         (self.response.map(|(at, _)| at)).or(self.failed.map(|(at, _)| at))
     }
 
     /// Whether it has been issued by an instant, and has not ended.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_open_at(&self, at: Time) -> bool {
         self.at <= at && self.end().is_none_or(|end| end > at)
@@ -63,7 +61,6 @@ impl RequestRecord {
 
     /// When it leaves a client that has one request in flight for each identity, given all of that
     /// client's requests: not before the response to the previous one, if that has any.
-    #[doc(hidden)]
     pub fn sent_after(&self, all: &[Self]) -> Time {
         let mut earlier = all[..self.op.number as usize - 1].iter();
         let previous = earlier.rfind(|it| it.op.identity == self.op.identity);
@@ -353,7 +350,6 @@ impl EventLog {
 
     /// When and where properties were violated after their first witnesses, which alone have an
     /// event. Empty unless events are recorded.
-    #[doc(hidden)]
     #[must_use]
     pub fn later_violations(&self) -> &[(Time, NodeId)] {
         &self.later_violations
@@ -396,7 +392,6 @@ impl EventLog {
 
     /// Whether event `id` is not yet in the log; if so, makes space to append it.
     #[inline(always)]
-    #[doc(hidden)]
     pub fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
         let (place, held) = (id.wrapping_sub(first), self.events.len() as u64);

@@ -58,7 +58,6 @@ impl EventLog {
 
     /// Where the message of a `Delivered` event has waited. All is zero unless that event and the
     /// send are recorded.
-    #[doc(hidden)]
     #[must_use]
     pub fn waits(&self, delivery: EventId) -> Waits {
         let Some((event, EventKind::Delivered(transit))) =

@@ -97,7 +97,6 @@ pub async fn deciding_event(
 
 /// The same for a run that is told as a whole: its last event. Only a violation that costs no
 /// request comes earlier, since the end would not show it.
-#[doc(hidden)]
 pub async fn concluding_event(
     scenario: &Scenario,
     action: Option<usize>,

@@ -100,7 +100,6 @@ impl Beat {
     }
 
     /// Its sentences, as they follow the title of its part.
-    #[doc(hidden)]
     #[must_use]
     pub fn after_title(&self) -> String {
         match self.part {

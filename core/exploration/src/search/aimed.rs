@@ -10,7 +10,7 @@ mod traffic;
 use super::{FaultClass, FaultModel, programs};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::{KEYS, REQUESTS};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::world::World;

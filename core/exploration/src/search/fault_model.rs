@@ -6,7 +6,7 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::fault::{Family, FaultInjection, names};
-use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::list;

@@ -4,7 +4,7 @@ use super::FaultClass;
 use super::rng::TrialRng;
 use super::triggers::Trigger;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{NodeFilter, ParameterType};
+use quorumscope_engine::model::parameter::{NodeFilter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};

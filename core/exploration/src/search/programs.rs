@@ -4,7 +4,7 @@ use super::{FaultClass, FaultModel};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::knob::{self, Value};
+use quorumscope_engine::model::parameter::{self, Value};
 use quorumscope_engine::model::workload::{GAP, REQUESTS};
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
@@ -108,7 +108,7 @@ pub(super) fn settling_time(scenario: &Scenario) -> Span {
 /// Sets a parameter of the workload, unless this type of workload would ignore it.
 pub(super) fn set_workload(scenario: &mut Scenario, name: &'static str, value: Value) {
     let mut changed = scenario.clone();
-    changed.workload = knob::with(changed.spec.workload, &changed.workload, name, Some(value));
+    changed.workload = parameter::with(changed.spec.workload, &changed.workload, name, Some(value));
     let ignored = ignored::inputs(&changed);
     if ignored
         .iter()

@@ -12,7 +12,7 @@ use quorumscope_engine::base::shrinking::removals;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::fault::{FaultInjection, NodeArgument};
-use quorumscope_engine::model::knob::{self, Value};
+use quorumscope_engine::model::parameter::{self, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::network::latency::Latency;
@@ -92,7 +92,6 @@ impl Shrinking {
     }
 
     /// Starts from a run that violates a property, and only ends it earlier and removes actions.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_script(scenario: &Scenario, property: &'static Property) -> Self {
         let mut search = Search::new(scenario);
@@ -109,7 +108,6 @@ impl Shrinking {
     }
 
     /// Keeps the number of servers, and leaves out the second search.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_all_servers(mut self) -> Self {
         self.scope = Scope::AllButServers;
@@ -117,7 +115,6 @@ impl Shrinking {
     }
 
     /// The events of the runs that it has finished, without those of the second search.
-    #[doc(hidden)]
     #[must_use]
     pub const fn events(&self) -> u64 {
         self.events
@@ -432,7 +429,7 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
     let reset = settings.map(|parameter| {
         let value = given.workload.0.get(parameter.name).cloned();
         changed(scenario, |it| {
-            it.workload = knob::with(parameters, &it.workload, parameter.name, value);
+            it.workload = parameter::with(parameters, &it.workload, parameter.name, value);
         })
     });
     let latency = changed(scenario, |it| it.latency = given.latency.clone());

@@ -15,7 +15,7 @@ use quorumscope_engine::base::json::MAX_WHOLE;
 use quorumscope_engine::base::time::{MAX_MS, Span, Time};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, LivenessExpectation};
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::knob::{self, Value};
+use quorumscope_engine::model::parameter::{self, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload;
 use quorumscope_engine::network::latency::Latency;
@@ -531,7 +531,7 @@ fn vary(scenario: &mut Scenario, search: &Search, rng: &mut TrialRng) {
         ("keys", Value::Number(rng.choose([1, 1, 2]))),
     ] {
         let parameters = scenario.spec.workload;
-        let changed = knob::with(parameters, &scenario.workload, name, Some(value));
+        let changed = parameter::with(parameters, &scenario.workload, name, Some(value));
         let is_known = parameters.iter().any(|parameter| parameter.name == name);
         if is_known && !rng.one_in(4) && workload::check(&changed).is_ok() {
             scenario.workload = changed;

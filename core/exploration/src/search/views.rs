@@ -7,7 +7,7 @@
 
 use super::rng::TrialRng;
 use super::{FaultClass, FaultModel};
-use quorumscope_engine::model::knob::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;

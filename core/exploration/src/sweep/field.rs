@@ -6,7 +6,7 @@ use super::values::number;
 use quorumscope_engine::base::json::{clipped, closest, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::chart::step;
-use quorumscope_engine::model::knob::{Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::scenario::{Scenario, top_level, write_value};
 use quorumscope_engine::t;
 use serde_json::Value;
@@ -68,7 +68,6 @@ impl SweepField {
     }
 
     /// Its path, whichever of its names was used.
-    #[doc(hidden)]
     #[must_use]
     pub fn standard_path(&self) -> &str {
         &self.document_path

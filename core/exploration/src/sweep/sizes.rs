@@ -4,7 +4,7 @@ use super::SweepField;
 use quorumscope_engine::base::json::Field;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::knob;
+use quorumscope_engine::model::parameter;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -89,7 +89,7 @@ fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
             expected
                 .args
                 .0
-                .insert("node", knob::Value::Node(NodeId(node)));
+                .insert("node", parameter::Value::Node(NodeId(node)));
             *action == expected
         };
         if script

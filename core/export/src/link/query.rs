@@ -10,7 +10,7 @@ use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::model::knob::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry::AUDITOR;
@@ -232,7 +232,6 @@ pub(crate) fn apply(document: &mut Value, name: &str, text: &str) -> Result<(), 
 
 /// The field of a scenario that a link's parameter stands for: its section, which is empty at the
 /// top level, and its key. `None` if it stands for actions, or the system has no such field.
-#[doc(hidden)]
 #[must_use]
 pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'static str)> {
     let is_meant = |known: &str| match name {

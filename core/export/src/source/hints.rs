@@ -5,7 +5,7 @@ use super::spelling::same;
 use super::tree::{Entry, Node};
 use quorumscope_engine::base::json::{clipped, closest, quoted, unknown};
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::knob::ParameterType;
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry;
 use quorumscope_engine::scenario::TOP_LEVEL_FIELDS;

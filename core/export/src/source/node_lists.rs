@@ -4,7 +4,7 @@ use super::SourceError;
 use super::tree::{Content, Node};
 use quorumscope_engine::base::json::MAX_TEXT;
 use quorumscope_engine::fault::{actions, names};
-use quorumscope_engine::model::knob::ParameterType;
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::groups::Groups;
 use quorumscope_engine::t;

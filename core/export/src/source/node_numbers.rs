@@ -3,7 +3,7 @@
 use super::SourceError;
 use super::tree::Node;
 use crate::values::identifiers::{Confusable, takes_nodes};
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::Value;
 

@@ -11,7 +11,7 @@ use crate::values::{self, shares};
 use quorumscope_engine::base::json::{clipped, is_numeral, quoted};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::knob::ParameterType;
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::registry;
 use quorumscope_engine::t;

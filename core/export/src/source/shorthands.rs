@@ -5,7 +5,7 @@ use super::spelling::same;
 use super::tree::{Content, Entry, Node};
 use crate::values::{self, protocols};
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::knob::ParameterType;
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 
 /// The textbooks' words for script actions: (word, action).

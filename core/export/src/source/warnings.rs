@@ -56,7 +56,6 @@ fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
 
 /// The first warnings that apply to any YAML text. It does not try to read a scenario, which is
 /// slow for a text that is none.
-#[doc(hidden)]
 #[must_use]
 pub fn yaml_warnings(text: &str) -> Vec<SourceError> {
     let text = with_line_feeds(text);

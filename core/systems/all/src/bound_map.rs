@@ -11,7 +11,7 @@ use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::knob;
+use quorumscope_engine::model::parameter;
 use quorumscope_engine::outcome::slices::finish;
 use quorumscope_engine::outcome::timeouts::headroom;
 use quorumscope_engine::outcome::trials::Trials;
@@ -188,7 +188,7 @@ impl BoundMap {
         let mut scenario = with_servers(&self.base, n);
         // Theory knows no limit on the size of a run.
         if let Some(name) = named(scenario.spec.name, Meaning::Tolerance).next() {
-            let any = Some(knob::Value::Number(n.into()));
+            let any = Some(parameter::Value::Number(n.into()));
             scenario.settings = scenario.spec.with(&scenario.settings, name, any);
         }
         let bound = traitor_bound(&scenario);
@@ -204,11 +204,11 @@ impl BoundMap {
         let (spec, Cell { n, f }) = (self.base.spec, attempt.cell);
         let mut scenario = with_servers(&self.base, n);
         if let Some(name) = named(spec.name, Meaning::Tolerance).next()
-            && let Some(knob::Value::Number(default)) =
+            && let Some(parameter::Value::Number(default)) =
                 (spec.derived_default)(name, &scenario.settings, &scenario.membership)
             && default < f.into()
         {
-            let raised = Some(knob::Value::Number(f.into()));
+            let raised = Some(parameter::Value::Number(f.into()));
             scenario.settings = spec.with(&scenario.settings, name, raised);
         }
         let scenario = with_traitors(&scenario, f.into(), attempt.behaviour.unwrap_or_default());

@@ -42,7 +42,6 @@ pub fn level(system: &str, number: u32) -> usize {
 }
 
 /// The case to play after this one. Each round, of one hand per level, goes from easy to hard.
-#[doc(hidden)]
 #[must_use]
 pub fn next(system: &str, number: u32) -> u32 {
     let round = HAND * declared::cases(system).levels.len().max(1) as u32;

@@ -5,7 +5,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::fault::{FaultInjection, NodeArgument, NodeReference, names};
-use quorumscope_engine::model::knob::{ParameterType, Value};
+use quorumscope_engine::model::parameter::{ParameterType, Value};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
@@ -77,7 +77,6 @@ pub fn carry_over(first: &Scenario, other: &mut Scenario) -> Vec<Carried> {
 }
 
 /// Like [`carry_over`], but for the actions after the first `skipped`, for which `other` has its own.
-#[doc(hidden)]
 pub fn carry_over_after(first: &Scenario, skipped: usize, other: &mut Scenario) -> Vec<Carried> {
     let mut mapper = ScriptMapper {
         first: Scenario {
@@ -341,7 +340,6 @@ fn leader(scenario: &Scenario, at: Time, budget: &mut u64) -> Option<NodeId> {
 }
 
 /// The running node that leads in the latest round.
-#[doc(hidden)]
 #[must_use]
 pub fn leading(world: &dyn World) -> Option<NodeId> {
     let servers = (0..world.scenario().servers()).map(NodeId);

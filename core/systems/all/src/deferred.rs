@@ -45,7 +45,6 @@ macro_rules! accessors {
         accessor!([$($system)*] attacks: Attacks);
 
         /// Like [`attacks`], for code that runs before the player: `None` until they have arrived.
-        #[doc(hidden)]
         #[must_use]
         pub fn loaded_attacks(system: &str) -> Option<Attacks> {
             const TABLE: Table<Attacks> = &[$((crate::$system::SPEC.name, crate::$system::EXTRAS.attacks)),*];

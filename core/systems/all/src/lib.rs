@@ -3,26 +3,19 @@
 //! No system depends on another; code that several use is in the engine's module `shared`, or in
 //! `core/bft`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems`.
+//! This crate is internal: programs use `quorumscope_core`.
 
-#[doc(hidden)]
 pub mod attack;
-#[doc(hidden)]
 pub mod bound_map;
-#[doc(hidden)]
 pub mod cases;
 pub mod comparison;
-#[doc(hidden)]
 pub mod declared;
-#[doc(hidden)]
 pub mod deferred;
 mod extras;
 mod list;
-#[doc(hidden)]
 pub mod polyfills;
 mod presentation;
 
-#[doc(inline)]
 pub use {
     quorumscope_broadcast as broadcast, quorumscope_cache as cache, quorumscope_chord as chord,
     quorumscope_clocks as clocks, quorumscope_commit as commit, quorumscope_detector as detector,
@@ -36,13 +29,10 @@ pub use {
 
 pub use declared::closed_forms;
 pub use deferred::removable_rules;
-#[doc(hidden)]
 pub use deferred::{accounts, experiments, opening, overview, point_of, points};
 pub use list::{ALL, FIRST, LISTED, Listed, absent_deciders, first, titles, unseen};
-#[doc(hidden)]
 pub use presentation::Presentation;
 pub use quorumscope_engine::base::problem::Absent;
-#[doc(hidden)]
 pub use quorumscope_engine::registry::{AUDITOR, absent_auditor, add_accountability};
 pub use quorumscope_engine::registry::{
     System, absent, add, charts_of, find, known, metrics_of, names, presets, presets_of, reasons_of,

@@ -7,7 +7,7 @@ use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::demo::{self, Slider};
 use quorumscope_engine::declarations::experiment::{Experiment, RECOVERIES};
 use quorumscope_engine::declarations::metric::{Metric, Unit};
-use quorumscope_engine::model::knob::{Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::registry::metrics_of;
 use quorumscope_engine::scenario::Scenario;
 

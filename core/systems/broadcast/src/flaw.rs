@@ -1,6 +1,6 @@
 //! Deliberate bugs of the broadcast algorithms, each of which is switched on alone by the setting `broken`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// Duplicates are delivered.
@@ -13,7 +13,6 @@ pub const OWN_AT_ONCE: &str = "own-at-once";
 pub const NO_ACKS: &str = "no-acks";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`.

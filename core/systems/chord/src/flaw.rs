@@ -1,6 +1,6 @@
 //! Deliberate bugs of Chord's ring maintenance. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A node never checks whether its predecessor is alive.
@@ -11,7 +11,6 @@ pub const SHORT_JOIN: &str = "short-join";
 pub const ADOPT_UNASKED: &str = "adopt-unasked";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

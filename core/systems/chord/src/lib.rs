@@ -2,7 +2,7 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/chord.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::chord`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -38,7 +38,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

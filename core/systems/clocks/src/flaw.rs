@@ -2,7 +2,7 @@
 //!
 //! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A clock that is ahead is stepped back instead of slewed.
@@ -16,7 +16,6 @@ pub const SAME_FOR_ALL: &str = "same-for-all";
 pub const ALL: &[&str] = &[STEPS_BACK, TAKES_DELAY, SAME_FOR_ALL];
 
 /// The bugs that users can choose, with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.

@@ -5,7 +5,7 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/clocks.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::clocks`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -31,7 +31,6 @@ mod stage;
 
 pub use average::average;
 pub use message::Msg;
-#[doc(hidden)]
 pub use node::{ClockNode, Timer};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
@@ -46,7 +45,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

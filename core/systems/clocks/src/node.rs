@@ -9,7 +9,7 @@ use crate::spec::{Config, Mode, SPEC};
 use crate::{flaw, rules, spec, stage};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
     Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,

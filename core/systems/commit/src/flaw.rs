@@ -1,6 +1,6 @@
 //! Deliberate bugs of atomic commit, each of which is switched on alone by the setting `broken`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A participant in doubt aborts when its timer expires.
@@ -11,7 +11,6 @@ pub const DECISION_UNLOGGED: &str = "decision-unlogged";
 pub const VOTE_UNLOGGED: &str = "vote-unlogged";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.

@@ -6,7 +6,7 @@ use crate::probes::Probes;
 use crate::spec::{Config, Mode, SPEC};
 use crate::{spec, stage};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
     Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,

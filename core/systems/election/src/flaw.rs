@@ -1,6 +1,6 @@
 //! Deliberate bugs of the election algorithms. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// In Chang-Roberts, a node also forwards identifiers lower than its own.
@@ -13,7 +13,6 @@ pub const NO_OK: &str = "no-ok";
 pub const WAIT_FOREVER: &str = "wait-forever";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

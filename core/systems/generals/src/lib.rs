@@ -5,7 +5,7 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/generals.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::generals`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -53,7 +53,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

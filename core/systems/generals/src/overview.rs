@@ -13,7 +13,7 @@ pub(super) use attacks::ATTACKS;
 use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic, byzantine_count};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
 

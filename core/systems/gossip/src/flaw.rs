@@ -1,6 +1,6 @@
 //! Deliberate bugs of the replicated data types. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// All nodes add to entry 0 of a counter.
@@ -13,7 +13,6 @@ pub const NO_TIE_BREAK: &str = "no-tie-break";
 pub const NO_TOMBSTONES: &str = "no-tombstones";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

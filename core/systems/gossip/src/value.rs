@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::key_value::WrittenValue;
-use quorumscope_engine::model::knob::{self, Args};
+use quorumscope_engine::model::parameter::{self, Args};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -26,8 +26,8 @@ impl Element {
         } else {
             name
         };
-        match knob::Value::text(&name) {
-            knob::Value::Name(interned) => Self(interned),
+        match parameter::Value::text(&name) {
+            parameter::Value::Name(interned) => Self(interned),
             _ => Self::letter(0),
         }
     }

@@ -14,7 +14,7 @@ use quorumscope_engine::declarations::chart::{
 };
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::annotation::{Annotation, Task};
 use quorumscope_engine::world::World;

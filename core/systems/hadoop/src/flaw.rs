@@ -2,7 +2,7 @@
 //!
 //! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// Reduce tasks run while one map task is unfinished.
@@ -44,7 +44,6 @@ pub const ALL: &[&str] = &[
 ];
 
 /// The bugs that users can choose, with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.

@@ -4,7 +4,7 @@
 //! paper's *nodes* are called blocks here, since a node is a process. In comments, `[2: 7-10]` is
 //! Algorithm 2 of the paper, lines 7 to 10, and `[3]` is a rule in `docs/systems/hotstuff.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::hotstuff`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -50,7 +50,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

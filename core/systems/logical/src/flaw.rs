@@ -2,7 +2,7 @@
 //!
 //! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A receive event can get the same Lamport timestamp as its send event.
@@ -14,7 +14,6 @@ pub const OWN_ONLY: &str = "own-only";
 pub const ALL: &[&str] = &[WITHOUT_ONE, OWN_ONLY];
 
 /// The bugs that users can choose, with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.

@@ -4,7 +4,7 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/logical.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::logical`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -31,7 +31,6 @@ use labels::hash_vector;
 pub use message::Msg;
 use message::format_vector;
 pub use node::Process;
-#[doc(hidden)]
 use node::{Event, EventType, Origin};
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
@@ -45,7 +44,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

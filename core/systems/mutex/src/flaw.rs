@@ -1,6 +1,6 @@
 //! Deliberate bugs of the mutual exclusion algorithms. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// In Lamport's algorithm, a node enters as soon as it is first in its own queue.
@@ -13,7 +13,6 @@ pub const NO_INQUIRE: &str = "no-inquire";
 pub const NO_FENCING: &str = "no-fencing";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

@@ -14,7 +14,7 @@ use crate::stage::illustration::illustrate;
 use crate::{message, rules, voting_sets};
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::illustration::Stays;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};

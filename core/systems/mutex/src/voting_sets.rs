@@ -1,6 +1,6 @@
 //! The voting sets of Maekawa's algorithm: a grid, or the lists in the setting `voting_sets`.
 
-use quorumscope_engine::model::knob::{Args, ValidationError};
+use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;

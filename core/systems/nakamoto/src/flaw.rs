@@ -1,6 +1,6 @@
 //! Deliberate bugs of Nakamoto consensus. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A miner only extends its tip, and never changes to another branch.
@@ -11,7 +11,6 @@ pub const NO_FETCH: &str = "no-fetch";
 pub const NEWEST_WINS: &str = "newest-wins";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

@@ -2,7 +2,7 @@
 //!
 //! See `docs/systems/own.md`.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::own`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 mod client;
 mod delivery;
@@ -29,13 +29,11 @@ mod votes;
 
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
-#[doc(hidden)]
 pub use quorumscope_sandbox::{folder, foreign, lacks_polyfills};
 pub use spec::SPEC;
 pub use stage::console::{LogLine, ProgramError, console, errors, full_console};
 
 /// The user's program has no rule that the setting `broken` could remove.
-#[doc(hidden)]
 pub mod flaw {
     pub const REMOVABLE: &[quorumscope_engine::model::removable::RemovableRule] = &[];
 }
@@ -47,7 +45,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

@@ -8,7 +8,7 @@ use crate::spec::settings::tolerates_traitors;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_requests_left, on_spare};
 use quorumscope_engine::declarations::overview::{Bound, Overview, Topic};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use serde_json::json;

@@ -14,7 +14,7 @@ use crate::node::Node;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
-use quorumscope_engine::model::knob::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::programmable::Programmable;
 use quorumscope_engine::model::protocol::{About, Kind};

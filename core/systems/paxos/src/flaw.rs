@@ -1,6 +1,6 @@
 //! Deliberate bugs of Paxos, each of which is switched on alone by the setting `broken`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A proposer ignores the values that promises report.
@@ -19,7 +19,6 @@ pub const FORGET_PROMISE: &str = "forget-promise";
 pub const FORGET_BALLOT: &str = "forget-ballot";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.

@@ -8,7 +8,7 @@ use super::spec::{ACCEPTORS, DECIDED, LEARNERS, PREPARING, PROPOSED, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value, flaw, rules};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, DiskState, Moment, NodeSummary, Out, To, Voters, Votes,
 };

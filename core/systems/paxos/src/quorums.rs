@@ -2,7 +2,7 @@
 
 use super::spec::ACCEPTORS;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::t;
 

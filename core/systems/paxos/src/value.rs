@@ -3,7 +3,7 @@
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::key_value::WrittenValue;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::{t, text};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 

@@ -14,7 +14,7 @@ use quorumscope_engine::audit::{Accountability, Offence, Pattern, Statement, Sta
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::Guarantee;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::{t, text};
 
 const PRE_PREPARE: u8 = 0;

@@ -2,7 +2,7 @@
 //!
 //! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// The primary sends a PREPARE, and it counts towards the Q - 1 PREPAREs that must come from
@@ -63,7 +63,6 @@ pub const ALL: &[&str] = &[
 ];
 
 /// The bugs that users can choose, with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

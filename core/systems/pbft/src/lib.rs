@@ -67,7 +67,7 @@
 //! - `journal_write` and `journal_view` let a simulated restart lose the latest disk writes.
 //! - `skips!` and `flawed` guard the deliberate bugs in `flaw.rs`. Both are false in correct pBFT.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::pbft`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -113,7 +113,6 @@ pub const SYSTEM: System = System {
     charts: &[&HISTORY, &COST],
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

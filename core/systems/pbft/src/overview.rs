@@ -14,7 +14,7 @@ use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::overview::{
     Bound, Brief, Occurs, Overview, Phase, Speech, Topic,
 };
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;

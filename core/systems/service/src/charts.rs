@@ -17,7 +17,7 @@ use quorumscope_engine::declarations::closed_form::{ClosedForm, is_ideal};
 use quorumscope_engine::declarations::common_charts::{AVERAGED_RATES, UPTIME, latencies};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::knob::NodeFilter;
+use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{Arrivals, Workload};
 use quorumscope_engine::network::latency::Latency;

@@ -1,6 +1,6 @@
 //! Deliberate bugs of the Chandy-Lamport algorithm. The setting `broken` enables at most one.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// No channel state is recorded.
@@ -9,7 +9,6 @@ pub const NO_CHANNEL_STATE: &str = "no-channel-state";
 pub const LATE_MARKER: &str = "late-marker";
 
 /// The bugs with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.

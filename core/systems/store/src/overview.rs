@@ -9,7 +9,7 @@ use quorumscope_engine::declarations::experiment::{
     Experiment, has_requests_left, is_named, on_spare,
 };
 use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::EventLog;

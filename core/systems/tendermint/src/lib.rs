@@ -5,7 +5,7 @@
 //! lines, and bracketed numbers refer to the rules in `docs/systems/tendermint.md`. Q is the quorum
 //! size: 2f + 1 if n = 3f + 1. A `Label` holds the round, the height and the digest of a value.
 //!
-//! This crate is internal: programs use it as `quorumscope_core::systems::tendermint`.
+//! This crate is internal: programs use `quorumscope_core`.
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
@@ -52,7 +52,6 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
-#[doc(hidden)]
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

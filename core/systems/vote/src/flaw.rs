@@ -2,7 +2,7 @@
 //!
 //! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
 
-use quorumscope_engine::model::knob::Parameter;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A process proposes a value that fewer than a majority reported.
@@ -16,7 +16,6 @@ pub const ADOPTS_NOTHING: &str = "adopts-nothing";
 pub const ALL: &[&str] = &[HALF_IS_ENOUGH, COUNTS_LATE, ADOPTS_NOTHING];
 
 /// The bugs that users can choose, with their descriptions.
-#[doc(hidden)]
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
 
 /// The setting `broken`.

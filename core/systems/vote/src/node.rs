@@ -6,7 +6,7 @@ use crate::spec::{SPEC, Settings};
 use crate::{flaw, rules, spec, stage};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary,

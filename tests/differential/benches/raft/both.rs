@@ -1,9 +1,9 @@
 //! Runs the same workload on our Raft and on the `raft` crate.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use raft::eraftpb::Message;
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};

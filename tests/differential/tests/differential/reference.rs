@@ -1,6 +1,6 @@
 //! A server of the `raft` crate, driven step by step without a clock or network.
 
-use quorumscope_core::engine::model::protocol::{NodeId, value_name};
+use quorumscope_engine::model::protocol::{NodeId, value_name};
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

@@ -1,9 +1,9 @@
 //! Exports show a scenario's title, description, notes and names, and keep them as plain text.
 
 use super::{AWKWARD, annotated, beginning};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{self, Stretch, escape};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{self as export, Stretch, escape};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};

@@ -1,7 +1,7 @@
 //! Several requests in flight, each under its own client identity.
 
 use super::{linked, sized};
-use quorumscope_core::analysis::metric::{issued_requests, latencies};
+use quorumscope_engine::declarations::metric::{issued_requests, latencies};
 use quorumscope_tests::channels::with;
 use quorumscope_tests::{broken, read, run};
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! Saturated rates against closed forms, and against a published experiment.
 
 use super::linked;
-use quorumscope_core::analysis::metric::issued_requests;
-use quorumscope_core::analysis::outcome::timeouts::scaled;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared;
+use quorumscope_engine::declarations::metric::issued_requests;
+use quorumscope_explain::outcome::timeouts::scaled;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::declared;
 use quorumscope_tests::{broken, run};
 
 /// Responses per second, between two responses by their number.

@@ -1,11 +1,11 @@
 //! Throughput, utilization and the bottleneck refer to the steady period of a run.
 
 use super::{linked, sized};
-use quorumscope_core::analysis::metric::{PROCESSOR_UTILIZATION, THROUGHPUT, issued_requests};
-use quorumscope_core::analysis::outcome::trials::longer;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::recorded;
-use quorumscope_core::systems::known;
+use quorumscope_engine::declarations::metric::{PROCESSOR_UTILIZATION, THROUGHPUT, issued_requests};
+use quorumscope_explain::outcome::trials::longer;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::recorded;
+use quorumscope_systems::known;
 use quorumscope_tests::{report_on, run};
 use serde_json::Value;
 

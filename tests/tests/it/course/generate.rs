@@ -2,7 +2,7 @@
 //!
 //! `UPDATE_GOLDENS=1 cargo test --test it course::generate` rewrites it.
 
-use quorumscope_core::course::library;
+use quorumscope_course::library;
 
 const FILE: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),

@@ -1,9 +1,9 @@
 //! The plots of the chapters show what their closed forms predict.
 
 use super::steps;
-use quorumscope_core::analysis::metric::Unit;
-use quorumscope_core::analysis::sweep::Results;
-use quorumscope_core::systems::closed_forms;
+use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_exploration::sweep::Results;
+use quorumscope_systems::closed_forms;
 
 /// How far a median may be from its closed form: a share, and a whole number of rounds.
 const TOLERANCES: [f64; 2] = [0.03, 1.0];

@@ -1,9 +1,9 @@
 //! Result codes, saved progress and links from before the course was Markdown still work.
 
-use quorumscope_core::course::code::{self, Finding, Marker};
-use quorumscope_core::course::lesson::{Evaluation, Task};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{chapters, library};
+use quorumscope_course::code::{self, Finding, Marker};
+use quorumscope_course::lesson::{Evaluation, Task};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{chapters, library};
 use serde_json::json;
 use std::collections::BTreeSet;
 

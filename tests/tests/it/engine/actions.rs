@@ -1,13 +1,13 @@
 //! Tests of each script action's effect on the network and on nodes.
 
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::{Scope, actions};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::{DiskState, Label, NodeId};
-use quorumscope_core::engine::network::*;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{Scope, actions};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{DiskState, Label, NodeId};
+use quorumscope_engine::network::*;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::trace::DropReason;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 /// Applies script actions to a network of four replicas and a client; also returns the node

@@ -1,10 +1,10 @@
 //! Tests of the guarantees that remain under faults, and of the warnings' wording.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::assumptions::*;
-use quorumscope_core::engine::check::property::Guarantee;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::*;
+use quorumscope_engine::check::property::Guarantee;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use serde_json::{Value, json};
 
 /// The fault assumptions of a scenario's run at time `ms`.
@@ -125,7 +125,7 @@ fn undetected_corruption_on_all_links_voids_guarantees() {
         }
         assumptions(&json!({ "script": [action] }), 100)
     };
-    let answer = &quorumscope_core::engine::check::common_properties::ANSWER;
+    let answer = &quorumscope_engine::check::common_properties::ANSWER;
     let corrupted = noise(json!({ "checksum": false }));
     assert!(
         matches!(corrupted.guarantee(answer), Guarantee::Never(_)),

@@ -1,10 +1,10 @@
 //! Liars bound safety, and all who do not answer bound progress.
 
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::analysis::overview::Bound;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::bound_map::traitor_bound;
+use quorumscope_explain::outcome;
+use quorumscope_engine::declarations::overview::Bound;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::bound_map::traitor_bound;
 use quorumscope_tests::{read, report_on, run, systems};
 use serde_json::{Value, json};
 

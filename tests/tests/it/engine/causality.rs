@@ -1,11 +1,11 @@
 //! Tests of causal cones.
 
-use quorumscope_core::analysis::causality::*;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::Event;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::analysis::causality::*;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::Event;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::open;
 
 /// Whether a node takes part in the event.
 fn at_node(what: &EventKind) -> bool {

@@ -1,8 +1,8 @@
 //! Traitors are judged by what they do, and headlines follow the correct nodes.
 
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems;
-use quorumscope_core::systems::attack::with_traitors;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems as systems;
+use quorumscope_systems::attack::with_traitors;
 use quorumscope_tests::sample;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};

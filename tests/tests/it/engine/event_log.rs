@@ -1,9 +1,9 @@
 //! The event log under eviction, snapshots and forks together.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world;
+use quorumscope_systems as systems;
 
 #[test]
 fn a_limited_log_holds_the_latest_events_after_rewinds_and_forks() {

@@ -1,8 +1,8 @@
 //! Tests of the estimates of a run's size.
 
-use quorumscope_core::analysis::forecast::*;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::analysis::forecast::*;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use serde_json::json;
 
 fn read(document: &serde_json::Value) -> Scenario {

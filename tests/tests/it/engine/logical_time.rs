@@ -1,14 +1,14 @@
 //! Tests of logical timestamps.
 
-use quorumscope_core::analysis::causality::cone;
-use quorumscope_core::analysis::logical_time::*;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems;
-use quorumscope_core::systems::presets::find;
+use quorumscope_engine::analysis::causality::cone;
+use quorumscope_engine::analysis::logical_time::*;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems as systems;
+use quorumscope_systems::presets::find;
 
 fn run(scenario: &Scenario) -> Box<dyn World> {
     let mut world = open(scenario);

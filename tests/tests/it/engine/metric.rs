@@ -1,11 +1,11 @@
 //! Tests of the common metrics.
 
-use quorumscope_core::analysis::metric::*;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::declarations::metric::*;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_engine::world::open;
 
 #[test]
 fn a_percentile_is_a_value_that_was_measured() {

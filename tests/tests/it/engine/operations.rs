@@ -1,13 +1,13 @@
 //! Tests of the descriptions of operations.
 
-use quorumscope_core::analysis::operations::*;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::analysis::operations::*;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
 
 fn run(document: &str) -> Box<dyn World> {
     let scenario = Scenario::parse(document).expect("a scenario");
-    let mut world = quorumscope_core::engine::world::open(&scenario);
+    let mut world = quorumscope_engine::world::open(&scenario);
     world.run_until(scenario.until, u64::MAX);
     world
 }

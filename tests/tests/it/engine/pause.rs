@@ -1,12 +1,12 @@
 //! Timers follow their node's clock, and a paused node takes no step, in every system.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::no_effect;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
+use quorumscope_systems as systems;
 use quorumscope_testkit::assertions::guarantee;
 use quorumscope_testkit::channels::{preset, recorded, with};
 use quorumscope_testkit::{broken, read};

@@ -1,10 +1,10 @@
 //! Tests of the chart of request rates.
 
-use quorumscope_core::analysis::chart::{Shape, Source};
-use quorumscope_core::analysis::common_charts::RATES;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::declarations::chart::{Shape, Source};
+use quorumscope_engine::declarations::common_charts::RATES;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 
 #[test]
 fn fewer_requests_give_fewer_bins() {

@@ -1,8 +1,8 @@
 //! Tests of the scenario format: defaults, parse errors and round trips.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::*;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::*;
 use serde_json::{Value, json};
 
 fn parse_error(document: &Value) -> String {

@@ -1,12 +1,12 @@
 //! Tests of the sentences that describe script actions.
 
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::fault::{FaultInjection, Sending, sentence};
-use quorumscope_core::engine::model::knob::Args;
-use quorumscope_core::engine::model::protocol::Label;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::action_from_value;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::fault::{FaultInjection, Sending, sentence};
+use quorumscope_engine::model::parameter::Args;
+use quorumscope_engine::model::protocol::Label;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::action_from_value;
 use serde_json::{Value as Json, json};
 
 fn read(action: &Json) -> FaultInjection {
@@ -292,7 +292,7 @@ fn changes_to_one_message() -> Changes {
 
 /// The sentence for an action in the first system that accepts it.
 fn describe_in_any_system(action: &Json) -> String {
-    let mut systems = quorumscope_core::systems::known()
+    let mut systems = quorumscope_systems::known()
         .into_iter()
         .map(Scenario::of);
     let found = systems.find_map(|scenario| {
@@ -304,7 +304,7 @@ fn describe_in_any_system(action: &Json) -> String {
         let name = action["do"].as_str().unwrap();
         let fault = actions::find(name).unwrap();
         assert!(
-            !quorumscope_core::systems::known()
+            !quorumscope_systems::known()
                 .iter()
                 .any(|spec| (fault.applies_to)(spec)),
             "{action}"

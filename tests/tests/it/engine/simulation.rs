@@ -1,9 +1,9 @@
 //! Tests of the event queue and of snapshots, under the multicasts of pBFT.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::simulation::peak_queue_size;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::simulation::peak_queue_size;
+use quorumscope_engine::world::open;
 
 /// Simultaneous deliveries of a multicast share one queue entry. Pausing between any two of them
 /// must not change the run.

@@ -1,8 +1,8 @@
 //! A load spike changes the arrival rate from its start to its end, in every system with requests.
 
-use quorumscope_core::analysis::outcome::{self, OutcomeKind};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::{self, OutcomeKind};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! What diagrams show of particular systems: cuts, deliveries, bars and the labels of messages.
 
-use quorumscope_core::analysis::cuts::{Crossing, Cuts};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_tests::channels::{preset, recorded};
 
 fn svg(scenario: &Scenario) -> String {

@@ -1,10 +1,10 @@
 //! Exam sheets: a scripted space-time diagram and its table of timestamps, blank and solved.
 
 use super::{part, whole};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{self, Stretch};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_export::{self as export, Stretch};
 use quorumscope_tests::channels::recorded;
 use quorumscope_tests::read;
 use quorumscope_tests::scripted_events::{document, events};

@@ -1,12 +1,12 @@
 //! Every export of logical time has the events of the nodes, with their names and timestamps.
 
 use super::{part, whole};
-use quorumscope_core::analysis::logical_time::{LogicalTime, name_of};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::{self, Piece, Stretch, Writing};
-use quorumscope_core::systems::presets::find;
+use quorumscope_engine::analysis::logical_time::{LogicalTime, name_of};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::World;
+use quorumscope_export::{self as export, Piece, Stretch, Writing};
+use quorumscope_systems::presets::find;
 use quorumscope_tests::channels::recorded;
 use quorumscope_tests::read;
 use quorumscope_tests::scripted_events::{eleven_events, events, scripted};

@@ -2,12 +2,12 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::trace::{EventKind, MessageId};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::report::without_outcome;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::trace::{EventKind, MessageId};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::report::without_outcome;
 use quorumscope_tests::arbitrary::scenarios_of;
 use quorumscope_tests::channels::{ANY, LOSSES, SimpleRng, recorded, with};
 use quorumscope_tests::{finish, read, systems};

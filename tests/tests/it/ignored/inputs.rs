@@ -1,11 +1,11 @@
 //! Everything that a scenario can state, from the registry, with values to try.
 
-use quorumscope_core::analysis::demo;
-use quorumscope_core::engine::fault::{Behaviour, Family, Fault, actions};
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::fault::{Behaviour, Family, Fault, actions};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_testkit::expected::expected;
 use serde_json::{Value, json};
 

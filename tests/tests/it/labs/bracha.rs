@@ -1,13 +1,13 @@
 //! The search that follows the fixed tests of Byzantine reliable broadcast, and the lab's formats.
 
 use super::{attempt, failure, lab};
-use quorumscope_core::course::code::{Finding, Marker};
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Step};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{self, LinkExtras};
-use quorumscope_core::export::recorded::{self, Recorded};
+use quorumscope_course::code::{Finding, Marker};
+use quorumscope_course::lesson::{Evaluation, Lesson, Step};
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{self, LinkExtras};
+use quorumscope_export::recorded::{self, Recorded};
 use quorumscope_testkit::report_on;
 use serde_json::json;
 use std::rc::Rc;

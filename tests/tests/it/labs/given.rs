@@ -1,12 +1,12 @@
 //! Labs with given files, and labs whose goal is a violation.
 
 use super::{attempt, errors, failure, lab, mark};
-use quorumscope_core::course::code::Finding;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::labs;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Verdict, check};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_course::code::Finding;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::labs;
+use quorumscope_course::lesson::{Evaluation, Lesson, Verdict, check};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
 use quorumscope_testkit::{broken, run};
 
 const LESSON: &str = include_str!("../../../../course/lab-traitor.md");

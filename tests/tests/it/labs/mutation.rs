@@ -8,8 +8,8 @@
 //! `ALL_TIMEOUTS=1`, which `cargo xtask weekly labs` sets.
 
 use super::{attempt, lab};
-use quorumscope_core::course::labs;
-use quorumscope_core::course::lesson::{Evaluation, Verdict};
+use quorumscope_course::labs;
+use quorumscope_course::lesson::{Evaluation, Verdict};
 use quorumscope_tests::sample;
 use rayon::prelude::*;
 use serde::Deserialize;

@@ -1,9 +1,9 @@
 //! A lab cannot be passed by calling a service, unless its author allows that.
 
 use super::{attempt, failure, lab};
-use quorumscope_core::course::labs;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Verdict};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_course::labs;
+use quorumscope_course::lesson::{Evaluation, Lesson, Verdict};
+use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
 
 const PROXY: &str = "const node = require('quorumscope');

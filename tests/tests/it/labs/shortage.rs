@@ -1,10 +1,10 @@
 //! A machine without memory gives no verdict on a lab, and takes no point.
 
 use super::{ECHO, attempt, lab};
-use quorumscope_core::course::code::{self, Finding};
-use quorumscope_core::course::lesson::Evaluation;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link::{self, ENGINE, LinkExtras};
+use quorumscope_course::code::{self, Finding};
+use quorumscope_course::lesson::Evaluation;
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link::{self, ENGINE, LinkExtras};
 use quorumscope_sandbox::{Host, Instance, install};
 use std::rc::Rc;
 

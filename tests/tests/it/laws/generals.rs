@@ -3,7 +3,7 @@
 use super::protocols::table;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 use std::collections::BTreeSet;
 
 pub(super) const LAWS: &[Law] = &[

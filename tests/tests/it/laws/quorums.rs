@@ -2,10 +2,10 @@
 
 use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::no_effect;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::trace::{Event, EventKind};
 
 pub(super) const LAWS: &[Law] = &[
     law(

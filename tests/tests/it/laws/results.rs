@@ -3,13 +3,13 @@
 use super::run::Run;
 use super::statement::{Law, Statement, law};
 use crate::outcomes::replays::without;
-use quorumscope_core::analysis::outcome::{self, Cause, timeouts};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::knob::Value;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{DropReason, EventKind};
-use quorumscope_core::systems::declared;
+use quorumscope_explain::outcome::{self, Cause, timeouts};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{DropReason, EventKind};
+use quorumscope_systems::declared;
 use quorumscope_testkit::read;
 
 pub(super) const LAWS: &[Law] = &[

@@ -1,11 +1,11 @@
 //! A recorded run, read with none of the code that explains it.
 
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::RequestRecord;
-use quorumscope_core::engine::trace::{Event, EventKind, Transit};
-use quorumscope_core::engine::world::{NodeStatus, World, issued_requests, open};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::trace::{Event, EventKind, Transit};
+use quorumscope_engine::world::{NodeStatus, World, issued_requests, open};
 use std::cell::OnceCell;
 use std::ops::RangeBounds;
 

@@ -1,12 +1,12 @@
 //! The runs in which the laws are tried: random ones, and some for premises that chance seldom meets.
 
-use quorumscope_core::engine::base::rng::{Rng, Stream};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
-use quorumscope_core::systems::{self, attack, declared};
+use quorumscope_engine::base::rng::{Rng, Stream};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use quorumscope_systems::{self as systems, attack, declared};
 use quorumscope_model::edit::setup::opening_run;
 use serde_json::{Value, json};
 

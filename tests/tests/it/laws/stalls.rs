@@ -3,9 +3,9 @@
 use super::quorums::quorum;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::trace::EventKind;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::trace::EventKind;
 use std::collections::BTreeSet;
 
 /// The bytes of a Paxos digest that name the proposer, and not the value.

@@ -6,12 +6,12 @@
 use super::quorums::steps_down;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
-use quorumscope_core::analysis::cue::Sign;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::outcome::story;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_engine::declarations::cue::Sign;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::story;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::trace::{Event, EventKind};
 use std::collections::BTreeSet;
 use std::ops::Range;
 

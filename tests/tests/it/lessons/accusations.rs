@@ -1,13 +1,13 @@
 //! Accusations: their answers, cases, diagnostics and marking.
 
 use super::{assert_only, checked, step, task, text};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Accusation, Evaluation, Lesson, Ruling, Step};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{code, xapi};
-use quorumscope_core::engine::audit;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Accusation, Evaluation, Lesson, Ruling, Step};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{code, xapi};
+use quorumscope_engine::audit;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems as systems;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -1,10 +1,10 @@
 //! Course files, links that contain lessons, and result codes for them.
 
-use quorumscope_core::course::code::{self, Finding, Marker};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::TEMPLATE;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link::{self, LinkExtras};
+use quorumscope_course::code::{self, Finding, Marker};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::TEMPLATE;
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link::{self, LinkExtras};
 
 const COURSE: &str = "---\ncourse: 1\ntitle: Mine\n---\nWelcome.\n\n## Week 1\n\n1. [Theirs](chapter:one-service)\n2. [Own](<./week 1/a.md>)\n";
 

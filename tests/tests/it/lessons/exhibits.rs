@@ -1,8 +1,8 @@
 //! The evidence that a step shows, and the terms that it defines.
 
 use super::{assert_only, checked, step, task, text};
-use quorumscope_core::course::lesson::{Evaluation, Exhibit, Figures, Lesson, Step};
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_course::lesson::{Evaluation, Exhibit, Figures, Lesson, Step};
+use quorumscope_engine::base::time::Time;
 use std::rc::Rc;
 
 /// One request to four pBFT replicas.

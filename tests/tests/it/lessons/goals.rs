@@ -1,8 +1,8 @@
 //! Goals are judged on whole runs, within what the lesson allows.
 
 use super::{assert_only, checked, task};
-use quorumscope_core::course::lesson::{Evaluation, Step, Verdict};
-use quorumscope_core::export::source;
+use quorumscope_course::lesson::{Evaluation, Step, Verdict};
+use quorumscope_export::source;
 use std::rc::Rc;
 
 fn verdict(step: &Rc<Step>, attempt: &str) -> Verdict {

@@ -2,8 +2,8 @@
 
 use super::parsing::{plain, tags};
 use super::{assert_only, checked, step, text};
-use quorumscope_core::course::lesson::formula::{Element, typeset};
-use quorumscope_core::course::lesson::{Lesson, Tag, check};
+use quorumscope_course::lesson::formula::{Element, typeset};
+use quorumscope_course::lesson::{Lesson, Tag, check};
 
 fn parsed(file: &str) -> Lesson {
     Lesson::parse(file).unwrap_or_else(|error| panic!("{file}: {error}"))

@@ -1,11 +1,9 @@
 //! Lesson files: their structure, their text, and the errors for bad ones.
 
 use super::{step, task, text};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{
-    Figures, Lesson, MAX_BYTES, Node, Prose, TEMPLATE, Tag, Task, translated,
-};
-use quorumscope_core::engine::text::language::{Translator, catalogue, load_catalogue};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Figures, Lesson, MAX_BYTES, Node, Prose, TEMPLATE, Tag, Task, translated};
+use quorumscope_engine::text::language::{Translator, catalogue, load_catalogue};
 
 pub(super) fn plain(text: &Prose) -> String {
     text.plain(&Figures::default())
@@ -278,7 +276,7 @@ fn a_translation_replaces_the_texts_and_nothing_else() {
 
 #[test]
 fn no_translation_turns_key_points_or_notes_for_instructors_into_steps() {
-    use quorumscope_core::course::library;
+    use quorumscope_course::library;
     let pairs = [
         ("Key points", "Das Wichtigste"),
         ("For instructors", "Für Lehrende"),

@@ -1,7 +1,7 @@
 //! A step's `plot`.
 
 use super::{assert_only, checked, task, text};
-use quorumscope_core::course::lesson::Lesson;
+use quorumscope_course::lesson::Lesson;
 
 #[test]
 fn a_plot_varies_the_first_run_with_its_own_changes() {

@@ -1,7 +1,7 @@
 //! Lesson queries evaluate to the values of their runs.
 
 use super::step;
-use quorumscope_core::course::lesson::{Evaluation, Figures};
+use quorumscope_course::lesson::{Evaluation, Figures};
 
 /// Asserts the values of queries on `run`. Queries may also refer to a second run, `seven`, which
 /// has seven replicas and one request.

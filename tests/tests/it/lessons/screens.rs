@@ -1,9 +1,9 @@
 //! Steps in the plain layout, and the tour.
 
 use super::{assert_only, checked, step, text};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Figures, Lesson, check};
-use quorumscope_core::course::library;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Figures, Lesson, check};
+use quorumscope_course::library;
 
 const LIAR: &str = "clients: 2\nuntil_ms: 3000\nworkload: { requests: 1 }\n\
     script: [{ do: corrupt, node: 0, behaviour: two-faced }]";
@@ -101,7 +101,7 @@ fn only_votes_for_requests_with_crashes_and_lasting_traitors_have_cards() {
         lesson.steps[0].scenarios_of_choice(1).unwrap();
         lesson.steps[0].has_cards()
     };
-    let systems = quorumscope_core::systems::LISTED.iter();
+    let systems = quorumscope_systems::LISTED.iter();
     let fitting = systems.filter(|it| has_cards(&format!("protocol: {}", it.name), "seed: 2"));
     assert_eq!(fitting.count(), 3, "those that the guide names");
     for (change, fits) in [

@@ -1,9 +1,9 @@
 //! The students' copy of a lesson has all its questions and nothing of its answer key.
 
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{Figures, Lesson, Step, Task, fingerprint};
-use quorumscope_core::course::library;
-use quorumscope_core::course::progress::Progress;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{Figures, Lesson, Step, Task, fingerprint};
+use quorumscope_course::library;
+use quorumscope_course::progress::Progress;
 
 const LESSON: &str = "# Quiz\n<!-- secret -->\n## A\nWhich?[^a] <!-- secret --> ![](q.png) [See][1]\n\n* a list\n\n\
     1. [x] *one*\n   > secret\n2. [ ] two\n   lines\n\n   secret\n\n### Secret\nsecret[^b] ![](secret.png) [x][2]\n\n\

@@ -1,7 +1,7 @@
 //! The causes of outcomes, in runs whose obvious explanation is wrong.
 
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::systems::presets;
+use quorumscope_explain::outcome;
+use quorumscope_systems::presets;
 use quorumscope_testkit::{read, report_on, run};
 use serde_json::{Value, json};
 

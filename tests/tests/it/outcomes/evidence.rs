@@ -1,9 +1,9 @@
 //! A reason claims only what the run and comparable replays show.
 
-use quorumscope_core::analysis::outcome::{self, OutcomeKind};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::{self, OutcomeKind};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 

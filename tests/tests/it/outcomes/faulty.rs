@@ -1,9 +1,9 @@
 //! Who is faulty: a node that crashes, is silent or lies, and nobody for a fault of the network.
 
 use super::evidence::{at, check};
-use quorumscope_core::course::code::{Finding, Marker};
-use quorumscope_core::course::progress::{Progress, Record};
-use quorumscope_core::export::link::{self, ENGINE, LinkExtras};
+use quorumscope_course::code::{Finding, Marker};
+use quorumscope_course::progress::{Progress, Record};
+use quorumscope_export::link::{self, ENGINE, LinkExtras};
 use quorumscope_testkit::read;
 use serde_json::json;
 

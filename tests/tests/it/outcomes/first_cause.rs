@@ -1,9 +1,9 @@
 //! A reason names the first cause, and a title what was violated.
 
 use super::evidence::{at, check};
-use quorumscope_core::analysis::outcome::{self, Cause, Grade, Outcome, Progress, Standing};
-use quorumscope_core::export::link;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::{self, Cause, Grade, Outcome, Progress, Standing};
+use quorumscope_export::link;
+use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 

@@ -5,14 +5,14 @@
 
 use super::with_latency;
 use crate::goldens::file::difference;
-use quorumscope_core::analysis::outcome::{self, Cause, Outcome, OutcomeKind};
-use quorumscope_core::engine::base::rng::{Rng, Stream};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::systems::{self, attack, declared};
+use quorumscope_explain::outcome::{self, Cause, Outcome, OutcomeKind};
+use quorumscope_engine::base::rng::{Rng, Stream};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_systems::{self as systems, attack, declared};
 use quorumscope_testkit::{read, run};
 use serde_json::json;
 

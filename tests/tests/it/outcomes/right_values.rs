@@ -1,12 +1,12 @@
 //! Verdicts, causes and metrics of runs whose right values are known.
 
 use super::evidence::at;
-use quorumscope_core::analysis::outcome::{self, Cause, OutcomeKind};
-use quorumscope_core::engine::check::no_effect;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::link;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::{self, Cause, OutcomeKind};
+use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::world::World;
+use quorumscope_export::link;
+use quorumscope_export::report::report;
+use quorumscope_systems as systems;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! An outcome is about the subject of its run, and its sentences read the run's own settings.
 
 use super::evidence::{at, check};
-use quorumscope_core::analysis::outcome;
-use quorumscope_core::export::link;
+use quorumscope_explain::outcome;
+use quorumscope_export::link;
 use quorumscope_testkit::run;
 use serde_json::json;
 
@@ -149,8 +149,8 @@ fn a_fault_that_heals_after_the_violation_is_named_with_its_end() {
 #[test]
 fn the_crash_of_any_client_during_its_last_request_is_not_tolerated() {
     let mut tried = 0;
-    for spec in quorumscope_core::systems::known() {
-        let default = quorumscope_core::engine::scenario::Scenario::of(spec);
+    for spec in quorumscope_systems::known() {
+        let default = quorumscope_engine::scenario::Scenario::of(spec);
         if default.clients() > 0
             && default.workload.number("requests") > Some(0)
             && !spec.is_programmable()

@@ -1,7 +1,7 @@
 //! Two scenarios with the same run have the same reason.
 
 use crate::attacks::opening;
-use quorumscope_core::systems;
+use quorumscope_systems as systems;
 use quorumscope_testkit::{report_on, run};
 use serde_json::{Value, json};
 

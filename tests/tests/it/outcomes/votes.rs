@@ -1,8 +1,8 @@
 //! An outage and a needless change of leader count the votes that were available, a traitor's too.
 
 use super::evidence::{at, check};
-use quorumscope_core::analysis::comparable::family;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::comparable::family;
+use quorumscope_systems as systems;
 use serde_json::json;
 
 /// Replica 3 lies to clients, and votes as a correct one does.

@@ -4,9 +4,9 @@ use super::markdown::{code, codes, plain, table};
 use super::parameters::{self, default_and_meaning, type_of};
 use super::{specs, systems_where};
 use quorumscope::reference::actions::{example, note};
-use quorumscope_core::engine::fault::{Behaviour, Fault, actions};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::systems;
+use quorumscope_engine::fault::{Behaviour, Fault, actions};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
 
 /// One row for each action, with a link to its section.
 pub(super) fn overview() -> String {

@@ -5,9 +5,9 @@ use super::{assert_current, specs};
 use clap::builder::PossibleValue;
 use clap::{Arg, Command};
 use quorumscope::commands::definition;
-use quorumscope_core::course::code::Finding;
-use quorumscope_core::export::{self, Format};
-use quorumscope_core::systems;
+use quorumscope_course::code::Finding;
+use quorumscope_export::{self as export, Format};
+use quorumscope_systems as systems;
 
 const TEMPLATE: &str = include_str!("cli.md.in");
 

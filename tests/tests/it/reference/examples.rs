@@ -2,9 +2,9 @@
 
 use super::markdown::{blocks, spans};
 use super::{cli, reports, scenario, specs, system_pages};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
-use quorumscope_core::systems;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use quorumscope_systems as systems;
 use quorumscope_tests::files::read;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,10 +1,10 @@
 //! Tables of parameters (settings, and the fields of actions): their types, defaults and meanings.
 
 use super::markdown::{code, codes, plain, table};
-use quorumscope::reference::knobs;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::template::capital;
+use quorumscope::reference::parameters;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::template::capital;
 
 /// The values that a parameter accepts, on a page that may be about all systems.
 pub(super) fn type_of(spec: &Spec, parameter: &Parameter) -> String {
@@ -15,13 +15,13 @@ pub(super) fn type_of(spec: &Spec, parameter: &Parameter) -> String {
             let shared = shared.filter(|name| spec.disks.iter().all(|own| own.name != *name));
             format!("{}, or a disk state on the system's page", codes(shared))
         }
-        _ => plain(&knobs::type_of(spec, parameter)),
+        _ => plain(&parameters::type_of(spec, parameter)),
     }
 }
 
 /// The cells for the default and the meaning of a parameter among `siblings`.
 pub(super) fn default_and_meaning(parameter: &Parameter, siblings: &[Parameter]) -> [String; 2] {
-    let (default, meaning) = knobs::default_and_meaning(parameter, siblings);
+    let (default, meaning) = parameters::default_and_meaning(parameter, siblings);
     let default = default.map_or("**required**".into(), |default| plain(&default));
     [default, plain(&meaning)]
 }

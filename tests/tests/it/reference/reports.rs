@@ -3,13 +3,13 @@
 
 use super::markdown::{from_template, names_under};
 use super::{assert_current, differences, sections_of_systems, states};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::source;
-use quorumscope_core::systems::{self, System};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::world::open;
+use quorumscope_export::report::report;
+use quorumscope_export::source;
+use quorumscope_systems::{self as systems, System};
 use quorumscope_tests::expected::expected;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,8 +3,8 @@
 use super::markdown::{code, plain, section, table};
 use super::specs;
 use quorumscope::reference::rules::{SYMBOLS, legend, sentence};
-use quorumscope_core::engine::model::protocol::Rule;
-use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_engine::model::protocol::Rule;
+use quorumscope_engine::model::spec::Spec;
 use quorumscope_tests::files::{root, sources};
 
 /// The section of a system's page that lists its named rules.

@@ -3,14 +3,14 @@
 use super::markdown::{banner, code, codes, commas, fill, plain, rows_under, spans, table};
 use super::parameters::{default_and_meaning, type_of};
 use super::{actions, assert_current, specs, systems_where};
-use quorumscope_core::engine::base::time::MAX_MS;
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::workload::WORKING;
-use quorumscope_core::engine::network::latency::KNOWN_REGIONS;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{general_parameters, is_parameter};
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::MAX_MS;
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::workload::WORKING;
+use quorumscope_engine::network::latency::KNOWN_REGIONS;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{general_parameters, is_parameter};
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

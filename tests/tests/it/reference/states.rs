@@ -1,8 +1,8 @@
 //! What each system's `tests/report.json` says about its reports, and the section made from it.
 
 use super::markdown::{codes, section, table};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::template::capital;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::template::capital;
 use quorumscope_tests::files::read;
 use serde::Deserialize;
 use serde_json::Value;

@@ -3,12 +3,12 @@
 use super::markdown::{banner, code, codes, commas, plain, section, table};
 use super::{actions, assert_current, parameters, rules, specs, states};
 use quorumscope::reference::removable;
-use quorumscope_core::engine::fault::Behaviour;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::removable::RemovableRule;
-use quorumscope_core::engine::model::spec::{Choice, Spec};
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::systems::{self, System};
+use quorumscope_engine::fault::Behaviour;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::model::spec::{Choice, Spec};
+use quorumscope_engine::text::template::capital;
+use quorumscope_systems::{self as systems, System};
 
 pub(super) fn index() -> String {
     let row = |spec: &Spec| {

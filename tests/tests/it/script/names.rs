@@ -1,9 +1,9 @@
 //! The names of nodes that the parser resolves, and its errors.
 
 use super::parse_error;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use quorumscope_tests::channels::{rejected_field, with};
 use quorumscope_tests::{read, systems};
 use serde_json::{Value, json};

@@ -1,17 +1,17 @@
 //! References such as "leader" resolve when their action runs, and stay symbolic in the document.
 
 use super::{document, played};
-use quorumscope_core::analysis::space_time::{Kind, Marker};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::assumptions::FaultAssumptions;
-use quorumscope_core::engine::fault::sentence;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::export::link::{LinkExtras, decode, encode};
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::{Stretch, export, find};
-use quorumscope_core::systems::comparison::{Carried, carry_over};
+use quorumscope_engine::analysis::space_time::{Kind, Marker};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::fault::sentence;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::world::{World, open};
+use quorumscope_export::link::{LinkExtras, decode, encode};
+use quorumscope_export::report::report;
+use quorumscope_export::{Stretch, export, find};
+use quorumscope_systems::comparison::{Carried, carry_over};
 use quorumscope_tests::{finish, read, replicas, run, systems};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

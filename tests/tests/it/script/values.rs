@@ -1,10 +1,10 @@
 //! Scripted reads and writes: their keys, and the values that reads return.
 
 use super::parse_error;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::fault::sentence;
-use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::export::report::report;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::fault::sentence;
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_export::report::report;
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! Actions that turn out to do nothing are reported, and no others.
 
 use super::{document, played};
-use quorumscope_core::engine::check::no_effect::warnings;
-use quorumscope_core::engine::scenario::action_from_value;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::analysis::no_effect::warnings;
+use quorumscope_engine::scenario::action_from_value;
+use quorumscope_engine::world::open;
+use quorumscope_export::report::report;
+use quorumscope_systems::presets;
 use quorumscope_tests::{finish, read, run};
 use serde_json::json;
 
@@ -58,7 +58,7 @@ fn each_kind_of_idle_action_has_its_reason() {
 #[test]
 fn a_slow_cpu_is_reported_exactly_if_it_delays_nothing() {
     let mut counts = [0, 0];
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         let slowed = |node: u16, until_ms: u32, per_mille: u32| {
             let action = json!({ "do": "weaken", "node": node, "per_mille": per_mille, "until_ms": until_ms });
             run(&read(&json!({

@@ -1,10 +1,10 @@
 //! A group of nodes stands wherever an action takes one node.
 
 use super::{assert_rejected, read};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::source;
-use quorumscope_core::systems;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::source;
+use quorumscope_systems as systems;
 use quorumscope_tests::run;
 
 #[test]

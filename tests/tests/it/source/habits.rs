@@ -2,8 +2,8 @@
 //! links.
 
 use super::{assert_rejected, read};
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::export::{link, source};
+use quorumscope_course::lesson::Lesson;
+use quorumscope_export::{link, source};
 
 #[test]
 fn a_list_of_nodes_repeats_its_action() {

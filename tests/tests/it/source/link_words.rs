@@ -1,11 +1,11 @@
 //! A file takes the words of a link, and reports all its mistakes at once.
 
 use super::{assert_rejected, read};
-use quorumscope_core::analysis::sweep::written;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{query_of, read_query};
-use quorumscope_core::export::source;
-use quorumscope_core::systems;
+use quorumscope_exploration::sweep::written;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{query_of, read_query};
+use quorumscope_export::source;
+use quorumscope_systems as systems;
 
 #[test]
 fn a_file_and_a_link_agree_on_every_word_in_every_system() {

@@ -1,8 +1,8 @@
 //! One exercise for each system, written from a textbook's vocabulary and not from the reference.
 
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::source;
-use quorumscope_core::systems;
+use quorumscope_engine::world::open;
+use quorumscope_export::source;
+use quorumscope_systems as systems;
 
 /// Each exercise follows a line `=== SYSTEM`.
 const EXERCISES: &str = include_str!("textbook.txt");

@@ -1,12 +1,12 @@
 //! `f` gives that many traitors, and the generals are configured for them.
 
 use super::read;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::report::report;
-use quorumscope_core::export::{link, source};
-use quorumscope_core::systems::attack::{with_servers, with_traitors};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::report::report;
+use quorumscope_export::{link, source};
+use quorumscope_systems::attack::{with_servers, with_traitors};
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_tests::run;
 
 fn file_of(query: &str) -> String {

@@ -1,9 +1,9 @@
 //! Links and values as people paste and type them.
 
 use super::{assert_rejected, read};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::{link, source};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::{link, source};
 
 #[test]
 fn a_readable_link_is_found_inside_a_redirect() {

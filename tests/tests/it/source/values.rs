@@ -1,11 +1,11 @@
 //! Files and readable links take the same forms of each type of value.
 
 use super::{assert_rejected, read, strict};
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::scenario::{Scenario, write_value};
-use quorumscope_core::export::{link, source, yaml};
-use quorumscope_core::systems::declared::Meaning;
-use quorumscope_core::systems::{self, declared, presets};
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::scenario::{Scenario, write_value};
+use quorumscope_export::{link, source, yaml};
+use quorumscope_systems::declared::Meaning;
+use quorumscope_systems::{self as systems, declared, presets};
 use serde_json::{Value, json};
 
 fn linked(query: &str) -> Scenario {

@@ -9,11 +9,11 @@ use crate::ui::{
 };
 use crate::view::View;
 use crate::visibility::Fact;
-use quorumscope_core::course::library;
-use quorumscope_core::engine::audit::is_offered;
-use quorumscope_core::systems::bound_map::traitor_bound;
-use quorumscope_core::systems::declared::has_cases;
-use quorumscope_core::text;
+use quorumscope_course::library;
+use quorumscope_engine::audit::is_offered;
+use quorumscope_systems::bound_map::traitor_bound;
+use quorumscope_systems::declared::has_cases;
+use quorumscope_engine::text;
 use serde_json::json;
 use std::rc::Rc;
 

@@ -2,9 +2,9 @@
 
 use super::{read, share};
 use crate::ui::BottomPanel;
-use quorumscope_core::course::glossary::Term;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::query_of;
+use quorumscope_course::glossary::Term;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::query_of;
 use std::rc::Rc;
 
 /// The link of a figure, as the full page opens it.

@@ -1,12 +1,12 @@
 //! The parameter `figure`: a run as one picture, one sentence and at most three controls.
 
 use crate::edit::setup::{Field, ScriptField, limits};
-use quorumscope_core::analysis::experiment::{Experiment, Plan};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::Presentation;
+use quorumscope_engine::t;
 
 /// The most settings and buttons of a figure.
 pub const MAX_SETTINGS: usize = 3;

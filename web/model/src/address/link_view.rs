@@ -15,10 +15,10 @@ use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::{Clock, ReasonMode, Ui};
 use crate::visibility::Fact;
 pub(crate) use packed::{BOTTOM_PANELS, SIDE_PANELS};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::query_of;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::query_of;
 use serde_json::Value;
 
 /// What a link restores besides the run. `None` leaves a part at its default.

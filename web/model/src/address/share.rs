@@ -6,14 +6,14 @@ use super::with_query;
 use crate::edit::variation::Variation;
 use crate::scene::svg::themed::inert;
 use crate::ui::BottomPanel;
-use quorumscope_core::analysis::point::{Picture, PresetPoint};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::escape;
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::systems::{charts_of, point_of};
-use quorumscope_core::{t, text};
+use quorumscope_engine::declarations::point::{Picture, PresetPoint};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::escape;
+use quorumscope_export::link::query_of;
+use quorumscope_systems::{charts_of, point_of};
+use quorumscope_engine::{t, text};
 use serde_json::Value;
 
 /// The options of an embedded frame.

@@ -1,8 +1,8 @@
 //! The form for a scenario's title, description, notes and node names, checked by the scenario parser.
 
 use crate::edit::number::parse_lenient;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// A text field of the form, ordered as its sections are.

@@ -7,18 +7,18 @@ mod common;
 
 use crate::edit::faults::is_offered;
 pub use common::{CommonFault, common};
-use quorumscope_core::systems::declared::{self, Meaning};
+use quorumscope_systems::declared::{self, Meaning};
 
 use crate::edit::forms::{Draft, entry, initial_draft, parameters};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::fault::{Family, Fault};
-use quorumscope_core::engine::model::knob::{NodeFilter, Parameter, ParameterType};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::fault::{Family, Fault};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::t;
 
 /// An applicable fault and its variants.
 #[derive(Clone, Debug)]
@@ -187,7 +187,7 @@ fn choices(fault: &'static Fault, draft: &Draft, spec: &Spec) -> Vec<(String, Dr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::trace::MessageId;
+    use quorumscope_engine::trace::MessageId;
 
     /// Faults and their variants for a target in the default run.
     fn offered(target: Option<Target>) -> Vec<(&'static str, Vec<String>)> {

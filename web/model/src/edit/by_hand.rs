@@ -6,21 +6,20 @@
 use super::faults::{NodeFault, slowdown};
 use super::setup::traitors::behaviour_for;
 use super::setup::{Field, byzantine_nodes};
-use quorumscope_core::analysis::outcome::{self, slices::finish};
-use quorumscope_core::analysis::requests::{is_steady, unissued};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::{Family, FaultInjection, actions, names};
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::workload::{
-    ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE,
-};
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::systems::comparison::leading;
-use quorumscope_core::t;
+use quorumscope_explain::outcome;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::analysis::requests::{is_steady, unissued};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{Family, FaultInjection, actions, names};
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::{ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE};
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_systems::Presentation;
+use quorumscope_systems::comparison::leading;
+use quorumscope_engine::t;
 use serde_json::{Value, json};
 
 /// How many requests follow a fault: one that suffers, and two that show the cluster afterwards.

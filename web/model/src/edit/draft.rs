@@ -4,7 +4,7 @@
 //! neither ever overwrites what was typed into the other.
 
 use crate::edit::annotations::{FieldError, Form};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 
 /// An error in the source text.
 #[derive(Clone, Debug, PartialEq, Eq)]

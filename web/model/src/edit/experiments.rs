@@ -3,9 +3,9 @@
 pub(crate) mod changes;
 pub(crate) mod moment;
 
-use quorumscope_core::analysis::experiment::Experiment;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::Presentation;
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::Presentation;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
 pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
@@ -22,7 +22,7 @@ pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
 mod tests {
     use super::*;
     use crate::edit::setup::{Field, with_nodes, with_traitors};
-    use quorumscope_core::systems;
+    use quorumscope_systems as systems;
 
     #[test]
     fn overviews_name_only_what_their_systems_have() {

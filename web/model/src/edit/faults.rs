@@ -3,12 +3,12 @@
 //! A node's buttons, the context menu, the *Faults* panel and the table of failure models read it.
 //! A fault's name is its `Fault::title`.
 
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::{Family, Fault, names};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::duration;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::{Family, Fault, names};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
 /// Slow messages take this many message delays longer, which is more than a timeout.

@@ -8,14 +8,14 @@ pub mod labels;
 use crate::edit::faults;
 use crate::edit::number::parse_lenient;
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::{MAX_MS, Time, max_ms_of};
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::{MAX_MS, Time, max_ms_of};
+use quorumscope_engine::fault::Fault;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
 /// The name of a fault's duration field.
@@ -345,10 +345,10 @@ fn parse_ms(text: &str, most: f64) -> Result<f64, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::fault::actions;
-    use quorumscope_core::engine::model::protocol::NodeId;
-    use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-    use quorumscope_core::engine::trace::MessageId;
+    use quorumscope_engine::fault::actions;
+    use quorumscope_engine::model::protocol::NodeId;
+    use quorumscope_engine::scenario::{Scenario, action_from_value};
+    use quorumscope_engine::trace::MessageId;
 
     /// Fills in a fault's form and converts it into a script entry.
     fn submit(
@@ -360,7 +360,7 @@ mod tests {
         for (parameter, text) in typed {
             draft.set(parameter, (*text).into());
         }
-        entry(fault, &draft, quorumscope_core::systems::first(), Time(5))
+        entry(fault, &draft, quorumscope_systems::first(), Time(5))
     }
 
     fn rejection(fault: &str, typed: &[(&'static str, &str)]) -> (&'static str, String) {
@@ -372,7 +372,7 @@ mod tests {
         let scenario = Scenario::default();
         for fault in actions::ALL {
             let draft = initial_draft(fault, Some(Target::Node(NodeId(2))), &scenario);
-            match entry(fault, &draft, quorumscope_core::systems::first(), Time(5)) {
+            match entry(fault, &draft, quorumscope_systems::first(), Time(5)) {
                 Ok(entry) => {
                     if let Err(problem) = action_from_value(&entry, &scenario, "") {
                         assert!(!problem.path.is_empty(), "{}: {problem}", fault.name);
@@ -400,7 +400,7 @@ mod tests {
         let entry = entry(
             fault,
             &draft,
-            quorumscope_core::systems::first(),
+            quorumscope_systems::first(),
             Time::ZERO,
         )
         .unwrap();

@@ -1,8 +1,8 @@
 //! The settings that a goal offers as controls in the lesson itself.
 
 use super::setup::Field;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::engine::scenario::{Scenario, top_level};
+use quorumscope_course::lesson::Step;
+use quorumscope_engine::scenario::{Scenario, top_level};
 
 /// The most controls under a goal; the rest stay in the Settings panel.
 const MAX_FIELDS: usize = 6;
@@ -81,8 +81,8 @@ pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::course::lesson::{Goal, Lesson};
-    use quorumscope_core::course::library;
+    use quorumscope_course::lesson::{Goal, Lesson};
+    use quorumscope_course::library;
 
     fn names(step: &Step) -> Vec<&'static str> {
         let given = &step.scenarios().expect("valid runs")[0];
@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn every_top_level_field_that_a_goal_allows_has_its_control() {
-        use quorumscope_core::engine::scenario::top_level::{ALL, Purpose};
+        use quorumscope_engine::scenario::top_level::{ALL, Purpose};
         // The time limit's control is only in the Settings panel.
         for field in ALL
             .iter()

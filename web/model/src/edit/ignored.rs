@@ -1,8 +1,8 @@
 //! Which of a scenario's ignored inputs the page warns of.
 
 use super::setup::opening_run;
-use quorumscope_core::engine::check::ignored::{Ignored, inputs};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::declarations::ignored::{Ignored, inputs};
+use quorumscope_engine::scenario::Scenario;
 
 /// The ignored inputs, except the settings of the system's opening run, which the user never chose.
 #[must_use]

@@ -4,13 +4,13 @@
 
 use super::by_hand::{further_requests, has_story};
 use crate::run::session::point::replayed_to;
-use quorumscope_core::analysis::requests::is_steady;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::{Family, FaultInjection, NodeReference};
-use quorumscope_core::engine::model::knob::Value;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::comparison::leading;
+use quorumscope_engine::analysis::requests::is_steady;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::{Family, FaultInjection, NodeReference};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_systems::comparison::leading;
 
 /// A move of a slider pays for the replay up to each fault.
 const MAX_STEPS: u64 = 200_000;

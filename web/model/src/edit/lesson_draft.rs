@@ -1,9 +1,9 @@
 //! The files that the lesson editor works on, and their form in the browser's storage.
 
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::{TEMPLATE, with_own_id};
-use quorumscope_core::course::library;
-use quorumscope_core::t;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::{TEMPLATE, with_own_id};
+use quorumscope_course::library;
+use quorumscope_engine::t;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -5,16 +5,14 @@ use super::experiments::fitting;
 use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
 use super::sliders::with_limit;
-use quorumscope_core::analysis::experiment::{Experiment, Plan, RECOVERIES};
-use quorumscope_core::analysis::outcome::timeouts::{fitting_factor, scaled};
-use quorumscope_core::analysis::outcome::trials::{Trials, longer};
-use quorumscope_core::analysis::outcome::{
-    Outcome, OutcomeKind, is_unfinished, kind_within, time_limit,
-};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::{self, attack, declared};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
+use quorumscope_explain::outcome::timeouts::{fitting_factor, scaled};
+use quorumscope_explain::outcome::trials::{Trials, longer};
+use quorumscope_explain::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within, time_limit};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems::{self as systems, attack, declared};
+use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 

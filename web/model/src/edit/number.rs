@@ -1,7 +1,7 @@
 //! A small parser for numeric input, which avoids the code size of general float parsing.
 
-use quorumscope_core::engine::base::json::clipped;
-use quorumscope_core::t;
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::t;
 
 /// The most decimal digits that a float keeps exactly.
 const MAX_EXACT_DIGITS: usize = 15;

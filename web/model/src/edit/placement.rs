@@ -3,13 +3,13 @@
 use super::setup::regions::{moved, to_each};
 use super::setup::{check, parse_actions};
 use crate::run::regions::title;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::critical_path::trials::{first_leader, measure, running_at_start};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::critical_path::trials::{first_leader, measure, running_at_start};
 use std::rc::Rc;
 
-pub use quorumscope_core::export::critical_path::trials::Measured;
+pub use quorumscope_export::critical_path::trials::Measured;
 
 /// A changed scenario, and its result.
 pub type Trial = (Rc<Scenario>, Measured);

@@ -2,13 +2,13 @@
 //! protocol without it.
 
 use super::variation::Variation;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::model::knob::Value;
-use quorumscope_core::engine::model::removable::{self, RemovableRule, SETTING};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Commentary, Scenario};
-use quorumscope_core::systems::removable_rules;
-use quorumscope_core::t;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::model::removable::{self, RemovableRule, SETTING};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Commentary, Scenario};
+use quorumscope_systems::removable_rules;
+use quorumscope_engine::t;
 
 /// A rule of a system, by its name.
 #[must_use]

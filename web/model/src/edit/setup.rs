@@ -17,23 +17,23 @@ pub use choices::can_run;
 pub use fields::{Field, reconciled};
 pub use loss::{is_loss, loss, with_loss};
 pub use message_signature::add_message_signature;
-pub use quorumscope_core::engine::network::latency::scale as latency;
-pub use quorumscope_core::systems::attack::with_traitors;
+pub use quorumscope_engine::network::latency::scale as latency;
+pub use quorumscope_systems::attack::with_traitors;
 pub use script_field::ScriptField;
 pub use size::{ScriptLoss, script_losses, with_count, with_nodes};
 pub use traitors::with_traitor_toggled;
 
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::systems::attack::leading;
-use quorumscope_core::systems::declared::{self, Meaning};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_systems::attack::leading;
+use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_systems::{self as systems, presets};
 
 /// The run of the bare address. Its latency is constant, so that its phases are distinct.
 #[must_use]

@@ -4,12 +4,12 @@
 //! run they are guessed. Either way, a link counts only if reading it gives the same scenario.
 
 use crate::edit::setup::{byzantine_nodes, current_behaviour, loss, with_loss, with_traitors};
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::{Scenario, tolerance};
-use quorumscope_core::export::link::{differences, read_query};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::{Scenario, tolerance};
+use quorumscope_export::link::{differences, read_query};
+use quorumscope_systems::{self as systems, presets};
 
 /// The parameters of a link, with their values.
 pub(crate) type Words = Vec<(String, String)>;

@@ -3,14 +3,14 @@
 
 use crate::embed::notifications::Topic;
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_core::engine::base::json::{self, Field, Object};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link;
-use quorumscope_core::export::{self, Stretch};
-use quorumscope_core::systems::Absent;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::json::{self, Field, Object};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link;
+use quorumscope_export::{self as export, Stretch};
+use quorumscope_systems::Absent;
+use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
 /// The `context` field of native messages.

@@ -2,10 +2,10 @@
 
 use super::{calls, player, status};
 use crate::view::View;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, value_name};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventKind, event_index};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, value_name};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind, event_index};
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 //!
 //! Messages are JSON strings. Times are simulated seconds.
 
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 use serde_json::{Value, json};
 
 /// The `context` field of its messages.

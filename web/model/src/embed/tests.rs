@@ -4,7 +4,7 @@ use super::calls::{Call, CallError, response};
 use super::*;
 use crate::embed::notifications::Topic;
 use crate::ui::{Part, StepDirection, StepUnit};
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 use serde_json::{Value, json};
 
 fn parse_native(message: &Value) -> calls::HostMessage {
@@ -79,7 +79,7 @@ fn every_method_parses() {
         call("getMetrics", &json!({ "to_ms": 100 })),
         Ok(Call::GetMetrics(_))
     ));
-    for format in quorumscope_core::export::NAMES {
+    for format in quorumscope_export::NAMES {
         let call = call("exportTrace", &json!({ "format": format })).unwrap();
         assert!(matches!(call, Call::Export(expected, _) if expected == format));
     }

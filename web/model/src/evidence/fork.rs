@@ -1,7 +1,7 @@
 //! A fork in the logs: two quorums of signatures for different values at one sequence number.
 
 use super::tables::{Chip, Reader};
-use quorumscope_core::engine::audit::{Receipt, Servers, Statement};
+use quorumscope_engine::audit::{Receipt, Servers, Statement};
 use std::collections::BTreeMap;
 
 /// The signatures for one value.

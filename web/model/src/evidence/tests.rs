@@ -1,7 +1,7 @@
 //! The evidence of presets.
 
 use super::*;
-use quorumscope_core::systems::presets;
+use quorumscope_systems::presets;
 
 fn servers(nodes: &[u16]) -> Servers {
     nodes.iter().copied().map(NodeId).collect()
@@ -96,8 +96,8 @@ fn the_messages_of_a_finding_are_a_proof_and_no_others_are() {
 
 #[test]
 fn a_fork_of_hotstuff_shows_its_two_quorums_in_both_variants() {
-    use quorumscope_core::engine::model::protocol::NodeId;
-    let fork = quorumscope_core::systems::presets::find("hotstuff-fork").unwrap();
+    use quorumscope_engine::model::protocol::NodeId;
+    let fork = quorumscope_systems::presets::find("hotstuff-fork").unwrap();
     for variant in ["basic", "chained"] {
         let mut document = fork.scenario().to_value();
         document["settings"]["variant"] = variant.into();

@@ -3,17 +3,17 @@
 use super::hearing::{self, Run};
 use super::{Class, Question};
 use crate::edit::variation::apply_variation;
-use quorumscope_core::analysis::outcome::story::{self, Ending, Part};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::knob::Value;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::workload::REQUESTS;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::systems::attack::with_traitors;
-use quorumscope_core::systems::comparison::leading;
+use quorumscope_explain::outcome::story::{self, Ending, Part};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_systems::Presentation;
+use quorumscope_systems::attack::with_traitors;
+use quorumscope_systems::comparison::leading;
 use std::ops::Range;
 
 /// Each client makes at least this many requests: before the fault, during it and after a repair.

@@ -1,10 +1,10 @@
 //! Chooses the written account that fits a run.
 
-use quorumscope_core::analysis::account::{Account, Step, Written};
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::{Presentation, accounts};
+use quorumscope_engine::declarations::account::{Account, Step, Written};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_systems::{Presentation, accounts};
 
 /// The most events of a run whose account can read them.
 pub(crate) const MAX_EVENTS: u64 = 50_000;

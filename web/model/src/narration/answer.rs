@@ -2,13 +2,13 @@
 
 use super::narrator::Narrator;
 use crate::ui::Level;
-use quorumscope_core::course::lesson::{Accusation, Evaluation, Step, Task};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::text::template::list;
-use quorumscope_core::engine::trace::event_log::NoEffectActions;
-use quorumscope_core::t;
+use quorumscope_course::lesson::{Accusation, Evaluation, Step, Task};
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::template::list;
+use quorumscope_engine::trace::event_log::NoEffectActions;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The accused, or that one cannot tell.

@@ -2,15 +2,15 @@
 
 use crate::edit::rules;
 use crate::text::capital;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::protocol::{Claim, Op};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind};
-use quorumscope_core::{t, text};
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::{Claim, Op};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_engine::trace::{Event, EventId, EventKind};
+use quorumscope_engine::{t, text};
 
 /// One of two compared runs.
 #[derive(Clone, Copy)]

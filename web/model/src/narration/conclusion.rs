@@ -3,17 +3,17 @@
 use super::account;
 use super::narrator::{Line, Tone};
 use crate::run::present::Present;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::analysis::situation::{Violation, trade_off};
-use quorumscope_core::course::lesson;
-use quorumscope_core::engine::check::condition::Condition;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::{Quorums, Schematic};
-use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::{t, text};
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::analysis::situation::{Violation, trade_off};
+use quorumscope_course::lesson;
+use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::{Quorums, Schematic};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::world::World;
+use quorumscope_systems::Presentation;
+use quorumscope_engine::{t, text};
 
 const REQUESTS: &str = text!(
     "{answered} of {all:# request|# requests} completed[, {degraded} got a fallback][, {failed} failed][, and \

@@ -1,13 +1,13 @@
 //! A critical path in words: its segments, and whom its quorums did not wait for.
 
 use crate::run::regions::title_of;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::{Kind, NodeId};
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::{capital, list};
-use quorumscope_core::export::critical_path::{CriticalPath, Segment, SegmentKind, Subject};
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::{Kind, NodeId};
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{capital, list};
+use quorumscope_export::critical_path::{CriticalPath, Segment, SegmentKind, Subject};
+use quorumscope_engine::t;
 
 /// A longer list of nodes ends in a count.
 const MAX_NAMED: usize = 4;

@@ -20,14 +20,14 @@ pub use line::Line;
 use crate::text::ms;
 use crate::ui::Level;
 use participants::Participants;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::{Rendered, say};
-use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
-use quorumscope_core::engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
-use quorumscope_core::systems;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op, Rule};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::{Rendered, say};
+use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
+use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
+use quorumscope_systems as systems;
+use quorumscope_engine::{t, text};
 
 /// The visual style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub struct Narrator<'a> {
     /// The scenario, which supplies the fault script and the protocol's terminology.
     pub scenario: &'a Scenario,
     /// The properties, with the witnesses of their violations.
-    pub properties: &'a [quorumscope_core::engine::check::property::PropertyStatus],
+    pub properties: &'a [quorumscope_engine::check::property::PropertyStatus],
     /// The event log, where sentences need to look up other events.
     pub event_log: Option<&'a EventLog>,
     /// Script actions that had no effect, by index.
@@ -392,9 +392,9 @@ impl<'a> Narrator<'a> {
     /// Adds the `message` field, such as "a PREPARE".
     fn message<'b>(
         &self,
-        fields: quorumscope_core::engine::text::template::Fields<'b>,
+        fields: quorumscope_engine::text::template::Fields<'b>,
         kind: u8,
-    ) -> quorumscope_core::engine::text::template::Fields<'b> {
+    ) -> quorumscope_engine::text::template::Fields<'b> {
         fields.text(
             "message",
             self.kind(kind).map_or(text!("a message"), |kind| kind.one),

@@ -2,11 +2,12 @@
 
 use crate::run::present::Present;
 use crate::text::ms;
-use quorumscope_core::analysis::overview::Occurs;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{EventKind, event_index};
-use quorumscope_core::{systems, t};
+use quorumscope_engine::declarations::overview::Occurs;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{EventKind, event_index};
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 
 /// A caption about the normal-case message type that has the most messages in flight.
 pub fn in_flight(present: &Present) -> Option<String> {

@@ -3,10 +3,10 @@
 use crate::run::conflict::Fact;
 use crate::run::present::Present;
 use crate::scene::{atlas, picture};
-use quorumscope_core::engine::model::membership::Place;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::membership::Place;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
 
 /// The template of the stage's screen-reader text.
 const STAGE: &str =

@@ -1,8 +1,8 @@
 //! Determines whether a system's quorums tolerate Byzantine faults, so that the narration does not
 //! overstate its guarantees.
 
-use quorumscope_core::engine::base::quorum::Quorums;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::scenario::Scenario;
 
 /// Whether its quorums are sized for Byzantine faults. Raft's are not, although its servers can lie.
 #[must_use]
@@ -16,7 +16,7 @@ pub fn is_byzantine_tolerant(scenario: &Scenario) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::systems;
+    use quorumscope_systems as systems;
     use quorumscope_testkit::expected::expected;
 
     #[test]

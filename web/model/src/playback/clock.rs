@@ -1,6 +1,6 @@
 //! Maps wall time to simulated time.
 
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 /// How wall time maps to simulated time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

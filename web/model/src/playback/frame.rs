@@ -2,7 +2,7 @@
 
 use super::{Pause, Playback, Tempo};
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_engine::base::time::{Span, Time};
 
 /// Where playback loops or stops.
 #[derive(Clone, Copy, Debug, Default)]
@@ -152,7 +152,7 @@ impl Playback {
 mod tests {
     use super::*;
     use crate::playback::Command;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::scenario::Scenario;
 
     fn frames(limits: &Limits, frames: usize) -> (Session, Vec<Option<Pause>>) {
         play(Playback::default(), limits, frames)

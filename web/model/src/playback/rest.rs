@@ -1,6 +1,6 @@
 //! The way to the deciding event, on which playback comes to rest after a change.
 
-use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_engine::base::time::{Span, Time};
 
 /// If the event is far, playback shows the start and the end of the way at normal speed, and passes
 /// quickly over the middle. These are the three durations, in milliseconds of wall time.

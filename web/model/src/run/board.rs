@@ -11,18 +11,16 @@ use crate::run::schematic::Subject;
 use crate::run::staging::Staging;
 use crate::run::tally::Tally;
 use crate::ui::Target;
-use quorumscope_core::analysis::situation;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::illustration::{Illustration, Placement};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{
-    Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals,
-};
-use quorumscope_core::engine::network::LinkFaultKind;
-use quorumscope_core::engine::network::latency::{Latency, Regions};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::t;
+use quorumscope_engine::analysis::situation;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::illustration::{Illustration, Placement};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals};
+use quorumscope_engine::network::LinkFaultKind;
+use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::world::World;
+use quorumscope_systems::Presentation;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// If the stage would need more cards than this, nodes are drawn as dots instead.

@@ -1,7 +1,7 @@
 //! The room that the cards of a run ask for. The layout measures it.
 
 use crate::run::schematic::Subject;
-use quorumscope_core::engine::model::stage::Arrangement;
+use quorumscope_engine::model::stage::Arrangement;
 
 /// The preferred size of a card.
 #[derive(Clone, Debug, PartialEq)]

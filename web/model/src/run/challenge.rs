@@ -2,8 +2,8 @@
 //! must violate a property, and with the rule it must satisfy that property under the same script.
 
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
 
 /// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

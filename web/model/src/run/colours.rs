@@ -2,11 +2,11 @@
 
 use crate::run::conflict::{Conflict, Look};
 use crate::run::present::{Present, is_drawn};
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::Transit;
-use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::trace::event_log::EventLog;
 use std::ops::Range;
 
 /// The colour of a message: that of its value where colours stand for values, or else of its kind.
@@ -100,9 +100,9 @@ fn own_colour(name: &str) -> Option<Hue> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::base::time::{Span, Time};
-    use quorumscope_core::engine::model::stage::Row;
-    use quorumscope_core::systems;
+    use quorumscope_engine::base::time::{Span, Time};
+    use quorumscope_engine::model::stage::Row;
+    use quorumscope_systems as systems;
 
     #[test]
     fn a_named_request_has_the_colour_of_its_number() {

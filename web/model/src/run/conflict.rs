@@ -11,16 +11,16 @@ pub(crate) use callouts::Callouts;
 
 use crate::hooks;
 use crate::run::present::Present;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::property::Witness;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::{Label, NodeId};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::stage::{Hue, NodeDecision, Row, Text, Values};
-use quorumscope_core::engine::trace::Transit;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::{Hue, NodeDecision, Row, Text, Values};
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::world::World;
+use quorumscope_engine::t;
 use statements::{Statement, Topic, topic_of};
 
 /// A Byzantine node's card has room for this many different values.

@@ -1,10 +1,10 @@
 //! Hides the faults of a run, for exercises in which the user must find them.
 
 use crate::run::present::{Actor, Flash, FlashKind, Present};
-use quorumscope_core::engine::scenario::{Commentary, Scenario};
-use quorumscope_core::engine::trace::event_log::NoEffectActions;
-use quorumscope_core::engine::world::NodeStatus;
-pub use quorumscope_core::export::exercise::reveals_fault;
+use quorumscope_engine::scenario::{Commentary, Scenario};
+use quorumscope_engine::trace::event_log::NoEffectActions;
+use quorumscope_engine::world::NodeStatus;
+pub use quorumscope_export::exercise::reveals_fault;
 
 /// How far a run hides its faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

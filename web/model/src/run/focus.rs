@@ -1,11 +1,11 @@
 //! Resolves a selection into the elements that every view highlights.
 
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, MessageId, Transit, event_index};
-use quorumscope_core::engine::world::InFlight;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Transit, event_index};
+use quorumscope_engine::world::InFlight;
 
 /// The elements that a selection highlights.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -187,8 +187,8 @@ fn claim_sequence(claim: &Claim) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::base::time::Span;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::base::time::Span;
+    use quorumscope_engine::scenario::Scenario;
 
     /// The focus of a target in the default run at 100 ms.
     fn focus(target: impl Fn(&EventLog, &[InFlight]) -> Target) -> Focus {

@@ -1,9 +1,9 @@
 //! Finds the long intervals in which nothing happens, which the diagram compresses.
 
 use super::time_scale::{Break, TimeScale};
-use quorumscope_core::engine::base::sorted::few_ascending;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_engine::base::sorted::few_ascending;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
 /// An interval is idle from this many message delays on.
 const MIN_DELAYS: u64 = 12;

@@ -1,8 +1,8 @@
 //! Pending choices of manually controlled Byzantine nodes, and the actions that resolve them.
 
-use quorumscope_core::engine::fault::FaultInjection;
-pub use quorumscope_core::engine::world::Awaited;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::fault::FaultInjection;
+pub use quorumscope_engine::world::Awaited;
+use quorumscope_engine::world::World;
 use serde_json::{Value, json};
 
 /// The intercepted messages that await the user's choice, because no script action dictates them.

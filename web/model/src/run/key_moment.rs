@@ -2,10 +2,10 @@
 
 use crate::run::present::Present;
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{EventKind, Transit};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{EventKind, Transit};
 
 /// The maximum number of time slices to simulate.
 const MAX_SLICES: usize = 60;
@@ -67,7 +67,7 @@ fn busiest(flights: impl Iterator<Item = (Transit, Time)>) -> Option<Time> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::systems::presets;
+    use quorumscope_systems::presets;
 
     #[test]
     fn the_key_moment_shows_the_point_of_a_run() {

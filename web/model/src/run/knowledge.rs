@@ -1,11 +1,11 @@
 //! A node's local knowledge: the messages that it has received.
 
 use crate::run::present::Present;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Label, NodeId};
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{Event, EventKind, event_index};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, EventKind, event_index};
+use quorumscope_engine::world::World;
 
 /// How many recent events are searched.
 const SCAN_LIMIT: usize = 40_000;
@@ -94,8 +94,8 @@ pub fn can_observe(event: &Event, node: NodeId) -> bool {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::base::time::Span;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::base::time::Span;
+    use quorumscope_engine::scenario::Scenario;
 
     #[test]
     fn node_observes_only_delivered_messages() {

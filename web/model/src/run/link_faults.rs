@@ -1,9 +1,9 @@
 //! The link faults that the page shows.
 
-use quorumscope_core::engine::model::protocol::{About, Kind, NodeId};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::Impairment;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::model::protocol::{About, Kind, NodeId};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::Impairment;
+use quorumscope_engine::world::World;
 
 /// With more servers, the stage draws no fault of all links of a node.
 pub(crate) const MAX_DRAWN_SERVERS: usize = 16;
@@ -45,11 +45,11 @@ fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::network::LinkFaultKind;
-    use quorumscope_core::engine::scenario::Scenario;
-    use quorumscope_core::engine::world::open;
-    use quorumscope_core::systems::{self, presets};
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::network::LinkFaultKind;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_engine::world::open;
+    use quorumscope_systems::{self as systems, presets};
     use serde_json::json;
 
     #[test]

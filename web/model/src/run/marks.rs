@@ -10,13 +10,13 @@ use crate::run::present::RunReader;
 use crate::run::repeats::Repeats;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::{Lulls, Timeline};
-use quorumscope_core::analysis::logical_time::LogicalTime;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
-use quorumscope_core::text;
+use quorumscope_engine::analysis::logical_time::LogicalTime;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_engine::text;
 use std::ops::Range;
 
 /// The maximum number of ticks drawn.
@@ -369,7 +369,7 @@ fn tick(event: &Event) -> Option<Tick> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::systems::presets;
+    use quorumscope_systems::presets;
 
     #[test]
     fn sampling_is_stable_under_panning() {

@@ -2,7 +2,7 @@
 
 #[cfg(target_family = "wasm")]
 use cap::Cap;
-use quorumscope_core::analysis::budget::Budget;
+use quorumscope_engine::analysis::budget::Budget;
 #[cfg(target_family = "wasm")]
 use talc::wasm::{WasmDynamicTalc, new_wasm_dynamic_allocator};
 

@@ -1,10 +1,8 @@
 //! The details of one message: its contents, causes and effects.
 
 use crate::run::focus::Focus;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{
-    DropReason, Event, EventId, EventKind, Transit, event_index,
-};
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Transit, event_index};
 use serde_json::Value;
 
 /// The maximum number of effects shown.
@@ -122,8 +120,8 @@ mod tests {
     use super::*;
     use crate::run::session::Session;
     use crate::ui::Target;
-    use quorumscope_core::engine::base::time::{Span, Time};
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::base::time::{Span, Time};
+    use quorumscope_engine::scenario::Scenario;
 
     #[test]
     fn the_last_vote_has_the_rule_as_its_effect() {

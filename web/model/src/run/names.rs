@@ -16,15 +16,15 @@ mod mentions;
 
 use crate::run::present::Present;
 use crate::run::regions;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::Schematic;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::stage::{Arrangement, Card, Headline, Row, Text};
-use quorumscope_core::engine::network::latency::{Latency, Regions};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::t;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::{Arrangement, Card, Headline, Row, Text};
+use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::t;
 
 /// The names of the nodes of one stage.
 #[derive(Clone, Copy, Debug)]

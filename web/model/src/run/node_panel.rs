@@ -5,12 +5,12 @@
 
 use crate::hooks;
 use crate::run::present::{Actor, Present};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::condition::Condition;
-use quorumscope_core::engine::model::illustration::NodePanel;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
 use std::any::Any;
 use std::mem::take;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
 
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::{Note, Scenario};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::{Note, Scenario};
 
 /// The milliseconds of wall time to notice a note, and to read each of its characters.
 const NOTICE_MS: f64 = 1_500.0;
@@ -107,7 +107,7 @@ mod tests {
     use super::*;
     use crate::playback::{Command, Limits, Playback};
     use crate::run::session::Session;
-    use quorumscope_core::engine::scenario::Note;
+    use quorumscope_engine::scenario::Note;
 
     const FRAME_MS: f64 = 50.0;
     const LINGER: Span = Span(500_000);

@@ -25,12 +25,12 @@ mod waves;
 mod work;
 
 use crate::run::present::Present;
-use quorumscope_core::analysis::overview::{Brief, Occurs, Phase, Voting};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Kind, Label};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind};
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase, Voting};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Kind, Label};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::trace::{Event, EventId, EventKind};
+use quorumscope_systems as systems;
 
 /// Where a phase is, relative to the current instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The names of regions, and where on Earth the built-in ones are.
 
-use quorumscope_core::analysis::chart::Spot;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Regions;
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::{t, text};
+use quorumscope_engine::declarations::chart::Spot;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::Regions;
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::{t, text};
 
 /// Each built-in region's identifier and title.
 const KNOWN: [(&str, &str); 8] = [
@@ -41,7 +41,7 @@ pub(crate) fn coordinates<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::network::latency::KNOWN_REGIONS;
+    use quorumscope_engine::network::latency::KNOWN_REGIONS;
 
     #[test]
     fn every_region_with_built_in_latencies_has_a_title() {

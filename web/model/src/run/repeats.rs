@@ -1,8 +1,8 @@
 //! Detects repeated messages and timeouts, and when a run stops making progress.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients};
 use std::collections::BTreeMap;
 
 /// Bounds the index, because a run may be endless.
@@ -126,8 +126,8 @@ impl Repeats {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::scenario::Scenario;
-    use quorumscope_core::systems::presets;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_systems::presets;
 
     fn repeats(scenario: &Scenario) -> Repeats {
         let mut session = Session::open(scenario);

@@ -1,9 +1,9 @@
 //! Finds the request in focus: that of the selection, or else the latest.
 
 use crate::run::focus::Focus;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::Op;
-use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::Op;
+use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
 
 /// The selected or latest request at `now`; `None` before the first.
 #[must_use]
@@ -42,8 +42,8 @@ fn decided(event_log: &EventLog, focus: &Focus) -> Option<Op> {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::model::protocol::NodeId;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::model::protocol::NodeId;
+    use quorumscope_engine::scenario::Scenario;
 
     #[test]
     fn focused_request_is_the_selected_or_latest() {

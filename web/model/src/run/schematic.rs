@@ -2,7 +2,7 @@
 
 use crate::hooks;
 use crate::run::present::Present;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::world::World;
 use std::any::Any;
 use std::rc::Rc;
 

@@ -23,14 +23,14 @@ use crate::run::sorting::insertion_sort_by_key;
 use crate::run::staging::Staging;
 use crate::ui::{StepDirection, StepUnit};
 use branch::{Branch, SeekTarget};
-use quorumscope_core::analysis::budget::Budget;
-use quorumscope_core::analysis::forecast::{Forecast, forecast};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{EventId, EventKind, Transit};
-use quorumscope_core::engine::world::{InFlight, World};
+use quorumscope_engine::analysis::budget::Budget;
+use quorumscope_engine::analysis::forecast::{Forecast, forecast};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{EventId, EventKind, Transit};
+use quorumscope_engine::world::{InFlight, World};
 use steps::Steps;
 
 /// One-way links are computed only for partitions of at most this many nodes.
@@ -82,7 +82,7 @@ enum PendingMove {
 
 /// The first steps of a run, with their events, for a comparison with the session's own.
 pub(crate) fn beginning(scenario: &Scenario, steps: u64) -> Box<dyn World> {
-    let mut world = quorumscope_core::engine::world::open(scenario);
+    let mut world = quorumscope_engine::world::open(scenario);
     world.record(true);
     world.run_until(Time::NEVER, steps);
     world

@@ -1,9 +1,9 @@
 //! The sides of a partitioned network.
 
 use crate::run::present::Present;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::LinkFaultKind;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::LinkFaultKind;
+use quorumscope_engine::world::World;
 
 /// A node's status has its side of the newest partition. This gives a further side to those that an
 /// older one still separates from the rest of theirs.

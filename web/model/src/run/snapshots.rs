@@ -3,7 +3,7 @@
 //! A snapshot is taken every `spacing` events. At the memory cap every second one is dropped and
 //! the spacing doubles, so no replay is longer than the spacing.
 
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 /// A cached snapshot.
 #[derive(Clone, Debug)]

@@ -1,6 +1,6 @@
 //! Small sorting routines, which keep the standard sort out of the initial download.
 
-use quorumscope_core::engine::base::sorted;
+use quorumscope_engine::base::sorted;
 
 /// A stable sort by `key`, for short lists.
 pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) -> K) {

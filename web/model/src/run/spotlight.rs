@@ -1,7 +1,7 @@
 //! What one sentence is about. Its picture draws only that in full.
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{MessageId, Transit};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{MessageId, Transit};
 
 /// The nodes and the messages that a sentence names. One that names none is about the whole system.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use super::board::Board;
 use super::card_sizes::Partner;
-use quorumscope_core::engine::model::membership::Membership;
+use quorumscope_engine::model::membership::Membership;
 use std::rc::Rc;
 
 /// The kind of drawing of a run.

@@ -3,7 +3,7 @@
 //! A *position* on the axis is in microseconds, like a time. The two are equal up to the first
 //! compressed interval.
 
-use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_engine::base::time::{Span, Time};
 use std::rc::Rc;
 
 /// Maps times to positions and back. The default is linear.

@@ -6,9 +6,9 @@
 use super::repeats::SendCounts;
 use super::sorting::insertion_sort_by_key;
 use super::time_scale::{Break, TimeScale};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::{Claim, Label};
-use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{Claim, Label};
+use quorumscope_engine::trace::{Event, EventKind};
 
 /// How often a message is news, in whichever view or term, until the next script action.
 const FRESH_SENDS: u32 = 3;

@@ -1,7 +1,7 @@
 //! A short fingerprint of a run, to locate where another run diverges.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::{Event, EventKind};
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
@@ -113,7 +113,7 @@ impl FromStr for Trail {
 mod tests {
     use super::*;
     use crate::run::session::Session;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::scenario::Scenario;
 
     fn events(document: &str) -> Vec<Event> {
         let scenario = Scenario::parse(document).expect("a scenario");

@@ -1,10 +1,10 @@
 //! Names and orders the values of a count of votes.
 
 use super::sorting::insertion_sort_by_key;
-use quorumscope_core::analysis::overview::{Vote, VoteCount, Voting};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::declarations::overview::{Vote, VoteCount, Voting};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
 
 /// The nodes that have stated one value.
 pub(crate) struct Ballots {

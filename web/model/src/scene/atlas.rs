@@ -19,9 +19,9 @@ use crate::geometry::{Point, Rect, rect};
 use crate::run::present::Present;
 use crate::run::regions;
 use land::Projection;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Flow;
-use quorumscope_core::engine::network::latency::Regions;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::network::latency::Regions;
 
 /// A node that is dropped this near to a region goes there.
 const REACH: f32 = 36.0;

@@ -19,8 +19,8 @@ use crate::geometry::{Rect, at, rect};
 use crate::run::board::Change;
 use crate::run::present::Present;
 use crate::ui::Target;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Card, Principal, Row, Text};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Principal, Row, Text};
 use std::borrow::Cow;
 
 /// The padding at the left and right of a card.

@@ -21,11 +21,11 @@ use super::{Align, Ink, Scene, Seg};
 use crate::geometry::{Point, at};
 use crate::text::hundredths;
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::{Head, Key, Look, Plot, Shape, step};
-use quorumscope_core::analysis::metric::Unit;
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Head, Key, Look, Plot, Shape, step};
+use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::text::language::numeral;
+use quorumscope_engine::t;
 
 /// The line height of text.
 const LINE: f32 = 12.0;

@@ -18,9 +18,9 @@ use crate::geometry::{Point, Rect, at, rect};
 use crate::hooks;
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::Present;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::t;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
 
 /// The height of a value's box, and the padding at each side of its text.
 const CHIP: f32 = 20.0;

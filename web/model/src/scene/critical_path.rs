@@ -7,9 +7,9 @@ use super::overlay::Overlay;
 use super::token::is_free;
 use super::{Ink, Scene};
 use crate::geometry::{Point, Rect};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::export::critical_path::{CriticalPath, SegmentKind};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_export::critical_path::{CriticalPath, SegmentKind};
 
 /// A path with more messages has thin arrows without numbers.
 const MAX_NUMBERED: usize = 20;

@@ -5,9 +5,9 @@ use super::node::MIN_NAMED_RADIUS;
 use super::{Ink, Scene};
 use crate::geometry::Stroke;
 use crate::geometry::{Point, at};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::t;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
 /// A shorter drag is ignored.

@@ -10,8 +10,8 @@ use super::svg::{FONT, FONT_FIT};
 use super::{Align, Ink, Scene, svg};
 use crate::geometry::at;
 use crate::run::present::Present;
-use quorumscope_core::export::{Size, escape};
-use quorumscope_core::t;
+use quorumscope_export::{Size, escape};
+use quorumscope_engine::t;
 use std::fmt::Write;
 
 /// The height of the caption of a stage.

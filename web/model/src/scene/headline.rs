@@ -5,7 +5,7 @@ use super::stage_view::StageView;
 use super::{Align, Ink, Scene};
 use crate::geometry::at;
 use crate::run::present::Present;
-use quorumscope_core::engine::model::stage::{Text, Tone};
+use quorumscope_engine::model::stage::{Text, Tone};
 
 /// The height of the headline.
 pub(super) const HEIGHT: f32 = 20.0;

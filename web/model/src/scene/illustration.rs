@@ -24,9 +24,9 @@ use super::{Scene, card};
 use crate::geometry::{Point, Rect};
 use crate::run::present::Present;
 use orbit::Orbit;
-use quorumscope_core::engine::model::illustration::{Illustration, Panel, Shape};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Arrangement, Text};
+use quorumscope_engine::model::illustration::{Illustration, Panel, Shape};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Arrangement, Text};
 
 pub(crate) struct Illustrator;
 

@@ -3,8 +3,8 @@
 use super::Seg;
 use super::layout::{CardPlace, Layout};
 use crate::geometry::{Point, Rect, at};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Flow;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Flow;
 
 /// How far a link curves to the right, which separates its two directions.
 const BEND: f32 = 0.10;

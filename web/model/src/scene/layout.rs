@@ -35,9 +35,9 @@ use super::atlas::Atlas;
 use super::{headline, node_panel, picture};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Flow;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Flow;
 
 /// From this many nodes on, a ring uses dots, because cards would block message paths.
 const COMPACT: usize = 8;

@@ -11,10 +11,10 @@ use crate::geometry::{Point, Rect};
 use crate::run::link_faults::MAX_DRAWN_SERVERS;
 use crate::run::present::Present;
 use crate::ui::Target;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Arrangement, Flow, Group};
-use quorumscope_core::engine::network::{Impairment, LinkFaultKind};
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Arrangement, Flow, Group};
+use quorumscope_engine::network::{Impairment, LinkFaultKind};
+use quorumscope_engine::t;
 
 /// With more servers, a link is selected only by a drag between its nodes.
 const MAX_MESH_NODES: usize = 16;
@@ -349,10 +349,10 @@ mod tests {
     use super::*;
     use crate::run::conflict::facts::tests::at;
     use crate::run::session::Session;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::scenario::Scenario;
-    use quorumscope_core::export::link;
-    use quorumscope_core::systems;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_export::link;
+    use quorumscope_systems as systems;
     use serde_json::{Value, json};
 
     /// The nodes to which an arrow leads if the first client is slow.

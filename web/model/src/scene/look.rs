@@ -1,7 +1,7 @@
 //! How each grade looks, in a verdict and in the table of failure models.
 
 use crate::scene::Ink;
-use quorumscope_core::analysis::outcome::Grade;
+use quorumscope_explain::outcome::Grade;
 
 /// The look of a grade.
 #[derive(Clone, Copy, Debug)]

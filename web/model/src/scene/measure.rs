@@ -5,7 +5,7 @@
 
 use super::{Align, Mark};
 use crate::geometry::{Point, Rect};
-use quorumscope_core::engine::text::lines::{elided, wrap_words};
+use quorumscope_engine::text::lines::{elided, wrap_words};
 
 /// The smallest size of any text on the stage.
 pub const SMALL: f32 = 11.0;

@@ -15,7 +15,7 @@ use crate::geometry::{Point, Rect, at};
 use crate::run::conflict::Look;
 use crate::run::present::{Actor, Present};
 use crate::ui::Target;
-use quorumscope_core::engine::model::stage::{Hue, Principal, Text};
+use quorumscope_engine::model::stage::{Hue, Principal, Text};
 
 /// A smaller node is a dot, without a name.
 pub(super) const MIN_NAMED_RADIUS: f32 = 8.0;

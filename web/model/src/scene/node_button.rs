@@ -7,7 +7,7 @@ use super::layout::Layout;
 use super::links;
 use crate::geometry::{Rect, rect};
 use crate::run::present::Present;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 /// The bounds of a node's card once it is open, if that card is built. A schematic opens none.
 fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
@@ -158,9 +158,9 @@ mod tests {
     use super::*;
     use crate::run::session::Session;
     use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, render, seek, texts};
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::scenario::Scenario;
-    use quorumscope_core::systems;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_systems as systems;
 
     #[test]
     fn the_hint_avoids_a_card_in_the_corner() {

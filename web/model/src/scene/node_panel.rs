@@ -19,8 +19,8 @@ use crate::geometry::{Rect, rect};
 use crate::hooks;
 use crate::run::present::Present;
 use crate::run::tally::Tally;
-use quorumscope_core::engine::model::illustration::{Chain, VoteTable};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::illustration::{Chain, VoteTable};
+use quorumscope_engine::model::protocol::NodeId;
 use std::any::Any;
 
 /// The distance of a panel from the edge of the stage.

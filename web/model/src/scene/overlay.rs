@@ -3,8 +3,8 @@
 use super::Scene;
 use super::layout::Layout;
 use crate::geometry::{Point, Rect};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
 use std::fmt;
 
 /// A part of the run that both pictures highlight.

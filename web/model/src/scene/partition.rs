@@ -12,7 +12,7 @@ use super::shapes::on_circle;
 use super::{Align, Ink, Scene, Seg, headline};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::present::Present;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::cell::RefCell;
 use std::rc::Rc;
 

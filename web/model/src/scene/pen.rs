@@ -3,7 +3,7 @@
 use super::measure::{SMALL, width};
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, at};
-use quorumscope_core::engine::model::stage::{Text, Tone};
+use quorumscope_engine::model::stage::{Text, Tone};
 
 /// The width of the eye icon before observer-only text.
 const ICON_WIDTH: f32 = 15.0;

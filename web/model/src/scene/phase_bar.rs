@@ -7,7 +7,7 @@ use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, at, rect};
 use crate::run::phases::{PhaseState, Progress};
 use crate::run::present::Present;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 const ROW: f32 = 26.0;

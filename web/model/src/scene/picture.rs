@@ -13,7 +13,7 @@ use crate::hooks;
 use crate::run::board::Board;
 use crate::run::present::Present;
 use crate::run::schematic::Sizes;
-use quorumscope_core::engine::model::stage::Arrangement;
+use quorumscope_engine::model::stage::Arrangement;
 
 /// A picture either places and draws the nodes, or adds to those of the stage.
 pub(crate) trait Picture {

@@ -4,8 +4,8 @@ use super::measure::width;
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, Rect, at};
 use crate::run::plain::{Flight, Request};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Hue;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Hue;
 
 /// Messages on their way down carry their request's name if at most this many are in flight.
 const MAX_NAMED: usize = 6;

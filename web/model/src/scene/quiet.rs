@@ -13,7 +13,7 @@ use crate::geometry::{Point, Rect, rect};
 use crate::run::conflict::Told;
 use crate::run::present::Present;
 use crate::run::spotlight::Spotlight;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 /// What is left of the opacity of a colour, of a traitor's fill, and of a line.
 const TINT: f32 = 0.22;

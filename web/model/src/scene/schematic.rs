@@ -24,10 +24,10 @@ use crate::geometry::{Point, Rect, at};
 use crate::hooks;
 use crate::run::present::Present;
 use crate::run::schematic::Subject;
-use quorumscope_core::engine::model::schematic::{Arrows, Caches, Job, Queues, Quorums, Schematic};
-use quorumscope_core::engine::model::stage::{Flow, Slot};
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::model::schematic::{Arrows, Caches, Job, Queues, Quorums, Schematic};
+use quorumscope_engine::model::stage::{Flow, Slot};
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::world::World;
 use std::any::Any;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::measure::wrap;
 use super::{Align, Ink, Scene};
 use crate::geometry::{Rect, at};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 
 /// The sizes of type that are tried in turn, each with the most lines that it may have.
 const SIZES: [(f32, usize); 3] = [(15.0, 2), (14.0, 3), (12.0, usize::MAX)];

@@ -5,8 +5,8 @@
 
 use crate::geometry::sin_cos;
 use crate::run::conflict::Look;
-use quorumscope_core::engine::model::extensions::CROSS;
-use quorumscope_core::engine::model::spec::Spec;
+use quorumscope_engine::model::extensions::CROSS;
+use quorumscope_engine::model::spec::Spec;
 use std::f32::consts::TAU;
 
 /// How many different shapes there are.

@@ -2,7 +2,7 @@
 
 use super::{Mark, Scene};
 use crate::geometry::{Point, Rect};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 
 /// The size of the area in which a symbol is found.
 const REACH: f32 = 22.0;

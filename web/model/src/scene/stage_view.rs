@@ -6,9 +6,9 @@ use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
 use crate::run::present::Present;
 use crate::run::spotlight::Spotlight;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::Transit;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::Transit;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug)]

@@ -5,7 +5,7 @@ pub mod themed;
 use super::measure::width;
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, sin_cos};
-use quorumscope_core::export::escape;
+use quorumscope_export::escape;
 use std::f32::consts::TAU;
 use std::fmt::Write;
 
@@ -24,7 +24,7 @@ pub struct Style<'a> {
 }
 
 /// The font of a file. Nothing condenses its text as the canvas does, and these fit the estimated widths.
-pub const FONT: &str = quorumscope_core::export::FONT;
+pub const FONT: &str = quorumscope_export::FONT;
 /// The CSS that scales a substitute for that font until its digits are as wide. A reader without
 /// the font may get one that is a fifth wider.
 pub(super) const FONT_FIT: &str = "font-size-adjust:ch-width .556";

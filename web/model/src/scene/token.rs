@@ -13,10 +13,10 @@ use crate::geometry::{Point, Rect, rect};
 use crate::run::conflict::{Conflict, Look};
 use crate::run::present::{Present, is_drawn};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::About;
-use quorumscope_core::engine::model::stage::MessageLabel;
-use quorumscope_core::engine::world::InFlight;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::About;
+use quorumscope_engine::model::stage::MessageLabel;
+use quorumscope_engine::world::InFlight;
 
 /// If more messages than this are in flight, not counting routine ones such as heartbeats, none
 /// gets a label.

@@ -13,9 +13,9 @@ use crate::geometry::Rect;
 use crate::run::present::{FlashKind, Present};
 use crate::scene::shapes::{colour, shape, style};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::{DropReason, Transit};
-use quorumscope_core::engine::world::InFlight;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::{DropReason, Transit};
+use quorumscope_engine::world::InFlight;
 
 /// With more lost messages than this, or more of the other run, their marks are small.
 const MAX_LARGE: usize = 16;

@@ -4,7 +4,7 @@ use super::look::Look;
 use super::measure::abridged;
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, Rect, at, rect};
-use quorumscope_core::analysis::outcome::Grade;
+use quorumscope_explain::outcome::Grade;
 
 /// From this width, two stages stand beside each other, and a title shares a line with its verdict.
 const WIDE: f32 = 480.0;

@@ -7,8 +7,8 @@ use super::pointer;
 use super::{State, settings};
 use crate::action::{Action, External, StepChoice};
 use crate::address::RequestedRun;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::scenario::Scenario;
 
 /// The decisions of one feature.
 pub trait Controller: Sync {

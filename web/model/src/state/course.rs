@@ -20,15 +20,15 @@ use crate::study::{
     Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Section, Shared, Study,
 };
 use crate::ui::Notice;
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{labs, prebuilt};
-use quorumscope_core::engine::base::json::clipped;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::export::source::SourceError;
-use quorumscope_core::t;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::Step;
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{labs, prebuilt};
+use quorumscope_engine::base::json::clipped;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::query_of;
+use quorumscope_export::source::SourceError;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// Where the built-in lessons and the saved progress come from. What must be downloaded first is

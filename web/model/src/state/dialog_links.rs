@@ -5,7 +5,7 @@ use crate::address::{self, RequestedRun, link_view::LinkView};
 use crate::place::TOOLS;
 use crate::ui::{Dialog, MAX_CASE, SweepRequest};
 use crate::view::Ui;
-use quorumscope_core::export::link::query_of;
+use quorumscope_export::link::query_of;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -21,11 +21,11 @@ use crate::run::exercise::Concealment;
 use crate::scene::cut;
 use crate::ui::Notice;
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::polyfills;
-use quorumscope_core::t;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::polyfills;
+use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::{HistoryEntry, State};
 use crate::action::Action;
 use crate::ui::{PageRegion, Picture, Theme};
-use quorumscope_core::systems::Absent;
+use quorumscope_systems::Absent;
 
 /// A request to the browser.
 #[derive(Debug)]

@@ -16,9 +16,9 @@ use crate::playback::{Approach, Command, Pause, Rest};
 use crate::ui::RestPoint;
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::systems::Presentation;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::base::time::Time;
+use quorumscope_systems::Presentation;
 
 /// What playback is to follow.
 #[derive(Clone, Copy, PartialEq, Eq)]

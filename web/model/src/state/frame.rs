@@ -11,7 +11,7 @@ use super::{
 use crate::playback::{Command, Limits, Pause};
 use crate::scene::stage_view::StageView;
 use crate::view::figure::FigureView;
-use quorumscope_core::engine::base::time::Span;
+use quorumscope_engine::base::time::Span;
 use std::rc::Rc;
 
 /// For how long the facts of a violation stay on the stage, in milliseconds of playback.

@@ -10,9 +10,9 @@ use crate::address::{self, link_view::LinkView};
 use crate::study::Section;
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::json;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::find_in;
+use quorumscope_engine::base::json;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::find_in;
 use serde_json::{Map, Value};
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 
 use super::State;
 use crate::visibility::Fact;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::exercise;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::exercise;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

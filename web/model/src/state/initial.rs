@@ -18,7 +18,7 @@ use crate::view::interface::{
     BottomState, Dialogs, FaultTools, Preferences, Selection, SideState, Timeline, Ui, Viewport,
 };
 use crate::view::mode::{Appearance, Mode};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
 impl State {

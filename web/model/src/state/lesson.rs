@@ -7,11 +7,11 @@ pub(super) mod staging;
 
 use super::{Signal, State};
 use crate::study::Study;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::source::SourceError;
+use quorumscope_course::lesson::Step;
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::source::SourceError;
 use std::any::Any;
 use std::rc::Rc;
 

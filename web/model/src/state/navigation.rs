@@ -7,7 +7,7 @@ use crate::playback::{Command, Pause};
 use crate::run::notes::Move;
 
 use crate::ui::StepDirection;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 impl State {
     /// Moves to another instant, or plays or pauses.

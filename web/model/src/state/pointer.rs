@@ -11,8 +11,8 @@ use crate::playback::{Command, Pause};
 use crate::scene::cut;
 use crate::scene::spacetime::Window;
 use crate::ui::{Panel, Picture, PointerPhase, Target};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
 
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;

@@ -37,10 +37,10 @@ use crate::run::phases::Progress;
 use crate::run::spotlight::Spotlight;
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::Account;
-use quorumscope_core::analysis::outcome::slices::pause;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::declarations::account::Account;
+use quorumscope_explain::outcome::slices::pause;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
 /// The wall time of one frame, in milliseconds.
@@ -109,7 +109,7 @@ pub struct Screenplay {
 
 impl Screenplay {
     /// Plays a run with the speed and the viewpoint of `shown`, in
-    /// [slices](quorumscope_core::analysis::outcome::slices). `normal_speed` is that of the page's 1×.
+    /// [slices](quorumscope_explain::outcome::slices). `normal_speed` is that of the page's 1×.
     pub async fn of(
         scenario: &Scenario,
         shown: &LinkView,

@@ -19,11 +19,11 @@ use crate::action::Edit;
 use crate::edit::setup::check;
 use crate::edit::sliders::{Setup, Sliders, sufficient, with_limit};
 use crate::edit::typed_link::{self, Traitors, TypedLink};
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance, finish};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{find_in, query_of};
+use quorumscope_explain::outcome::slices::{Sliced, advance, finish};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{find_in, query_of};
 use std::task::Poll;
 
 /// The bookmark for the behaviour at f = 0, which a packed address cannot hold.

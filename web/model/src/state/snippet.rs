@@ -21,13 +21,13 @@ use crate::scene::Ink;
 use crate::scene::svg::themed::{colour, image_url, inert};
 use crate::ui::{BottomPanel, Theme};
 use picture::Still;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::escape;
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::systems::{charts_of, presets_of};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::escape;
+use quorumscope_export::link::query_of;
+use quorumscope_systems::{charts_of, presets_of};
+use quorumscope_engine::t;
 use std::fmt::Write;
 use std::rc::Rc;
 use twin::NamedTwin;
@@ -139,7 +139,7 @@ impl Snippet {
         request
     }
 
-    /// The HTML, in [slices](quorumscope_core::analysis::outcome::slices). `page` is the address of
+    /// The HTML, in [slices](quorumscope_explain::outcome::slices). `page` is the address of
     /// a Quorumscope page, and `language` is the code of the active language, that of the still.
     pub async fn html(&self, page: &str, language: &str) -> String {
         self.html_around(&Still::of(self).await, page, language)

@@ -8,10 +8,10 @@ use crate::run::exercise::Concealment;
 use crate::run::memory;
 use crate::run::session::Session;
 use crate::ui::Notice;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::model::workload::REQUESTS;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 /// The run and options that the page starts with.
 pub struct Startup {

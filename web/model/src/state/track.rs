@@ -15,10 +15,10 @@ use crate::run::session::Session;
 
 use crate::state::speed::Baseline;
 use crate::ui::Target;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
 /// A run on the page.

@@ -14,8 +14,8 @@ use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
 use crate::ui::Target;
 use crate::view::{Clock, Explanation, Ui, View, shown_timeline};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world::World;
 use std::rc::Rc;
 
 impl State {

@@ -22,10 +22,10 @@ use crate::scene::spacetime::Window;
 use crate::study::{CourseAction, Phase, Section, Study};
 use crate::ui::{PageRegion, Panel};
 use crate::view::interface::{BottomState, Selection};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::missing_systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::missing_systems;
 use std::mem::{replace, take};
 use std::rc::Rc;
 

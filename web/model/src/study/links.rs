@@ -1,7 +1,7 @@
 //! The links to a page of the course.
 
 use super::{CoursePage, ROUTE, Study};
-use quorumscope_core::course::assignment::KEYWORD;
+use quorumscope_course::assignment::KEYWORD;
 
 fn parameter(name: &str, value: &str) -> String {
     let encoded: String = form_urlencoded::byte_serialize(value.as_bytes()).collect();

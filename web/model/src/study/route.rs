@@ -1,7 +1,7 @@
 //! Where a page of the course leads, on the short route and off it.
 
 use super::{CoursePage, Study};
-use quorumscope_core::course::curriculum::Route;
+use quorumscope_course::curriculum::Route;
 
 impl Study {
     /// The short route, if the learner follows it.

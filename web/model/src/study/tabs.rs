@@ -1,7 +1,7 @@
 //! Three-way merge of the work done in two browser tabs.
 
 use super::work::{Work, may_merge};
-use quorumscope_core::course::progress::Progress;
+use quorumscope_course::progress::Progress;
 
 /// The maximum length of a free-text answer, in characters.
 pub const MAX_ANSWER_CHARS: usize = 4000;

@@ -1,13 +1,13 @@
 //! Assignments set by links, and the rules for attributing and merging a learner's work.
 
-use quorumscope_core::course::assignment::{KEYWORD, Learner, MAX_KEYWORD, folded_id, lacks_seed};
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::{Lesson, Step, fingerprint};
-use quorumscope_core::course::prebuilt;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::xapi::Reporter;
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::t;
+use quorumscope_course::assignment::{KEYWORD, Learner, MAX_KEYWORD, folded_id, lacks_seed};
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::{Lesson, Step, fingerprint};
+use quorumscope_course::prebuilt;
+use quorumscope_course::progress::Progress;
+use quorumscope_course::xapi::Reporter;
+use quorumscope_export::link::query_of;
+use quorumscope_engine::t;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -277,8 +277,8 @@ impl Work {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::course::curriculum::Bundle;
-    use quorumscope_core::course::library;
+    use quorumscope_course::curriculum::Bundle;
+    use quorumscope_course::library;
 
     #[test]
     fn a_restored_code_adds_answers_and_replaces_none() {

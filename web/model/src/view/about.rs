@@ -4,16 +4,16 @@ use super::View;
 use crate::edit::variation::Variation;
 use crate::ui::{BottomPanel, Panel};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::check::condition::Condition;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::fault::Family;
-use quorumscope_core::engine::scenario::Note;
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::systems::comparison::{paired_with, short_title, title_alone};
-use quorumscope_core::systems::presets;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::check::condition::Condition;
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::scenario::Note;
+use quorumscope_systems::Presentation;
+use quorumscope_systems::comparison::{paired_with, short_title, title_alone};
+use quorumscope_systems::presets;
+use quorumscope_engine::t;
 
 impl View {
     /// The preset whose title and viewing hint open the overview, in place of the system's own.
@@ -154,7 +154,7 @@ impl View {
 
     pub(super) fn membership_of(
         &self,
-        scenario: &quorumscope_core::engine::scenario::Scenario,
+        scenario: &quorumscope_engine::scenario::Scenario,
     ) -> String {
         let parts = scenario.membership.role_ranges();
         let serving = parts.filter(|(role, nodes)| role.serves && !nodes.is_empty());

@@ -3,8 +3,8 @@
 use super::View;
 use crate::ui::{BottomPanel, Part};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::chart::Chart;
-use quorumscope_core::text;
+use quorumscope_engine::declarations::chart::Chart;
+use quorumscope_engine::text;
 
 const PANELS: [(BottomPanel, &str); 4] = [
     (BottomPanel::SpaceTime, text!("Space-time diagram")),

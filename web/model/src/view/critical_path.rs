@@ -1,9 +1,9 @@
 //! What the panel "Where the time goes" shows.
 
 use crate::edit::placement::Placement;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::export::critical_path::CriticalPath;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_export::critical_path::CriticalPath;
 use std::rc::Rc;
 
 /// The time of a response, and the client and the number of its request.

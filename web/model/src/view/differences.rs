@@ -4,7 +4,7 @@ use super::{ComparisonRun, View};
 use crate::narration::comparison::{ComparedRun, Difference, difference, names, summarize};
 use crate::run::present::RunReader;
 use crate::visibility::Fact;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 
 impl View {
     /// The scenario that the last change, or its undoing, has replaced.

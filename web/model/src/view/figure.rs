@@ -4,9 +4,9 @@ use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
 use crate::run::conflict::Callouts;
 use crate::run::spotlight::Spotlight;
-use quorumscope_core::analysis::experiment::Experiment;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
 /// A step on the way to the point of a run.

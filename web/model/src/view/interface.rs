@@ -16,17 +16,17 @@ use crate::ui::{
     Theme,
 };
 use crate::visibility::{Fact, Visibility};
-use quorumscope_core::analysis::chart::Pick;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::glossary::Term;
-use quorumscope_core::course::lesson::{Exhibit, Screen};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::MessageId;
+use quorumscope_engine::declarations::chart::Pick;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::glossary::Term;
+use quorumscope_course::lesson::{Exhibit, Screen};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::MessageId;
 use std::rc::Rc;
 
 /// The state of the user interface; `address::link_view` says what of it a link restores.

@@ -4,9 +4,9 @@ use super::View;
 use crate::narration::stage::{describe, describe_without_tally, headline};
 use crate::run::present::Present;
 use crate::ui::BottomPanel;
-use quorumscope_core::analysis::chart::Plot;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::Plot;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 impl View {
     /// What a run's stage shows, or else the panel that takes its place.

@@ -15,15 +15,15 @@ use crate::run::plain::PlainRun;
 use crate::run::request::focused_request;
 use crate::ui::Level;
 use crate::visibility::{Fact, Visibility};
-use quorumscope_core::engine::audit::{self, Servers};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::protocol::{NodeDetails, NodeId};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::stage::Headline;
-use quorumscope_core::engine::trace::event_log::{EventLog, Executed, RequestRecord};
-use quorumscope_core::engine::trace::{Event, EventId, event_index};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::audit::{self, Servers};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::protocol::{NodeDetails, NodeId};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Headline;
+use quorumscope_engine::trace::event_log::{EventLog, Executed, RequestRecord};
+use quorumscope_engine::trace::{Event, EventId, event_index};
+use quorumscope_engine::world::World;
 
 /// The events of a run that may be shown.
 #[derive(Clone, Copy)]

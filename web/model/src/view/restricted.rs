@@ -7,7 +7,7 @@ use super::{Clock, ComparisonRun, View};
 use crate::run::phases::{PhaseState, Progress};
 use crate::run::timeline::Timeline;
 use crate::visibility::{Fact, Visibility};
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 impl View {
     /// This view without what its visibility hides. Components get no other.

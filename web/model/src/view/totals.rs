@@ -6,11 +6,11 @@ use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
 use crate::narration::verdict::{Known, Verdict};
 use crate::text::ms;
-use quorumscope_core::engine::check::no_effect::warning;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::fault::{FaultInjection, names};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::t;
+use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::world::World;
+use quorumscope_engine::t;
 
 /// A run's verdict.
 #[must_use]

@@ -1,7 +1,7 @@
 //! The notes of a scenario as the captions of a film: each stays until the next one appears.
 
-use quorumscope_core::engine::scenario::Note;
-use quorumscope_core::engine::text::lines::wrap;
+use quorumscope_engine::scenario::Note;
+use quorumscope_engine::text::lines::wrap;
 
 /// The style and size of the font, and the height of a line in pixels.
 pub(super) const FONT: &str = "bold 14px";

@@ -3,9 +3,9 @@
 use super::hearing::Hearing;
 use super::{findings, logs};
 use crate::widgets::audit::use_auditor;
-use quorumscope_core::engine::audit::{Servers, Statement};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::audit::{Servers, Statement};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::evidence::Evidence;
 use std::rc::Rc;
 use yew::prelude::*;

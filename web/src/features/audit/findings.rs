@@ -3,8 +3,8 @@
 use super::logs::chip;
 use crate::widgets::PageContext;
 use crate::widgets::audit::mark;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::evidence::{Evidence, Finding, Fork, Message, Quorum, Standing, names};
 use quorumscope_model::text::ms;

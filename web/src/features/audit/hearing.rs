@@ -2,8 +2,8 @@
 
 use super::logs::{self, Picking};
 use crate::browser::icons::icon;
-use quorumscope_core::engine::audit::Statement;
-use quorumscope_core::t;
+use quorumscope_engine::audit::Statement;
+use quorumscope_engine::t;
 use quorumscope_model::evidence::Evidence;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::audit::mark;
-use quorumscope_core::engine::audit::{Servers, Statement};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::t;
+use quorumscope_engine::audit::{Servers, Statement};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_model::evidence::{Chip, Evidence, Standing, Table, names};
 use yew::prelude::*;
 

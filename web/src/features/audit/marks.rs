@@ -2,8 +2,8 @@
 
 use super::chosen;
 use crate::widgets::audit::mark;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_model::evidence::Standing;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::view::View;

@@ -10,8 +10,8 @@ mod panel;
 
 use crate::features::{Feature, Inset, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::audit::{MAX_SERVERS, Servers};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::audit::{MAX_SERVERS, Servers};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::audit::Auditing;
 use quorumscope_model::ui::Panel;

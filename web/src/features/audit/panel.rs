@@ -2,10 +2,10 @@
 
 use super::{chosen, findings, logs};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::audit::{MAX_SERVERS, Servers};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::audit::{MAX_SERVERS, Servers};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::evidence::{Evidence, names};
 use quorumscope_model::text::ms;

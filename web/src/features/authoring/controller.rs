@@ -2,9 +2,9 @@
 
 use super::package::with_images;
 use crate::browser::{app, tasks};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::lesson::with_own_id;
-use quorumscope_core::course::library;
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::lesson::with_own_id;
+use quorumscope_course::library;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::study::{CourseAction, OwnLessons};

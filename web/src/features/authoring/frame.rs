@@ -8,7 +8,7 @@ use crate::features::authoring::handout::HandOut;
 use crate::widgets::dialog::dismissed;
 use crate::widgets::tabs::Tabs;
 use crate::widgets::{PageContext, icon_button};
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::study::CourseAction;
 use quorumscope_model::ui::Dialog;

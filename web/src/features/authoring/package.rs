@@ -2,7 +2,7 @@
 
 use crate::browser::archive::File;
 use crate::browser::site;
-use quorumscope_core::course::curriculum::{Bundle, MAX_BUNDLE};
+use quorumscope_course::curriculum::{Bundle, MAX_BUNDLE};
 use quorumscope_model::study::OwnLessons;
 
 /// The bundle plus any missing images that can be downloaded, by their paths relative to the main

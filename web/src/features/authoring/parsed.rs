@@ -1,9 +1,9 @@
 //! The parsed draft: its lesson or course, and its errors and warnings.
 
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::check::Diagnostic;
-use quorumscope_core::course::lesson::{Lesson, Step};
-use quorumscope_core::t;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::check::Diagnostic;
+use quorumscope_course::lesson::{Lesson, Step};
+use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_draft::LessonDraft;
 use quorumscope_model::edit::lesson_text::Section;
 use quorumscope_model::study::OwnLessons;

@@ -1,6 +1,6 @@
 //! The format tab: a short reference of the lesson format.
 
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use yew::prelude::*;
 
 /// A group's title, and its examples with what each means.

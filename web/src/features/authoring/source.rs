@@ -5,7 +5,7 @@ use super::parsed::Finding;
 use super::{LessonEditor, Message};
 use crate::browser::icons::icon;
 use crate::browser::window::document;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_text::{LineKind, Outline, StepKind, TextEdit, utf16_len};
 use std::ops::Range;
 use wasm_bindgen::JsCast;

@@ -5,9 +5,9 @@ use super::survey::Survey;
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
 use crate::widgets::{ChoiceProps, PageContext};
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::systems::declared::{Meaning, means, named};
-use quorumscope_core::t;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_systems::declared::{Meaning, means, named};
+use quorumscope_engine::t;
 use quorumscope_model::edit::setup::latency;
 use yew::prelude::*;
 

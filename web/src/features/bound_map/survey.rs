@@ -2,8 +2,8 @@
 
 use crate::browser::pool::Pool;
 use crate::browser::window::deadline;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::bound_map::{Attempt, BoundMap, Cell, KIND, Measurement, worst};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::bound_map::{Attempt, BoundMap, Cell, KIND, Measurement, worst};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

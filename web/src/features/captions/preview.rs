@@ -2,9 +2,9 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::t;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The status line: the hint of the active tool, and the chip that names the selection.
 
 use crate::widgets::{PageContext, icon_button, inspect};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Stroke;
 use quorumscope_model::scene::cut;

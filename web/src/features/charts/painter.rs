@@ -2,7 +2,7 @@
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
-use quorumscope_core::analysis::chart::Plot;
+use quorumscope_engine::declarations::chart::Plot;
 use quorumscope_model::scene::{Scene, atlas, chart};
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::charts::axes_partner;

@@ -3,8 +3,8 @@
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use crate::widgets::PageContext;
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::comparison::aligned::{Alignment, scene};

@@ -2,7 +2,7 @@
 
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 //! page loads no system for them.
 
 use crate::features::{Feature, Inset};
-use quorumscope_core::course::curriculum;
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::systems::Absent;
+use quorumscope_course::curriculum;
+use quorumscope_course::lesson::Lesson;
+use quorumscope_systems::Absent;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The table of what it costs to move the leader to each region, or to lose that region.
 
 use crate::widgets::PageContext;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit};
 use quorumscope_model::edit::placement::{Measured, Placement, Trial};
 use quorumscope_model::narration::critical_path::duration;

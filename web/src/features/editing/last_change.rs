@@ -1,7 +1,7 @@
 //! The buttons that compare the run with and without the last change.
 
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, History, UiAction};
 use quorumscope_model::narration::comparison::{names, short_names};
 use quorumscope_model::ui::{PageRegion, Panel};

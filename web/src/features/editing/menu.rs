@@ -8,7 +8,7 @@ use crate::browser::window::document;
 use crate::widgets::{PageContext, icon_button};
 use gloo_events::EventListener;
 use pages::{FIRST, Pages};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Point;
 use quorumscope_model::view::View;

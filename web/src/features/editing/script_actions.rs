@@ -2,8 +2,8 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::timeline::{THUMB, instant, x};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::t;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, Navigation, Pointer, UiAction};
 use quorumscope_model::edit::setup::with_action_at;
 use quorumscope_model::ui::Panel;
@@ -35,7 +35,7 @@ pub(crate) fn ScriptActions(context: &PageContext) -> Html {
         script.as_slice()
     };
     let narrator = view.narrator();
-    let handle = |(index, action): (usize, &quorumscope_core::engine::fault::FaultInjection)| {
+    let handle = |(index, action): (usize, &quorumscope_engine::fault::FaultInjection)| {
         let moved = dragged.filter(|(which, _)| *which == index);
         let at = moved.map_or(action.at, |(_, at)| at);
         // A node reference such as `leader` is resolved only once the action has begun.

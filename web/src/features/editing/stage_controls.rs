@@ -1,8 +1,8 @@
 //! The controls on the stage: the faults of the selected node, and heal on a partition's line.
 
 use crate::widgets::{PageContext, inspect};
-use quorumscope_core::engine::fault::{FaultInjection, names};
-use quorumscope_core::t;
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::edit::by_hand::{Intervention, Offer, in_effect, offers};
 use quorumscope_model::geometry::{Point, Rect};

@@ -3,9 +3,9 @@
 use super::{EditorDialog, Message};
 use crate::browser::icons::icon;
 use crate::widgets::{Choice, icon_button};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Commentary;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Commentary;
+use quorumscope_engine::t;
 use quorumscope_model::edit::annotations::{Field, NoteRow};
 use quorumscope_model::text::capital;
 use std::rc::Rc;

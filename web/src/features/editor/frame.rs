@@ -4,7 +4,7 @@ use super::{EditorDialog, Focus, Message, Tab, form, source_text, start};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::dismissed;
 use crate::widgets::tabs::{Tabs, titles};
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::draft::SourceState;
 use wasm_bindgen::JsCast;

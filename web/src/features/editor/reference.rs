@@ -1,9 +1,9 @@
 //! The editor's reference: the script actions and settings of a system, by their names in the source.
 
-use quorumscope_core::engine::fault::{Fault, actions};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::t;
+use quorumscope_engine::fault::{Fault, actions};
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 pub(super) fn reference(spec: &Spec) -> Html {

@@ -2,7 +2,7 @@
 
 use super::{EditorDialog, Message, reference};
 use crate::browser::icons::icon;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::edit::draft::{EditorDraft, SourceProblem, caret};
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::html::Scope;

@@ -1,8 +1,8 @@
 //! One line of the log.
 
 use crate::browser::icons::{icon, message_icon};
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::engine::trace::EventId;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::trace::EventId;
 use quorumscope_model::narration::narrator::{Line, Tone};
 use quorumscope_model::run::present::Present;
 use quorumscope_model::ui::Target;

@@ -1,6 +1,6 @@
 //! The kinds of file that the dialog offers.
 
-use quorumscope_core::text;
+use quorumscope_engine::text;
 
 /// A kind of file.
 #[derive(Debug, PartialEq)]
@@ -211,7 +211,7 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::export;
+    use quorumscope_export as export;
 
     #[test]
     fn every_format_is_offered() {

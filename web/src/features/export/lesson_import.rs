@@ -3,7 +3,7 @@
 use crate::widgets::PageContext;
 use crate::widgets::encoding::Decoder;
 use js_sys::Uint8Array;
-use quorumscope_core::course::curriculum::{Bundle, MARK, MAX_BUNDLE};
+use quorumscope_course::curriculum::{Bundle, MARK, MAX_BUNDLE};
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::edit::lesson_draft::is_lesson;
 use quorumscope_model::study::{CourseAction, DroppedFile};

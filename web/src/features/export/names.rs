@@ -1,8 +1,8 @@
 //! Builds export file names from the run, the content and the time range.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::Stretch;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::Stretch;
 use quorumscope_model::edit::setup::byzantine_nodes;
 use quorumscope_model::view::View;
 

@@ -4,7 +4,7 @@ use super::formats::{EXPORT_FORMATS, ExportFormat};
 use super::save::Options;
 use super::{CancelToken, Job, full_range, options, outcome, start_export};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::rc::Rc;
 use yew::prelude::*;
 

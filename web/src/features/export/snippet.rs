@@ -1,7 +1,7 @@
 //! Draws a figure for the share dialog, between the page's frames.
 
 use crate::browser::{language, tasks, window};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Opens the lesson editor from the files dialog.
 
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::study::CourseAction;
 use quorumscope_model::ui::Dialog;

@@ -1,6 +1,6 @@
 //! The rows of the table, each with the picture of what the witness hears.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, Navigation, UiAction};
 use quorumscope_model::failure_table::{Cell, Line, Row, Table};
 use quorumscope_model::ui::PageRegion;

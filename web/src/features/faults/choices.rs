@@ -1,12 +1,12 @@
 //! The options of a fault form's dropdowns: nodes, names and messages in flight.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::{Family, Fault};
-use quorumscope_core::engine::model::knob::{NodeFilter, Parameter, ParameterType};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::engine::trace::Transit;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::{Family, Fault};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::t;
 use quorumscope_model::edit::forms::{Draft, labels};
 use quorumscope_model::run::intercepted::Awaited;
 use quorumscope_model::view::View;

@@ -2,12 +2,12 @@
 
 use super::choices::{Options, options_for, selected_message};
 use crate::widgets::wrapping;
-use quorumscope_core::engine::fault::{Fault, actions};
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::{t, text};
+use quorumscope_engine::fault::{Fault, actions};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::by_hand::Intervention;
 use quorumscope_model::edit::forms::{

@@ -7,8 +7,8 @@ mod what_if;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::fault::{Fault, actions};
-use quorumscope_core::t;
+use quorumscope_engine::fault::{Fault, actions};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction, commands};
 use quorumscope_model::edit::faults::{grouped, is_offered};
 use quorumscope_model::ui::Panel;

@@ -2,9 +2,9 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::check::no_effect::warning;
-use quorumscope_core::engine::scenario::{Scenario, action_to_value};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::scenario::{Scenario, action_to_value};
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, Navigation};
 use quorumscope_model::run::sorting::insertion_sort_by_key;
 use quorumscope_model::text::ms;

@@ -1,7 +1,7 @@
 //! The row of dots: one control that shows and chooses a figure's step.
 
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{StepChoice, UiAction};
 use quorumscope_model::ui::StepDirection;
 use quorumscope_model::view::figure::FigureView;

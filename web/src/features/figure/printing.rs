@@ -7,7 +7,7 @@ use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use gloo_timers::callback::Timeout;
 use js_sys::{Object, Reflect};
-use quorumscope_core::export::link::query_of;
+use quorumscope_export::link::query_of;
 use quorumscope_model::address::share::encoded;
 use quorumscope_model::state::snippet::Drawn;
 use quorumscope_model::view::figure::FigureView;

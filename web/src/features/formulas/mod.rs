@@ -1,7 +1,7 @@
 //! Typesets LaTeX as MathML.
 
 use crate::features::{Feature, Inset};
-use quorumscope_core::course::lesson::formula::{Element, typeset};
+use quorumscope_course::lesson::formula::{Element, typeset};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

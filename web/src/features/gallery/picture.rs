@@ -2,7 +2,7 @@
 
 use crate::browser::image;
 use gloo_timers::callback::Timeout;
-use quorumscope_core::analysis::preset::Preset;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_model::run::key_moment;
 use quorumscope_model::scene::layout::Layout;
 use quorumscope_model::scene::stage::draw_stage;

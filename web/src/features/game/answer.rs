@@ -1,8 +1,8 @@
 //! The buttons at the foot of a case: to accuse, and then to go on.
 
 use super::Answer;
-use quorumscope_core::engine::audit::{Servers, Statement};
-use quorumscope_core::t;
+use quorumscope_engine::audit::{Servers, Statement};
+use quorumscope_engine::t;
 use quorumscope_model::evidence::case::File;
 use quorumscope_model::evidence::names;
 use std::rc::Rc;

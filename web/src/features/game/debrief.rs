@@ -3,9 +3,9 @@
 use super::Answer;
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::audit::Servers;
-use quorumscope_core::systems::cases::Ruling;
-use quorumscope_core::t;
+use quorumscope_engine::audit::Servers;
+use quorumscope_systems::cases::Ruling;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::evidence::case::{File, Run};
 use quorumscope_model::evidence::names;

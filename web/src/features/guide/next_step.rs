@@ -1,10 +1,10 @@
 //! The suggested next step: what to watch for in this run, and what to try after it.
 
 use crate::widgets::{PageContext, collapsible, glossed};
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::fault::behaviours::PUPPET;
-use quorumscope_core::systems::presets;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::fault::behaviours::PUPPET;
+use quorumscope_systems::presets;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::with_traitors;

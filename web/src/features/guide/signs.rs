@@ -1,9 +1,9 @@
 //! Explains the symbols and terms on the stage: the one that is pointed at, or all as a list.
 
 use crate::widgets::glossed::terms_in;
-use quorumscope_core::course::glossary::{self, Term};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::t;
+use quorumscope_course::glossary::{self, Term};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::t;
 use quorumscope_model::scene::signs::Sign;
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;

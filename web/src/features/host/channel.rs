@@ -3,8 +3,8 @@
 
 use crate::browser::window::parent;
 use js_sys::Reflect;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::t;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::t;
 use quorumscope_model::address::options::Options;
 use quorumscope_model::embed::calls::{self, CallError};
 use quorumscope_model::embed::player;

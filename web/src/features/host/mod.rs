@@ -164,7 +164,7 @@ impl HostPage {
     pub(crate) fn announce_ready(&mut self, notice: Option<&Notice>) {
         let channel = &self.channel;
         if !loader::hand_over_host() {
-            let ready = json!({ "engine": quorumscope_core::export::link::ENGINE });
+            let ready = json!({ "engine": quorumscope_export::link::ENGINE });
             channel.post(&calls::event("ready", &ready), &channel.origin);
             let ready = player::ready(&loader::initial_address());
             let ready = player::event_message("ready", ready, None).to_string();

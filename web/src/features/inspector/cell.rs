@@ -2,8 +2,8 @@
 
 use super::target_button;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::model::protocol::{Cell, NodeId};
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::{Cell, NodeId};
+use quorumscope_engine::t;
 use quorumscope_model::narration::narrator::cells::{self, Terms};
 use quorumscope_model::text::digest;
 use quorumscope_model::ui::Target;

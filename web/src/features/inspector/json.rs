@@ -1,6 +1,6 @@
 //! Renders a JSON value as nested lists or as raw text.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::view::View;
 use serde_json::Value;
 use yew::prelude::*;

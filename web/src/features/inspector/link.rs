@@ -2,10 +2,10 @@
 
 use super::target_button;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::LinkFaultKind;
-use quorumscope_core::engine::trace::{EventKind, Transit};
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::LinkFaultKind;
+use quorumscope_engine::trace::{EventKind, Transit};
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;

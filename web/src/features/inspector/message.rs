@@ -2,12 +2,13 @@
 
 use super::{chain, json, target_button};
 use crate::widgets::{PageContext, glossed};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Label, NodeId};
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::engine::trace::{DropReason, EventId};
-use quorumscope_core::{systems, t, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::{DropReason, EventId};
+use quorumscope_systems as systems;
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::narration::narrator::drop_reason;

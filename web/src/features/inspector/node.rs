@@ -2,12 +2,12 @@
 
 use super::{json, target_button};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::model::protocol::{Cell, NodeDetails, NodeId};
-use quorumscope_core::engine::model::spec::Words;
-use quorumscope_core::engine::model::stage::Row;
-use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::engine::text::template::{Fields, say};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::protocol::{Cell, NodeDetails, NodeId};
+use quorumscope_engine::model::spec::Words;
+use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::text::language::numeral;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::narration::narrator::cells::{self, Terms};
 use quorumscope_model::text::capital;

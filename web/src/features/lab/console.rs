@@ -2,9 +2,9 @@
 
 use super::{clipped, pause_at};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::own::{self, LogLine};
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::own::{self, LogLine};
+use quorumscope_engine::t;
 use quorumscope_model::text::ms;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};

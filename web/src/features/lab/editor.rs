@@ -2,7 +2,7 @@
 
 use super::{Lab, Message};
 use crate::browser::js::method;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use wasm_bindgen::prelude::*;
 use yew::NodeRef;
 use yew::html::Scope;

@@ -3,7 +3,7 @@
 use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
 use crate::browser::{download, language};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts};
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;

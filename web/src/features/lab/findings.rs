@@ -3,12 +3,13 @@
 
 use super::{clipped, pause_at};
 use crate::widgets::{PageContext, clues};
-use quorumscope_core::engine::check::no_effect::warning;
-use quorumscope_core::engine::check::property::Witness;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::programmable::{Diagnosis, diagnose};
-use quorumscope_core::systems::{self, own::ProgramError};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::programmable::{Diagnosis, diagnose};
+use quorumscope_systems as systems;
+use quorumscope_systems::own::ProgramError;
+use quorumscope_engine::t;
 use quorumscope_model::text::ms;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::Lab;
 use crate::browser::drafts;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link;
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts};
 use quorumscope_model::view::View;
 

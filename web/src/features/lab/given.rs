@@ -1,9 +1,9 @@
 //! The files that a lesson's lab gives: the editor shows them, and keeps them as they are.
 
 use super::Lab;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
+use quorumscope_course::lesson::Step;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
 use quorumscope_model::study::Shared;
 use quorumscope_model::view::View;
 use std::rc::Rc;

@@ -3,8 +3,8 @@
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::form::SearchForm;
 use crate::widgets::counterexample::searching::{Report, Searcher, Stage};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use std::rc::Rc;
 use yew::prelude::*;

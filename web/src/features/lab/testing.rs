@@ -1,9 +1,9 @@
 //! Carries out the tests that a lesson requests for the program on stage.
 
 use crate::browser::lab_tests::LabTests;
-use quorumscope_core::course::lesson::Verdict;
-use quorumscope_core::course::lesson::lab_task::Report;
-use quorumscope_core::engine::base::problem::Problem;
+use quorumscope_course::lesson::Verdict;
+use quorumscope_course::lesson::lab_task::Report;
+use quorumscope_engine::base::problem::Problem;
 use quorumscope_model::state::lesson::lab;
 use quorumscope_model::state::{Controller, Signal, State, TestOrder};
 use wasm_bindgen_futures::spawn_local;

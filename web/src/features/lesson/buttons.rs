@@ -2,7 +2,7 @@
 
 use super::learn;
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, OwnLessons};
 use quorumscope_model::ui::Dialog;
 use std::rc::Rc;

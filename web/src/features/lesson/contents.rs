@@ -6,7 +6,7 @@ use super::open;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use crate::widgets::lesson::translatable::translatable;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 

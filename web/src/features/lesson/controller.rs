@@ -4,9 +4,9 @@
 use super::{ownership, records};
 use crate::browser::chapters::{self, retry_after};
 use crate::browser::lms::Package;
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::course::progress::Progress;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::Lesson;
+use quorumscope_course::progress::Progress;
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::state::course::Library;
 use quorumscope_model::state::course::apply_in_course;

@@ -2,7 +2,7 @@
 
 use super::open;
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Exhibits: measured values that support a lesson step's answer, shown in large type below the
 //! runs.
 
-use quorumscope_core::course::lesson::Exhibit;
-use quorumscope_core::t;
+use quorumscope_course::lesson::Exhibit;
+use quorumscope_engine::t;
 use quorumscope_model::study::Study;
 use quorumscope_model::view::View;
 use yew::prelude::*;

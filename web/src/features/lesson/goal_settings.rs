@@ -3,7 +3,7 @@
 
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::edit::goal_fields::goal_fields;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::browser::window;
 use crate::features::{Handout, Id, Inset, loader};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::Study;
 use yew::prelude::*;
 

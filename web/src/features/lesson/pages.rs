@@ -6,7 +6,7 @@ use super::{Page, buttons, learn, map, open};
 use crate::features::Handout;
 use crate::widgets::lesson::prose::step_title;
 use crate::widgets::lesson::translatable::translatable;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, CoursePage};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::t;
+use quorumscope_course::lesson::Step;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::study::Phase;
 use quorumscope_model::ui::{Dialog, Part, SweepRequest};

@@ -1,6 +1,6 @@
 //! A class poll: votes are counted before and after a discussion, then the run gives the answer.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -7,9 +7,9 @@ use super::learn;
 use crate::features::Handout;
 use crate::widgets::PageContext;
 use crate::widgets::lesson::prose::{Images, prose};
-use quorumscope_core::course::curriculum::Route;
-use quorumscope_core::course::lesson::Figures;
-use quorumscope_core::t;
+use quorumscope_course::curriculum::Route;
+use quorumscope_course::lesson::Figures;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, CoursePage, Study};
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The download of a learner's answers as xAPI statements.
 
 use crate::browser::{chapters, tasks, window};
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::t;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::Lesson;
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::t;
 use quorumscope_model::study::Shared;
 use quorumscope_model::study::work::Ownership;
 use serde_json::Value;

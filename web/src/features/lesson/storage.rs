@@ -1,10 +1,10 @@
 //! Stores learners' work in local storage: the current and the archived work of each curriculum.
 
 use crate::browser::{saving, window};
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Task;
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::engine::base::json::parse;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::Task;
+use quorumscope_course::progress::Progress;
+use quorumscope_engine::base::json::parse;
 use quorumscope_model::state::course::edited;
 use quorumscope_model::study::tabs;
 use quorumscope_model::study::work::{Journal, Work};

@@ -4,7 +4,7 @@ use super::code::Code;
 use crate::browser::lms::Package;
 use crate::browser::saving;
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CoursePage, Study};
 use yew::prelude::*;
 

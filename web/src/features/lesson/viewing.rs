@@ -4,7 +4,7 @@
 use super::{code, learn};
 use crate::browser::lms::Package;
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, Study, work};
 use yew::prelude::*;
 

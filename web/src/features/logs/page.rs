@@ -1,8 +1,8 @@
 //! The data of the replica log table: visible nodes, slots and cells.
 
-use quorumscope_core::engine::model::protocol::{Cell, NodeId, value_name};
-use quorumscope_core::engine::model::spec::Stage;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::{Cell, NodeId, value_name};
+use quorumscope_engine::model::spec::Stage;
+use quorumscope_engine::t;
 use quorumscope_model::narration::narrator::cells::{self, Terms};
 use quorumscope_model::run::present::Actor;
 use quorumscope_model::view::View;

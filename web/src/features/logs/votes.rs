@@ -1,7 +1,7 @@
 //! Votes as a row of marks: who voted, and by shape and colour for which digest.
 
 use super::page::{Column, Votes};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::text::digest as name;
 use yew::prelude::*;
@@ -28,7 +28,7 @@ pub(super) fn digest_mark(column: &Column, digest: Option<u64>) -> Html {
 /// One row of votes.
 pub(super) fn row(terms: Terms, kind: &'static str, votes: &Votes, column: &Column) -> Html {
     let each: Html = if votes.len() <= MAX_MARKS {
-        let mark = |(voter, digest): &(quorumscope_core::engine::model::protocol::NodeId, u64)| {
+        let mark = |(voter, digest): &(quorumscope_engine::model::protocol::NodeId, u64)| {
             html! { <i class={classes!("mark", class(column, *digest))}>{ voter.to_string() }</i> }
         };
         html! { <>{ for votes.iter().map(mark) }</> }

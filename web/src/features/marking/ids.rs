@@ -1,8 +1,8 @@
 //! Lets the instructor choose the student ID column when an imported table has several candidates.
 
 use super::{Checker, Message, State};
-use quorumscope_core::course::intake::{Ambiguity, Column, Submission};
-use quorumscope_core::t;
+use quorumscope_course::intake::{Ambiguity, Column, Submission};
+use quorumscope_engine::t;
 use std::collections::BTreeSet;
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;

@@ -1,9 +1,9 @@
 //! The instructor's own lessons that the checker marks against.
 
 use super::sources::Problem;
-use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::intake::{Content, Submission};
-use quorumscope_core::t;
+use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_course::intake::{Content, Submission};
+use quorumscope_engine::t;
 use quorumscope_model::study::OwnLessons;
 use quorumscope_model::study::work::foreign_lessons;
 use std::rc::Rc;

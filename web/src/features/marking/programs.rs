@@ -2,10 +2,10 @@
 
 use super::job::{Stage, TimeSlicer};
 use crate::browser::lab_tests::LabTests;
-use quorumscope_core::course::gradebook::Marking;
-use quorumscope_core::course::intake::Submission;
-use quorumscope_core::course::lesson::lab_task::{Program, Report};
-use quorumscope_core::course::lesson::{Evaluation, is_shortage};
+use quorumscope_course::gradebook::Marking;
+use quorumscope_course::intake::Submission;
+use quorumscope_course::lesson::lab_task::{Program, Report};
+use quorumscope_course::lesson::{Evaluation, is_shortage};
 use std::collections::BTreeMap;
 
 /// The distinct programs that a marking needs, and their verdicts, by [`Program::key`].

@@ -4,10 +4,10 @@ use super::ids::Ids;
 use super::job::in_english;
 use super::sources::Problem;
 use crate::browser::{archive, download};
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::gradebook::{Gradebook, Lms, Student};
-use quorumscope_core::course::lesson::{Lesson, Step};
-use quorumscope_core::course::library;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::gradebook::{Gradebook, Lms, Student};
+use quorumscope_course::lesson::{Lesson, Step};
+use quorumscope_course::library;
 use std::rc::Rc;
 use web_sys::Url;
 

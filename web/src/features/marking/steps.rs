@@ -3,12 +3,12 @@
 use super::job::SLICE_MS;
 use super::report::Report;
 use crate::browser::{parts, tasks, window};
-use quorumscope_core::course::code::Finding;
-use quorumscope_core::course::gradebook::{Mark, Student, place};
-use quorumscope_core::course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::export::link;
-use quorumscope_core::t;
+use quorumscope_course::code::Finding;
+use quorumscope_course::gradebook::{Mark, Student, place};
+use quorumscope_course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
+use quorumscope_course::progress::Progress;
+use quorumscope_export::link;
+use quorumscope_engine::t;
 use quorumscope_model::narration::answer;
 use std::cell::Cell;
 use std::rc::Rc;

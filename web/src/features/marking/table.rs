@@ -4,7 +4,7 @@ use super::report::Report;
 use super::steps::steps;
 use crate::browser::language;
 use js_sys::{Array, Intl, Object, Reflect};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::Shared;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;

@@ -1,9 +1,9 @@
 //! Intervals of time, with a line at the deadline that they overrun.
 
-use quorumscope_core::analysis::outcome::figure::{Bar, Timeline};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::stage::duration;
-use quorumscope_core::t;
+use quorumscope_explain::outcome::figure::{Bar, Timeline};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 pub(super) fn timeline(timeline: &Timeline) -> Html {

@@ -3,8 +3,8 @@
 use super::list;
 use crate::widgets::PageContext;
 use crate::widgets::fields::distance::distance;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::edit::setup::first_run;
 use quorumscope_model::edit::setup::regions::spread_of;
 use std::cell::Cell;

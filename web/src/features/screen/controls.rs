@@ -3,7 +3,7 @@
 use super::Page;
 use crate::browser::window;
 use crate::widgets::lesson::translatable::translatable;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::{CourseAction, Phase};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_model::geometry::rect;
 use quorumscope_model::run::plain::{PlainRun, SecondRun};
 use quorumscope_model::run::present::Present;

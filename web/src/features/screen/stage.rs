@@ -5,7 +5,7 @@ use crate::browser::icons::icon;
 use crate::widgets::lesson::translatable::translatable;
 use crate::widgets::node_label::node_label;
 use crate::widgets::tell::tell;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::narration::stage::describe;
 use quorumscope_model::run::plain::{Card, PlainRun, Request, Votes};
 use quorumscope_model::run::present::Present;

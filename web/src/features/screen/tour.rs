@@ -1,7 +1,7 @@
 //! The tour's controller. The screens of other lessons are run by the feature `lesson`.
 
 use crate::browser::chapters;
-use quorumscope_core::course::library::TOUR;
+use quorumscope_course::library::TOUR;
 use quorumscope_model::action::{Action, Change};
 use quorumscope_model::state::course::tour;
 use quorumscope_model::state::{Controller, Signal, State};

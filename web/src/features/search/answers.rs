@@ -2,10 +2,10 @@
 
 use super::commands::after_closing;
 use super::results::{Props, row};
-use quorumscope_core::course::chapters;
-use quorumscope_core::course::glossary::questions::{Answer, Question};
-use quorumscope_core::course::search::primer::{self, Section};
-use quorumscope_core::t;
+use quorumscope_course::chapters;
+use quorumscope_course::glossary::questions::{Answer, Question};
+use quorumscope_course::search::primer::{self, Section};
+use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::study::CourseAction;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Search results that are commands of the page.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::commands::{self, Command};
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::view::View;

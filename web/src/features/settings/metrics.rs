@@ -1,9 +1,10 @@
 //! The current values of the system's metrics.
 
 use crate::widgets::PageContext;
-use quorumscope_core::analysis::metric::{Metric, THROUGHPUT, throughput_caveat};
-use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::{systems, t};
+use quorumscope_engine::declarations::metric::{Metric, THROUGHPUT, throughput_caveat};
+use quorumscope_engine::text::language::numeral;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 

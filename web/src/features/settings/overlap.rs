@@ -1,10 +1,11 @@
 //! The quorum intersection figure, which explains the quorum size.
 
 use crate::widgets::{PageContext, collapsible};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::quorum::Quorums;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::{systems, t};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::narration::tolerance::is_byzantine_tolerant;
 use quorumscope_model::scene::shapes::{star, svg_points};

@@ -2,10 +2,10 @@
 
 use crate::widgets::fields::edit;
 use crate::widgets::{Choice, PageContext, collapsible};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::{Latency, Regions};
-use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::text::language::numeral;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::regions::moved;
 use quorumscope_model::run::regions::title;

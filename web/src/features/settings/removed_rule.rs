@@ -3,10 +3,10 @@
 use crate::widgets::fields::edit;
 use crate::widgets::rules::{challenge, description, offers_challenges};
 use crate::widgets::{PageContext, wrapping};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::removable::{self, NONE, SETTING};
-use quorumscope_core::systems::removable_rules;
-use quorumscope_core::t;
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::removable::{self, NONE, SETTING};
+use quorumscope_systems::removable_rules;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::rules;
 use quorumscope_model::visibility::Fact;

@@ -2,7 +2,7 @@
 
 use super::ShareOptions;
 use crate::widgets::qr::{QrState, square};
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use yew::prelude::*;
 
 /// The QR code, or its error.

@@ -4,7 +4,7 @@ use super::ShareState;
 use super::options::{Embedding, InNotes, ShareOptions, change};
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use quorumscope_model::address::figure::{MAX_CAPTION, button_name, buttons, choices};
 use quorumscope_model::address::share::{Format, Shown};
 use quorumscope_model::edit::setup::Field;

@@ -2,7 +2,7 @@
 
 use crate::browser::download;
 use crate::widgets::figures_folder::{Published, use_published};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::state::snippet::Drawn;
 use yew::prelude::*;
 

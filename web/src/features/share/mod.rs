@@ -17,8 +17,8 @@ use crate::widgets::dialog::{
 use crate::widgets::qr::{self, QrState};
 use js_sys::{Function, Object, Reflect};
 use options::ShareOptions;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::address::share::{self, FigureOptions, Format};

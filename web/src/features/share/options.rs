@@ -3,8 +3,8 @@
 use super::{ShareState, ViewSnapshot};
 use crate::widgets::NumberField;
 use crate::widgets::qr::QrState;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::address::share::{FigureOptions, Format, Frame, TWIN_HEIGHT};
 use quorumscope_model::text::ms;

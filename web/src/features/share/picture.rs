@@ -2,8 +2,8 @@
 
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;

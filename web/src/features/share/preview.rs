@@ -1,7 +1,7 @@
 //! The frame as a host page will show it.
 
 use gloo_timers::callback::Timeout;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// How long a link must stay before the frame loads it, so that typing does not load it for each key.

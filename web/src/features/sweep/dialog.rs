@@ -3,8 +3,9 @@
 use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
-use quorumscope_core::engine::audit;
-use quorumscope_core::{systems, t};
+use quorumscope_engine::audit;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
 use yew::prelude::*;

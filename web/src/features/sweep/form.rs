@@ -2,11 +2,12 @@
 
 use super::{Plan, Props};
 use crate::widgets::Choice;
-use quorumscope_core::analysis::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::model::workload;
-use quorumscope_core::export::sweep::MAX_LINES;
-use quorumscope_core::{systems, t};
+use quorumscope_exploration::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::workload;
+use quorumscope_export::sweep::MAX_LINES;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::SweepRequest;
 use serde_json::{Value, json};

@@ -1,10 +1,10 @@
 //! The points of a sweep as a table, with buttons that open their runs.
 
 use super::Shown;
-use quorumscope_core::analysis::sweep::{Point, VIOLATIONS, written};
-use quorumscope_core::engine::text::language::numeral;
-use quorumscope_core::export::sweep::shown as with_unit;
-use quorumscope_core::t;
+use quorumscope_exploration::sweep::{Point, VIOLATIONS, written};
+use quorumscope_engine::text::language::numeral;
+use quorumscope_export::sweep::shown as with_unit;
+use quorumscope_engine::t;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::browser::tasks;
 use crate::widgets::{PageContext, preset, topic};
-use quorumscope_core::{t, text};
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, UiAction};
 use yew::prelude::*;
 
@@ -34,8 +34,8 @@ pub(super) fn list(context: &PageContext) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use quorumscope_core::analysis::demo;
-    use quorumscope_core::systems::LISTED;
+    use quorumscope_engine::declarations::demo;
+    use quorumscope_systems::LISTED;
 
     #[test]
     fn every_demo_is_listed() {

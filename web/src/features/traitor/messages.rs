@@ -2,7 +2,7 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::tell::tell;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::geometry::Rect;
 use quorumscope_model::run::intercepted::first;

@@ -2,7 +2,7 @@
 
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::edit::ignored;
 use yew::prelude::*;
 

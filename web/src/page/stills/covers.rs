@@ -2,11 +2,11 @@
 //! If the lesson has questions, the run has no faults, and is shown well before any answer.
 
 use super::{THUMBNAIL, element, file, replace_outdated};
-use quorumscope_core::course::lesson::{Evaluation, Lesson, Step, Task};
-use quorumscope_core::course::{labs, library};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_course::lesson::{Evaluation, Lesson, Step, Task};
+use quorumscope_course::{labs, library};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::run::present::Present;
 use quorumscope_model::run::session::Session;
 use quorumscope_model::scene::layout::Layout;

@@ -2,7 +2,7 @@
 
 use crate::browser::{app, repair, tasks, window};
 use gloo_events::EventListener;
-use quorumscope_core::export::link::needs_repair;
+use quorumscope_export::link::needs_repair;
 use quorumscope_model::action::External;
 use quorumscope_model::state::HistoryEntry;
 use std::cell::Cell;

@@ -2,7 +2,7 @@
 
 use crate::browser::app;
 use gloo_events::{EventListener, EventListenerOptions};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_model::action::{
     Action, Change, History, Navigation, Pacing, Pointer, StepChoice, UiAction,
 };
@@ -237,7 +237,7 @@ pub(crate) fn shortcut(key: &str) -> Option<Action> {
         "<" => Some(Action::Pacing(Pacing::StepSpeed(StepDirection::Back))),
         "e" | "E" => Some(Action::Pacing(Pacing::TogglePace)),
         "Home" => Some(Action::Navigation(Navigation::Seek(
-            quorumscope_core::engine::base::time::Time::ZERO,
+            quorumscope_engine::base::time::Time::ZERO,
         ))),
         "End" => Some(Action::Navigation(Navigation::End)),
         "r" | "R" => Some(Action::Navigation(Navigation::Restart)),

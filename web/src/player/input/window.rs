@@ -155,7 +155,7 @@ fn fault_under(event: &Event) -> Option<&'static str> {
         .closest("[data-fault]")
         .ok()??
         .get_attribute("data-fault")?;
-    quorumscope_core::engine::fault::actions::find(&name).map(|fault| fault.name)
+    quorumscope_engine::fault::actions::find(&name).map(|fault| fault.name)
 }
 
 /// The app's event listeners, frame request and pending address.

@@ -3,8 +3,8 @@
 use crate::features::{Slot, loader::fill};
 use crate::widgets::dropdown::{self, Dropdown};
 use crate::widgets::{PageContext, wrapping};
-use quorumscope_core::analysis::opening::{Opening, Panel};
-use quorumscope_core::{t, text};
+use quorumscope_engine::declarations::opening::{Opening, Panel};
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{UiAction, commands};
 use quorumscope_model::ui::BottomPanel;
 use web_sys::HtmlSelectElement;

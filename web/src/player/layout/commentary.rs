@@ -3,8 +3,8 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
-use quorumscope_core::engine::scenario::Note;
-use quorumscope_core::t;
+use quorumscope_engine::scenario::Note;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::ui::{Panel, Part};
 use quorumscope_model::view::View;

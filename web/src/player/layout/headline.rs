@@ -2,7 +2,7 @@
 //! hidden.
 
 use crate::widgets::PageContext;
-use quorumscope_core::engine::model::stage::{Figure, Headline, Tone};
+use quorumscope_engine::model::stage::{Figure, Headline, Tone};
 use quorumscope_model::ui::Part;
 use yew::prelude::*;
 

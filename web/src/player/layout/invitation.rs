@@ -4,8 +4,8 @@
 use super::primer;
 use crate::features::offers_tour;
 use crate::widgets::PageContext;
-use quorumscope_core::systems::LISTED;
-use quorumscope_core::{t, text};
+use quorumscope_systems::LISTED;
+use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, commands};
 use yew::prelude::*;
 

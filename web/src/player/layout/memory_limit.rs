@@ -1,7 +1,7 @@
 //! The notice that a run has reached its memory budget, with the options that remain.
 
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::ui::{Dialog, PageRegion, Panel};
 use yew::prelude::*;

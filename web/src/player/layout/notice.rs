@@ -3,7 +3,7 @@
 use crate::browser::window;
 use crate::player::loading::load_failure;
 use crate::widgets::{PageContext, encoding};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::edit::setup::first_run;
 use quorumscope_model::ui::{Dialog, EditorStart};

@@ -5,7 +5,7 @@ use crate::features::{
     loader::{fill, try_fill},
 };
 use crate::widgets::{PageContext, icon_button, tabs};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::ui::Panel;

@@ -5,7 +5,7 @@ use super::open_panel::open_panel;
 use crate::browser::icons::icon;
 use crate::features::{Inset, Slot, loader};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::commands::{self, Command};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;

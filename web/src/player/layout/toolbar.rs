@@ -2,7 +2,7 @@
 
 use crate::features::{Slot, loader::fill};
 use crate::widgets::PageContext;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use yew::prelude::*;
 

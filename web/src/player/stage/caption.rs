@@ -3,7 +3,7 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::annotated::{annotated, unbroken_times};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::{History, UiAction};
 use quorumscope_model::view::caption::{CaptionKind, choose};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use quorumscope_core::engine::scenario::Note;
-use quorumscope_core::t;
+use quorumscope_engine::scenario::Note;
+use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use yew::prelude::*;
 

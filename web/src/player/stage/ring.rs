@@ -2,9 +2,9 @@
 
 use crate::widgets::PageContext;
 use crate::widgets::node_label::node_label;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Card;
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Card;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Pointer, UiAction};
 use quorumscope_model::narration::stage::headline;
 use quorumscope_model::run::present::Actor;

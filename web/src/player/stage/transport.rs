@@ -7,7 +7,7 @@ use crate::browser::icons::icon;
 use crate::features::{Slot, loader};
 use crate::widgets::timeline::instant;
 use crate::widgets::{PageContext, home_link, icon_button};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::action::commands::STEP_UNITS;
 use quorumscope_model::ui::StepDirection;

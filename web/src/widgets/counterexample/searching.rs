@@ -6,12 +6,9 @@ use crate::browser::pool::{Pool, Staffing};
 use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use js_sys::Date;
-use quorumscope_core::analysis::search::{
-    Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document,
-    shrink_task,
-};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::systems::removable_rules;
+use quorumscope_exploration::search::{Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document, shrink_task};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_systems::removable_rules;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

@@ -2,11 +2,11 @@
 
 use super::moving;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::occasion;
-use quorumscope_core::t;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::attack::occasion;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::setup::{behaviour_menu, byzantine_nodes, with_traitor_toggled};
 use quorumscope_model::edit::sliders::Move;

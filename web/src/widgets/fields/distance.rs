@@ -2,7 +2,7 @@
 
 use super::edit;
 use crate::widgets::{ChoiceProps, PageContext};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{SPREADS, spread_of, with_spread};

@@ -1,8 +1,8 @@
 //! The forecast of the run's size.
 
 use crate::widgets::PageContext;
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::{t, text};
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::{t, text};
 use yew::prelude::*;
 
 /// The event count from which a run counts as large.

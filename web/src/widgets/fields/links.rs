@@ -2,8 +2,8 @@
 
 use super::{edit, ms, plot};
 use crate::widgets::{ChoiceProps, NumberProps, PageContext};
-use quorumscope_core::engine::scenario::costs::{BANDWIDTH, MAX, PROCESSING};
-use quorumscope_core::t;
+use quorumscope_engine::scenario::costs::{BANDWIDTH, MAX, PROCESSING};
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use std::rc::Rc;
 

@@ -3,11 +3,11 @@
 use super::edit;
 use crate::widgets::PageContext;
 use crate::widgets::committed::Committed;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared::{self, Meaning};
-use quorumscope_core::t;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::with_nodes;
 use web_sys::HtmlInputElement;
@@ -110,7 +110,7 @@ mod tests {
     #[test]
     fn voting_sets_set_the_number_of_nodes_and_channels_do_not() {
         let nodes = |system, name| {
-            let spec = quorumscope_core::systems::find(system).unwrap();
+            let spec = quorumscope_systems::find(system).unwrap();
             let sets = parse(ParameterType::Paths, "0 1 | 1 2 | 2 0 | 1 0");
             with_list(&with_nodes(&Scenario::of(spec), 3), name, sets).servers()
         };

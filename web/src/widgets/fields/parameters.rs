@@ -4,15 +4,13 @@ use super::byzantine::switches;
 use super::{edit, lists, ms, plot};
 use crate::widgets::typed_text::TypedText;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::knob::{
-    self, Args, NodeFilter, Parameter, ParameterType, Value,
-};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::workload::{self, ARRIVALS, RATE};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::parameter::{self, Args, NodeFilter, Parameter, ParameterType, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::workload::{self, ARRIVALS, RATE};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::limits::{MAX_SPAN_MS, scale};
 use quorumscope_model::edit::setup::{Field, can_run};
@@ -281,7 +279,7 @@ impl ParameterGroup {
         let spec = scenario.spec;
         match self {
             Self::Workload => {
-                scenario.workload = knob::with(spec.workload, &scenario.workload, name, value);
+                scenario.workload = parameter::with(spec.workload, &scenario.workload, name, value);
             }
             Self::System => {
                 let value = value.or_else(|| scenario.default_timeout(name));

@@ -1,7 +1,7 @@
 //! The action "Plot against this" of a numeric field, which opens a sweep.
 
 use crate::widgets::PageContext;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::{Dialog, SweepRequest};
 use quorumscope_model::visibility::Fact;

@@ -2,9 +2,9 @@
 
 use super::copyable::Copyable;
 use crate::browser::{site, window};
-use quorumscope_core::course::assignment::{KEYWORD, MAX_KEYWORD};
-use quorumscope_core::course::curriculum::Entry;
-use quorumscope_core::t;
+use quorumscope_course::assignment::{KEYWORD, MAX_KEYWORD};
+use quorumscope_course::curriculum::Entry;
+use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_draft::Terms;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use crate::widgets::dialog::{copy_callback, link_warnings, use_cleared_by};
 use crate::widgets::qr::{self, QrState};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -1,7 +1,7 @@
 //! A formula in a lesson's text.
 
 use crate::features::{Id, Inset, loader};
-use quorumscope_core::course::lesson::Lesson;
+use quorumscope_course::lesson::Lesson;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -2,11 +2,11 @@
 
 use crate::browser::window;
 use crate::features::{Id, Inset, loader};
-use quorumscope_core::course::lesson::Lesson;
-use quorumscope_core::engine::audit::Statement;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_course::lesson::Lesson;
+use quorumscope_engine::audit::Statement;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_model::study::Shared;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use crate::commands::input::{MainFile, program};
 use crate::commands::style;
-use quorumscope_core::course::lesson::{Goal, Step};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::scenario::code::Code;
-use quorumscope_core::systems::own::foreign;
+use quorumscope_course::lesson::{Goal, Step};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::code::Code;
+use quorumscope_systems::own::foreign;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 

@@ -1,8 +1,8 @@
 //! Finds the lab that the arguments name.
 
 use crate::commands::lesson::files;
-use quorumscope_core::course::lesson::{Lesson, Step};
-use quorumscope_core::course::{labs, library};
+use quorumscope_course::lesson::{Lesson, Step};
+use quorumscope_course::{labs, library};
 use std::path::Path;
 use std::rc::Rc;
 

@@ -48,21 +48,18 @@ impl Gradebook {
     }
 
     /// Whether a lesson was given as the students' copy, whose questions cannot be graded.
-    #[doc(hidden)]
     #[must_use]
     pub const fn lacks_key(&self) -> bool {
         self.keyless.is_some()
     }
 
     /// Whether the instructor must name the chapters that were set.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_mixed(&self) -> bool {
         self.is_mixed
     }
 
     /// Why all totals would be wrong, so that no gradebook may be written.
-    #[doc(hidden)]
     #[must_use]
     pub fn setup_warnings(&self) -> Vec<String> {
         let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
@@ -129,7 +126,6 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     }
 
     /// The students who get a row.
-    #[doc(hidden)]
     #[must_use]
     pub fn imported(&self, lms: Lms) -> Vec<&Student> {
         let (students, fits) = (self.students.iter(), self.fits(lms));

@@ -18,7 +18,6 @@ pub struct Replay {
     key: ReplayKey,
 }
 
-#[doc(hidden)]
 impl Marking {
     /// The replays that a submission needs, except those that equal an earlier submission's.
     pub fn new_replays(&mut self, submission: &Submission) -> Vec<Replay> {

@@ -1,7 +1,6 @@
 //! "Did you mean" suggestions by Levenshtein distance.
 
 /// The known name nearest to `text`, if one is near enough to be a typo.
-#[doc(hidden)]
 pub fn closest<'a>(text: &str, names: &[&'a str]) -> Option<&'a str> {
     let text: String = text
         .chars()

@@ -8,7 +8,6 @@ use serde_json::{Map, Value};
 use std::fmt;
 
 /// The maximum input size, in bytes.
-#[doc(hidden)]
 pub const MAX_TEXT: usize = 1_000_000;
 
 /// Parses a JSON text.

@@ -34,10 +34,8 @@ pub enum FaultEffect {
     /// A node left an overlay network of its own accord.
     Departure,
     /// The faults have spared the nodes and links that the system needs for progress.
-    #[doc(hidden)]
     SparesProgress,
     /// A message has waited for a processor for longer than timeouts and checkers allow.
-    #[doc(hidden)]
     Overload,
     /// A message arrived corrupted, because no checksum detected it.
     Corruption,
@@ -63,7 +61,6 @@ impl FaultAssumptions {
     }
 
     /// Whether the history records [`FaultEffect::SparesProgress`].
-    #[doc(hidden)]
     #[must_use]
     pub fn has_spared_progress(&self) -> bool {
         self.history.effects.is_some() && self.may_have(FaultEffect::SparesProgress)
@@ -104,13 +101,11 @@ impl FaultAssumptions {
     }
 
     /// States that faults may have had these effects, and no others.
-    #[doc(hidden)]
     pub fn assume(&mut self, effects: &[FaultEffect]) {
         self.history.effects = Some(effects.to_vec());
     }
 
     /// Adds an effect that only the system's own checkers can observe.
-    #[doc(hidden)]
     pub fn add_effect(&mut self, effect: FaultEffect) {
         self.history.effects.get_or_insert_default().push(effect);
     }
@@ -139,7 +134,6 @@ impl FaultAssumptions {
 
     /// Counts each node that is silent now as crashed, and its silence as no loss by the network.
     /// Returns whether there is one. For systems whose properties bind only correct nodes.
-    #[doc(hidden)]
     pub fn count_silence_as_crash(&mut self, world: &dyn World) -> bool {
         let servers = (0..self.membership.servers()).map(NodeId);
         let silent = Vec::from_iter(servers.filter(|node| world.node_status(*node).silent));

@@ -32,7 +32,6 @@ const MAX_UNCONFIRMED: usize = 256;
 
 /// The checker of [`ANSWER`] for a system whose early replies to reads may be tentative. If it
 /// `orders_reads`, none of them bypasses the log, and none is exempt.
-#[doc(hidden)]
 #[must_use]
 pub fn reply_checker(orders_reads: bool) -> Box<dyn Checker> {
     Box::new(CorrectReplies {

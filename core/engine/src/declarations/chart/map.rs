@@ -81,7 +81,6 @@ const COORDINATES: [(i16, i16); KNOWN_REGIONS.len()] = [
 
 impl Spot {
     /// The degrees east and north of a built-in region.
-    #[doc(hidden)]
     #[must_use]
     pub fn coordinates(region: &str) -> Option<(f32, f32)> {
         let (east, north) = COORDINATES[KNOWN_REGIONS.iter().position(|it| *it == region)?];

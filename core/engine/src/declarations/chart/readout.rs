@@ -8,7 +8,6 @@ use crate::text::language::numeral;
 
 impl Curves {
     /// The points of the first curve, if they are a few single runs, of which one is marked.
-    #[doc(hidden)]
     #[must_use]
     pub fn runs(&self) -> Option<&[(f64, f64)]> {
         const MAX_RUNS: usize = 10;
@@ -26,7 +25,6 @@ impl Curves {
 
     /// The run on the stage, where it is not one of those: a last curve whose only point is at the
     /// mark. It has no point if that run has no result.
-    #[doc(hidden)]
     #[must_use]
     pub fn marked_run(&self) -> Option<&Curve> {
         self.runs()?;
@@ -36,7 +34,6 @@ impl Curves {
     }
 
     /// The position of the one of those that is nearest to a fraction of the width.
-    #[doc(hidden)]
     #[must_use]
     pub fn nearest_run(&self, fraction: f64) -> Option<f64> {
         let distance = |x: &f64| (x - self.extent().0 * fraction).abs();

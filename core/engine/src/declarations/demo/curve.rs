@@ -7,7 +7,7 @@ use crate::analysis::requests::Requests;
 use crate::base::time::Span;
 use crate::declarations::chart::sweep::{Sweep, valid};
 use crate::declarations::chart::{Chart, Source};
-use crate::model::knob::{self, Parameter, ParameterType, Value};
+use crate::model::parameter::{self, Parameter, ParameterType, Value};
 use crate::network::latency::scale;
 use crate::scenario::Scenario;
 use crate::scenario::resize::resized;
@@ -134,7 +134,7 @@ impl Slider {
             .iter()
             .any(|parameter| parameter.name == self.name)
         {
-            changed.workload = knob::with(spec.workload, &scenario.workload, self.name, value);
+            changed.workload = parameter::with(spec.workload, &scenario.workload, self.name, value);
         } else {
             changed.settings = spec.with(&scenario.settings, self.name, value);
         }

@@ -2,7 +2,7 @@
 
 use super::{KINDS, TO, rule};
 use crate::fault::Behaviour;
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
 
 /// Holds each selected message until the user decides what its recipient gets.

@@ -3,7 +3,7 @@
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::base::time::Span;
 use crate::fault::Behaviour;
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
 use crate::network::ByzantineAct;
 
 /// Sends the selected messages again after a delay.

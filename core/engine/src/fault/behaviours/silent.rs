@@ -2,7 +2,7 @@
 
 use super::rule;
 use crate::fault::Behaviour;
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
 
 /// Sends nothing.

@@ -1,7 +1,7 @@
 //! Byzantine behaviour: equivocation.
 
 use crate::fault::Behaviour;
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
 use crate::network::ByzantinePlan;
 
 /// The name of the argument that gives each group the requests of other clients.

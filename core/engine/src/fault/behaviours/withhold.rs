@@ -2,7 +2,7 @@
 
 use super::{KINDS, PER_MILLE, TO, rule};
 use crate::fault::Behaviour;
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::network::ByzantineAct;
 
 /// Omits the selected messages.

@@ -23,7 +23,6 @@ impl AuthenticatedSender {
 
     /// Any node's identity, for unit tests of a single node.
     #[cfg(feature = "test-support")]
-    #[doc(hidden)]
     pub const fn forged(sender: NodeId) -> Self {
         Self(sender)
     }
@@ -108,7 +107,6 @@ impl<S> NodeContext<S> {
 
     /// The context of node `id` among `nodes` nodes of the first role, for single-node tests.
     #[cfg(feature = "test-support")]
-    #[doc(hidden)]
     pub fn among(id: u16, nodes: u16, settings: S) -> Self {
         let default = Scenario::default();
         let scenario = Scenario {
@@ -119,14 +117,12 @@ impl<S> NodeContext<S> {
     }
 
     /// How many identities each client has.
-    #[doc(hidden)]
     #[must_use]
     pub const fn concurrency(&self) -> u16 {
         self.concurrency
     }
 
     /// For how long these bytes occupy a server's uplink, rounded down; zero without a limit.
-    #[doc(hidden)]
     #[must_use]
     pub fn transmission_time(&self, bytes: u64) -> Span {
         Span(
@@ -137,7 +133,6 @@ impl<S> NodeContext<S> {
     }
 
     /// Whether the size of a message costs time.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_limited_bandwidth(&self) -> bool {
         self.membership.bandwidth > 0
@@ -182,14 +177,12 @@ impl<S> NodeContext<S> {
     }
 
     /// Whether a `Probe` observes the steps that skip a removed rule; for [`skips!`](crate::skips).
-    #[doc(hidden)]
     pub const fn is_probed(&self) -> bool {
         self.probe.is_some()
     }
 
     /// Asks the `Probe` whether this node may skip the removed rule now; for
     /// [`skips!`](crate::skips).
-    #[doc(hidden)]
     #[cold]
     #[inline(never)]
     pub fn ask_probe(&self, names: &'static str, facts: &[Fact<'_>]) -> bool {

@@ -2,7 +2,7 @@
 
 use super::NodeId;
 use crate::base::time::{Span, Time};
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 
 /// The values of an `event` action.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -227,7 +227,6 @@ impl Hue {
     pub const YELLOW: Self = Self(7);
 
     /// The colour of the request `m{number}`. Those of m1 and m2 are the colours of two conflicting values.
-    #[doc(hidden)]
     #[must_use]
     pub const fn of_request(number: u64) -> Self {
         [

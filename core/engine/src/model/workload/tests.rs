@@ -1,7 +1,7 @@
 //! Tests of workload generation: reproducible draws, arrival rates and key skew.
 
 use super::*;
-use crate::model::knob::Value;
+use crate::model::parameter::Value;
 
 const VERBS: &[Verb] = &[
     Verb {

@@ -303,7 +303,6 @@ impl dyn World {
     }
 
     /// The load of a server's device; `None` if that device costs nothing.
-    #[doc(hidden)]
     #[must_use]
     pub fn usage(&self, node: NodeId, device: Device) -> Option<Usage> {
         let (queues, now) = (self.queues()?, self.now());
@@ -316,14 +315,12 @@ impl dyn World {
     }
 
     /// Like [`Usage::utilization`], for the time in which a message waited for this device anywhere.
-    #[doc(hidden)]
     pub fn contention(&self, device: Device) -> f64 {
         let share = |it: &Queues| it.utilization(device, None, self.now());
         self.queues().map_or(0.0, share)
     }
 
     /// The bytes that servers have handed to their uplinks, if those have a bandwidth.
-    #[doc(hidden)]
     #[must_use]
     pub fn bytes_sent(&self) -> Option<u64> {
         self.scenario().bandwidth_kbit()?;

@@ -150,14 +150,12 @@ impl Machines {
 
 impl dyn World {
     /// A node's current CPU speed under faults, in thousandths of its normal speed.
-    #[doc(hidden)]
     pub fn cpu_per_mille(&self, node: NodeId) -> u64 {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         simulation.map_or(1000, |it| it.run.state.network.cpu_speed(node))
     }
 
     /// The remaining time, at the standard speed, of the oldest work item running on a node's CPU.
-    #[doc(hidden)]
     pub fn work_left(&self, node: NodeId) -> Span {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         let oldest =

@@ -4,7 +4,7 @@ use super::effect_sink::Pending;
 use super::{Bodies, Body, Nodes, StepInput, TwinId};
 use crate::base::copy_on_write::make_mut;
 use crate::base::time::{Span, Time};
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::omission::Probe;
 use crate::model::protocol::{
     AuthenticatedSender, DiskState, Effect, Facts, Input, Message, NodeContext, NodeDetails,
@@ -43,7 +43,6 @@ impl<'a, P: Protocol> Observer<'a, P> {
     }
 
     /// The body of a message in flight.
-    #[doc(hidden)]
     #[must_use]
     pub fn message(&self, message: MessageId) -> Option<&'a P::Msg> {
         let (run, nodes) = self.simulation()?;
@@ -51,7 +50,6 @@ impl<'a, P: Protocol> Observer<'a, P> {
     }
 
     /// The remaining time, at the standard speed, of a piece of work on one of a node's cores.
-    #[doc(hidden)]
     #[must_use]
     pub fn work_left(&self, node: NodeId, piece: P::Timer) -> Option<Span> {
         let (run, nodes) = self.simulation()?;

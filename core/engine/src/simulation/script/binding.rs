@@ -3,7 +3,7 @@
 use crate::fault::NodeArgument::{self, Fixed, Reference};
 use crate::fault::reference::{follower_index, lists, refers};
 use crate::fault::{FaultInjection, NodeReference, names};
-use crate::model::knob::{NodeFilter, ParameterType, Value};
+use crate::model::parameter::{NodeFilter, ParameterType, Value};
 use crate::model::protocol::NodeId;
 use crate::simulation::nodes::Nodes;
 use crate::simulation::run::Run;

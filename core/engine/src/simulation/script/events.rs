@@ -2,7 +2,7 @@
 //! their messages arrive when the script says.
 
 use crate::base::time::Time;
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::protocol::{NodeId, ScriptedEvent, To};
 use crate::simulation::counters::Tag;
 use crate::simulation::item::Item;

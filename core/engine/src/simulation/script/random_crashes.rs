@@ -6,7 +6,7 @@
 use crate::base::distributions::exponential;
 use crate::base::rng::{Rng, Stream};
 use crate::base::time::Span;
-use crate::model::knob::NodeFilter;
+use crate::model::parameter::NodeFilter;
 use crate::model::protocol::{DiskState, NodeId};
 use crate::simulation::counters::Tag;
 use crate::simulation::item::Item;

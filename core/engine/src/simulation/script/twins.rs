@@ -2,7 +2,7 @@
 
 use crate::base::time::Time;
 use crate::fault::behaviours::SPLIT_CLIENTS;
-use crate::model::knob::Args;
+use crate::model::parameter::Args;
 use crate::model::protocol::NodeId;
 use crate::network::ByzantinePlan;
 use crate::simulation::item::Item;

@@ -10,7 +10,7 @@ use quorumscope_engine::analysis::load::{
 };
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::Family;
-use quorumscope_engine::model::knob;
+use quorumscope_engine::model::parameter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload::{ARRIVALS, CONCURRENCY, REQUESTS, has_sizes};
 use quorumscope_engine::world::{Device, World, issued_requests};
@@ -96,7 +96,7 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     }
     let before = throughput(world)?;
     let mut wider = scenario.clone();
-    let mut set = |name, value| wider.workload.0.insert(name, knob::Value::Number(value));
+    let mut set = |name, value| wider.workload.0.insert(name, parameter::Value::Number(value));
     set(CONCURRENCY.name, 2 * concurrency);
     set(REQUESTS.name, 2 * requests);
     // An open loop gains no more than it offers, so it is asked whether its queues are gone.

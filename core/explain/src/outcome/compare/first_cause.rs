@@ -8,7 +8,7 @@ use super::diagnosis::Finding;
 use crate::outcome::explainer;
 use crate::outcome::measure::{Record, violated_at};
 use crate::outcome::trials::{Trials, longer};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::RATE;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

@@ -10,7 +10,7 @@ use crate::outcome::trials::{Trials, longer};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::Family;
-use quorumscope_engine::model::knob::{Parameter, Value};
+use quorumscope_engine::model::parameter::{Parameter, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

@@ -4,7 +4,7 @@ use crate::outcome::compare::factors::{Cause, role_at};
 use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{Family, FaultInjection, names};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::stage::duration;

@@ -4,7 +4,7 @@ use crate::message::{MAX_LABEL, WORDS};
 use quorumscope_engine::base::time::MAX_MS;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::ACTION;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::membership::Membership;

@@ -2,7 +2,7 @@
 
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 
 /// From the weakest delivery order to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,7 @@ use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

@@ -4,7 +4,7 @@ use crate::circle::{Circle, Id, Peer};
 use crate::flaw;
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

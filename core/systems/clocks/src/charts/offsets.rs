@@ -9,7 +9,7 @@ use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
 };
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use std::cmp::Reverse;

@@ -10,7 +10,7 @@ use quorumscope_engine::declarations::chart::{
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::{t, text};

@@ -7,7 +7,7 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::shared::timeouts::suffices;

@@ -2,7 +2,7 @@
 
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::membership::Membership;

@@ -7,7 +7,7 @@ use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
 };
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};

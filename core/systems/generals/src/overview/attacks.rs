@@ -2,7 +2,7 @@
 
 use crate::spec::settings;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::text;
 
 pub(crate) const ATTACKS: Attacks = Attacks {

@@ -3,7 +3,7 @@
 use crate::path::Path;
 use quorumscope_engine::fault::behaviours::{DELAY, KINDS, PUPPET, SILENT, TO, WITHHOLD, rule};
 use quorumscope_engine::fault::{Behaviour, Scope};
-use quorumscope_engine::model::knob::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 

@@ -5,7 +5,7 @@ use super::super::path::MAX_NAMES;
 use super::super::{Setup, message};
 use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

@@ -4,7 +4,7 @@ use crate::spec::settings::{DataType, Settings};
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::ACTION;
 use quorumscope_engine::model::key_value::WrittenValue;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::membership::Membership;

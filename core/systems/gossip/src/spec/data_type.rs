@@ -2,7 +2,7 @@
 
 use super::actions::UPDATE;
 use crate::flaw;
-use quorumscope_engine::model::knob::{Args, Value};
+use quorumscope_engine::model::parameter::{Args, Value};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::scenario::Scenario;
 

@@ -6,7 +6,7 @@ use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Key, Look, Plot, Shape, Source, Stroke,
 };
 use quorumscope_engine::declarations::metric::{Unit, issued_requests};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;

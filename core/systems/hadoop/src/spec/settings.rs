@@ -5,7 +5,7 @@ use super::super::{DATANODES, STANDBYS, content};
 use crate::namenode::journal::JOURNALS;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

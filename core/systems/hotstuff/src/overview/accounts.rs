@@ -4,7 +4,7 @@ use crate::kinds::{KINDS, NEW_VIEW, REPLY, REQUEST, TIMEOUT};
 use crate::stage::EMPTY;
 use quorumscope_bft::stage::batch_name;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::EventKind;

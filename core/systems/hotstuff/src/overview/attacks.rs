@@ -2,7 +2,7 @@
 
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 

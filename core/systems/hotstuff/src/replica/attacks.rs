@@ -7,7 +7,7 @@ use crate::message::Msg;
 use crate::spec::{DEPTH, FORK, SPLIT_CLIENTS};
 use quorumscope_bft::request::{Batch, altered, false_result};
 use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::Out;
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::assumptions::FaultEffect::{Delay, Duplication, Loss, Restart};
 use quorumscope_engine::check::property::Guarantee::{self, Never, NotNow, Promised};
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};

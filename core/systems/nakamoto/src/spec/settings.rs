@@ -3,7 +3,7 @@
 use crate::flaw;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

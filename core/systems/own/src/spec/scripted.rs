@@ -4,7 +4,7 @@ use super::CALL;
 use super::workload::Workload;
 use crate::message::parsed;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::knob::{self, Args};
+use quorumscope_engine::model::parameter::{self, Args};
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::Value;
@@ -36,7 +36,7 @@ pub(super) fn node_settings(scenario: &Scenario) -> Args {
     if !scenario.workload.flag(REUSE_VALUES) {
         settings
             .0
-            .insert(RESERVED, knob::Value::Numbers(values(scenario)));
+            .insert(RESERVED, parameter::Value::Numbers(values(scenario)));
     }
     settings
 }
@@ -55,14 +55,14 @@ pub(super) fn workload_default(
     scenario: &Scenario,
     name: &str,
     version: Option<(u32, u32)>,
-) -> Option<knob::Value> {
+) -> Option<parameter::Value> {
     let is_up_to = |minor| version.is_some_and(|it| it <= (0, minor));
     match name {
         "probes" if Workload::of(scenario).has_reads() => {
             let only_reads = is_up_to(8) || !is_up_to(12) && is_fully_scripted(scenario);
-            Some(knob::Value::Name(if only_reads { "reads" } else { "all" }))
+            Some(parameter::Value::Name(if only_reads { "reads" } else { "all" }))
         }
-        REUSE_VALUES if is_up_to(12) => Some(knob::Value::Flag(!values(scenario).is_empty())),
+        REUSE_VALUES if is_up_to(12) => Some(parameter::Value::Flag(!values(scenario).is_empty())),
         _ => None,
     }
 }

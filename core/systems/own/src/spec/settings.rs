@@ -4,7 +4,7 @@ use crate::spec::scripted::{RESERVED, REUSE_VALUES};
 use crate::spec::workload::Workload;
 use crate::topology;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::programmable::NO_SERVICES;
 use quorumscope_engine::model::workload::{GAP, KEYS, READS, REQUESTS};
 use quorumscope_engine::scenario::Scenario;

@@ -4,7 +4,7 @@ use crate::flaw;
 use crate::quorums::{self, Quorums};
 use crate::spec::{ACCEPTORS, PROPOSERS};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

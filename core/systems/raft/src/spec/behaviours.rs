@@ -3,7 +3,7 @@
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::behaviours::{DELAY, PER_MILLE, PUPPET, SILENT, TO, WITHHOLD, rule};
 use quorumscope_engine::fault::{Behaviour, Scope};
-use quorumscope_engine::model::knob::{DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan};
 
 /// All Byzantine behaviours, in the order in which menus list them.

@@ -3,7 +3,7 @@
 use crate::server::members::Configuration;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::membership::Membership;

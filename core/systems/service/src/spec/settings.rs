@@ -5,7 +5,7 @@ use super::super::server::{Procedure, Storage};
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

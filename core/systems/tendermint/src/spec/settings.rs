@@ -4,7 +4,7 @@ use crate::flaw;
 use quorumscope_engine::audit;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::knob::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
 
 /// The settings of one run.

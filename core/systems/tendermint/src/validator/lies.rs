@@ -7,7 +7,7 @@ use crate::spec::{AMNESIA, FALSE_POLKA, REJECT_BLOCKS, SPLIT_CLIENTS};
 use quorumscope_bft::request::{Batch, false_result};
 use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::knob::Args;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{Label, Out, Voters};
 
 /// The changes to the algorithm of a Byzantine validator; a correct one has none.

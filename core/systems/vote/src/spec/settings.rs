@@ -1,6 +1,6 @@
 //! The settings of the FLP vote: their definitions and their parsed values.
 
-use quorumscope_engine::model::knob::{
+use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::membership::Membership;

@@ -1,7 +1,7 @@
 //! Guaranteed properties hold in random scenarios.
 
 use proptest::prelude::*;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::arbitrary::scenarios_of;
 use quorumscope_testkit::assertions::assert_guarantees_in;

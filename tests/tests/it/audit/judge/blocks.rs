@@ -1,7 +1,7 @@
 //! The second auditor's rules for statements about blocks in a tree, which name their parents.
 
 use super::number;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use serde_json::Value;
 
 pub(super) fn is_about_block(statement: &Value) -> bool {

@@ -4,11 +4,11 @@ use super::{COMPARISON, LinkView, Tabs, zoom};
 use crate::scene::spacetime::Window;
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::MessageId;
-use quorumscope_core::export::link::{LinkExtras, decode, find_in, fragment};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::MessageId;
+use quorumscope_export::link::{LinkExtras, decode, find_in, fragment};
 use serde_json::{Map, Value, json};
 
 const LEVELS: [(&str, Level); 3] = [

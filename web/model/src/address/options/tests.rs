@@ -1,7 +1,7 @@
 //! The parameters of an address, with wrong values too.
 
 use super::*;
-use quorumscope_core::export::link::query_of;
+use quorumscope_export::link::query_of;
 
 fn parse(query: &str) -> Options {
     options(&query_of(query))

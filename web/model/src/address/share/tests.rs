@@ -5,7 +5,7 @@ use crate::address;
 use crate::address::options::options;
 use crate::run::trail::Trail;
 use crate::ui::Part;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 const BASE: &str = "https://host/a(b)/";
 
@@ -143,7 +143,7 @@ fn a_figure_hands_its_setting_and_picture_to_the_share_dialog_of_its_system() {
         (String::new(), Shown::Stage)
     );
     assert_eq!(handover("any", &query_of("?n=4&figure")), None);
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         for chart in charts_of(spec.name) {
             let figure = format!("?protocol={}&figure&chart={}", spec.name, chart.name);
             assert_eq!(
@@ -157,8 +157,8 @@ fn a_figure_hands_its_setting_and_picture_to_the_share_dialog_of_its_system() {
 
 #[test]
 fn the_share_dialog_starts_from_a_presets_point() {
-    for system in quorumscope_core::systems::LISTED {
-        for preset in quorumscope_core::systems::presets_of(system.name) {
+    for system in quorumscope_systems::LISTED {
+        for preset in quorumscope_systems::presets_of(system.name) {
             let chosen = FigureOptions::initial("", &preset.scenario(), Some(preset));
             let link = figure_link(BASE, &run(), &LinkView::default(), &chosen).unwrap();
             let mut point = *point_of(system.name, preset.name).unwrap();

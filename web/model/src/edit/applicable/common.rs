@@ -4,13 +4,13 @@ use crate::edit::faults::{LOSS_PERCENT, NodeFault, delays, slowdown};
 use crate::edit::forms::Draft;
 use crate::run::present::Actor;
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::duration;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::Fault;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 /// A fault with all its values chosen.
 #[derive(Clone, Debug)]
@@ -206,10 +206,10 @@ mod tests {
     use super::*;
     use crate::edit::forms::entry;
     use crate::edit::setup::parse_actions;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::fault::FaultInjection;
-    use quorumscope_core::engine::trace::MessageId;
-    use quorumscope_core::systems;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::fault::FaultInjection;
+    use quorumscope_engine::trace::MessageId;
+    use quorumscope_systems as systems;
 
     fn parsed(common: &CommonFault, scenario: &Scenario) -> Vec<FaultInjection> {
         let entry = entry(common.fault, &common.draft, scenario.spec, Time::ZERO);

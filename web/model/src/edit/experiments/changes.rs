@@ -1,11 +1,11 @@
 //! The line that says what an experiment has changed, if it starts the run over.
 
 use crate::edit::setup::{Field, byzantine_nodes, current_behaviour};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::knob::{Args, Value};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::parameter::{Args, Value};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 /// Names the settings that differ, with their new values, and the loss of faults. Where neither
 /// applies, it repeats the experiment's `title`.

@@ -6,13 +6,13 @@ use crate::edit::by_hand::{
 };
 use crate::edit::lasting::insisting;
 use crate::run::session::Session;
-use quorumscope_core::analysis::experiment::{Experiment, has_leader, has_time_left};
-use quorumscope_core::analysis::requests::is_steady;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::{FaultInjection, NodeReference, names};
-use quorumscope_core::engine::model::knob::{NodeFilter, Value};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_time_left};
+use quorumscope_engine::analysis::requests::is_steady;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{FaultInjection, NodeReference, names};
+use quorumscope_engine::model::parameter::{NodeFilter, Value};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, issued_requests};
 
 /// A link holds each added request, so their number is limited.
 const MAX_REQUESTS: usize = 64;

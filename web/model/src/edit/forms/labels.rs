@@ -2,9 +2,9 @@
 
 use super::DURATION_FIELD;
 use crate::text::capital;
-use quorumscope_core::engine::model::knob::{NodeFilter, Parameter, ParameterType};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::{t, text};
 
 /// Labels derived from parameter names, listed so that they are extracted for translation.
 #[cfg(test)]
@@ -256,8 +256,8 @@ pub fn error_message(message: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::fault::actions;
-    use quorumscope_core::systems;
+    use quorumscope_engine::fault::actions;
+    use quorumscope_systems as systems;
 
     #[test]
     fn every_choice_has_a_title_and_every_field_a_placeholder() {

@@ -1,10 +1,10 @@
 //! The lists of nodes in a fault's form, which are filled by clicking nodes.
 
 use super::Draft;
-use quorumscope_core::engine::fault::Fault;
-use quorumscope_core::engine::model::knob::{Args, NodeFilter, Parameter, ParameterType, Value};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::fault::Fault;
+use quorumscope_engine::model::parameter::{Args, NodeFilter, Parameter, ParameterType, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 
 /// With more candidate nodes than this, the user types the list instead of clicking nodes.
 const MAX_CANDIDATES: usize = 32;

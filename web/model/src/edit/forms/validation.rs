@@ -2,10 +2,10 @@
 //! everything.
 
 use super::{Draft, parameters};
-use quorumscope_core::engine::fault::{Fault, names};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::t;
+use quorumscope_engine::fault::{Fault, names};
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::t;
 use serde_json::{Map, Value};
 
 /// Whether a parameter applies, given the other fields.
@@ -137,9 +137,9 @@ fn check_queue(entry: &Map<String, Value>) -> Result<(), (&'static str, String)>
 #[cfg(test)]
 mod tests {
     use super::super::{Draft, entry, initial_draft, parameters};
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::fault::actions;
-    use quorumscope_core::engine::scenario::{Scenario, action_from_value};
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::fault::actions;
+    use quorumscope_engine::scenario::{Scenario, action_from_value};
 
     /// The field that fails validation for this input, if any.
     fn rejected_field(fault: &str, typed: &[(&'static str, &str)]) -> Option<&'static str> {
@@ -148,7 +148,7 @@ mod tests {
         for (parameter, text) in typed {
             draft.set(parameter, (*text).into());
         }
-        match entry(fault, &draft, quorumscope_core::systems::first(), Time(5)) {
+        match entry(fault, &draft, quorumscope_systems::first(), Time(5)) {
             Err((parameter, _)) => Some(parameter),
             Ok(entry) => {
                 let read = action_from_value(&entry, &Scenario::default(), "");
@@ -196,7 +196,7 @@ mod tests {
         let fault = actions::find("restart").unwrap();
         let mut draft = initial_draft(fault, None, &Scenario::default());
         let shown = |draft: &Draft| {
-            parameters(fault, draft, quorumscope_core::systems::first())
+            parameters(fault, draft, quorumscope_systems::first())
                 .iter()
                 .any(|parameter| parameter.name == "lost_writes")
         };
@@ -209,7 +209,7 @@ mod tests {
         let entry = entry(
             fault,
             &draft,
-            quorumscope_core::systems::first(),
+            quorumscope_systems::first(),
             Time::ZERO,
         )
         .unwrap();

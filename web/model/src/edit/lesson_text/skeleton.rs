@@ -1,6 +1,6 @@
 //! A working step of each type of task, for an author to overwrite.
 
-use quorumscope_core::t;
+use quorumscope_engine::t;
 
 /// The run of a step that cannot inherit one.
 const RUN: &str = "```run\nprotocol: raft\nnodes: 3\n```";

@@ -1,9 +1,9 @@
 //! Checks the editor's edits with the lesson parser and checker.
 
 use super::*;
-use quorumscope_core::course::lesson::{Evaluation, Lesson, TEMPLATE, check};
-use quorumscope_core::export::source;
-use quorumscope_core::systems::presets;
+use quorumscope_course::lesson::{Evaluation, Lesson, TEMPLATE, check};
+use quorumscope_export::source;
+use quorumscope_systems::presets;
 
 const TRICKY: &str = "---\ntitle: Größe 𝄞\n---\n\n<!--\n## Not a step\n-->\n\nFirst\n-----\n\n\
     ````text\n```\n## Not a step\n````\n\n## Second\n\n## Merke {.key-points}\n\n## For instructors:\n";

@@ -2,10 +2,10 @@
 
 use crate::edit::rules;
 use crate::edit::setup::{check, reconciled};
-use quorumscope_core::engine::model::knob::Value;
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{presets, presets_of, removable_rules};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{presets, presets_of, removable_rules};
 
 const SETTING: &str = "data_type";
 

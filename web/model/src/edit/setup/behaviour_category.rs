@@ -1,12 +1,12 @@
 //! The menu of Byzantine behaviours: a few plain ones, then the rest by their effect on messages.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::{Behaviour, Scope};
-use quorumscope_core::engine::model::knob::{Args, NodeFilter};
-use quorumscope_core::engine::network::{ByzantineAct, ByzantinePlan};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::leading;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::{Behaviour, Scope};
+use quorumscope_engine::model::parameter::{Args, NodeFilter};
+use quorumscope_engine::network::{ByzantineAct, ByzantinePlan};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::attack::leading;
+use quorumscope_engine::t;
 
 /// The behaviours of servers in menu order, each with its heading. The leading ones have none.
 #[must_use]
@@ -52,7 +52,7 @@ mod tests {
 
     #[test]
     fn every_menu_starts_with_its_leading_behaviours_and_has_each_heading_once() {
-        for spec in quorumscope_core::systems::known() {
+        for spec in quorumscope_systems::known() {
             let menu = behaviour_menu(&Scenario::of(spec));
             let plain = menu.iter().take_while(|it| it.0.is_empty());
             assert!(plain.map(|it| &it.1.name).eq(leading(spec)));

@@ -1,7 +1,7 @@
 //! The values that a list offers for a setting.
 
 use super::{check, reconciled};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 
 /// Whether a scenario can run after the field `edited` has been given a value, once the other
 /// settings have made way for it.

@@ -1,16 +1,16 @@
 //! The fields of the Settings tab, and which of them come first in a system.
 
 use super::ScriptField;
-use quorumscope_core::analysis::demo::{self, Slider};
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::check::ignored::has_effect;
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::{Scenario, costs, resize, top_level};
-use quorumscope_core::systems::declared::Meaning;
-use quorumscope_core::systems::{Presentation, declared, overview};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::demo::{self, Slider};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::ignored::has_effect;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::{Scenario, costs, resize, top_level};
+use quorumscope_systems::declared::Meaning;
+use quorumscope_systems::{Presentation, declared, overview};
+use quorumscope_engine::t;
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -249,8 +249,8 @@ pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
 mod tests {
     use super::*;
     use crate::edit::setup::check;
-    use quorumscope_core::engine::model::knob;
-    use quorumscope_core::systems;
+    use quorumscope_engine::model::parameter;
+    use quorumscope_systems as systems;
     use quorumscope_testkit::expected::expected;
 
     #[test]
@@ -283,7 +283,7 @@ mod tests {
         let open = r#"{ "workload": { "arrivals": "poisson", "rate_per_s": 77 } }"#;
         let mut closed = Scenario::parse(open).unwrap();
         let name = Some(Value::Name("closed"));
-        closed.workload = knob::with(closed.spec.workload, &closed.workload, "arrivals", name);
+        closed.workload = parameter::with(closed.spec.workload, &closed.workload, "arrivals", name);
         assert!(check(&closed).is_err());
         assert_eq!(reconciled(closed.clone(), "arrivals"), Scenario::default());
         assert_eq!(reconciled(closed.clone(), "rate_per_s"), closed);

@@ -1,8 +1,8 @@
 //! The values that the number fields take, in the units that they show.
 
 use super::Field;
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::scenario::{Scenario, costs};
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::scenario::{Scenario, costs};
 
 /// The greatest mean latency, in milliseconds.
 pub const MAX_LATENCY_MS: f64 = 1e5;

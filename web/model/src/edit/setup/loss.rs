@@ -1,10 +1,10 @@
 //! The message loss setting, stored as an `omit` action on all links for the whole run.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::actions;
-use quorumscope_core::engine::fault::{FaultInjection, names};
-use quorumscope_core::engine::model::knob::{Args, Value};
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::actions;
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::parameter::{Args, Value};
+use quorumscope_engine::scenario::Scenario;
 
 /// The loss rate per mille that applies to all links for the whole run.
 #[must_use]
@@ -58,7 +58,7 @@ fn loss_action(per_mille: u16) -> Option<FaultInjection> {
 mod tests {
     use super::super::{check, parse_actions, with_traitors};
     use super::*;
-    use quorumscope_core::export::link::read_query;
+    use quorumscope_export::link::read_query;
     use serde_json::json;
 
     #[test]

@@ -1,7 +1,7 @@
 //! Adds a message's attributes to actions that refer to it by id.
 
-use quorumscope_core::engine::model::protocol::Kind;
-use quorumscope_core::engine::trace::Transit;
+use quorumscope_engine::model::protocol::Kind;
+use quorumscope_engine::trace::Transit;
 use serde_json::{Value, json};
 
 /// Records the message's sender, kind and label in the action, so that it still matches if an
@@ -34,8 +34,8 @@ mod tests {
     use super::*;
     use crate::edit::setup::parse_actions;
     use crate::run::session::Session;
-    use quorumscope_core::engine::base::time::{Span, Time};
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::base::time::{Span, Time};
+    use quorumscope_engine::scenario::Scenario;
 
     #[test]
     fn signature_matches_the_message_in_flight() {

@@ -1,9 +1,9 @@
 //! Edits of the regions: how far apart the nodes are, where one is, and the failure of a region.
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::text;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -90,7 +90,7 @@ mod tests {
     use super::super::check;
     use super::super::latency::mean;
     use super::*;
-    use quorumscope_core::systems;
+    use quorumscope_systems as systems;
 
     #[test]
     fn every_system_takes_every_spread_and_each_is_slower_than_the_last() {

@@ -1,11 +1,11 @@
 //! A number in the script as a setting of a figure, such as the duration of a partition.
 
 use crate::edit::forms::labels::label;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::{FaultInjection, actions};
-use quorumscope_core::engine::model::knob::{Parameter, ParameterType, Value};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::{FaultInjection, actions};
+use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 /// The time from an action's beginning to its end, which is no parameter of its fault.
 const DURATION: &str = "duration_ms";

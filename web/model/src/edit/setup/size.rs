@@ -1,11 +1,11 @@
 //! Resizes the cluster and adapts the script.
 
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::scenario::Scenario;
-pub use quorumscope_core::engine::scenario::resize::ScriptLoss;
-use quorumscope_core::engine::scenario::resize::resized;
-use quorumscope_core::systems::attack::{occasion, with_traitors};
-pub use quorumscope_core::systems::attack::{with_count, with_servers as with_nodes};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::scenario::Scenario;
+pub use quorumscope_engine::scenario::resize::ScriptLoss;
+use quorumscope_engine::scenario::resize::resized;
+use quorumscope_systems::attack::{occasion, with_traitors};
+pub use quorumscope_systems::attack::{with_count, with_servers as with_nodes};
 
 /// The actions that resizing would remove or reduce. An attack that is set up again loses none.
 #[must_use]
@@ -22,9 +22,9 @@ pub fn script_losses(scenario: &Scenario, membership: Membership) -> Vec<ScriptL
 mod tests {
     use super::super::{byzantine_nodes, check, parse_actions};
     use super::*;
-    use quorumscope_core::engine::base::time::Span;
-    use quorumscope_core::engine::model::protocol::NodeId;
-    use quorumscope_core::engine::network::latency::{Latency, Regions};
+    use quorumscope_engine::base::time::Span;
+    use quorumscope_engine::model::protocol::NodeId;
+    use quorumscope_engine::network::latency::{Latency, Regions};
     use serde_json::{Value, json};
     use std::rc::Rc;
 

@@ -1,12 +1,12 @@
 //! Traitors that are chosen one by one, and stay where they were put.
 
 use super::{byzantine_nodes, current_behaviour, with_traitors};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::knob::{ParameterType, Value};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::resize::is_initial_corruption;
-use quorumscope_core::engine::scenario::{Scenario, tolerance};
-use quorumscope_core::systems::declared::attacks;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::parameter::{ParameterType, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::resize::is_initial_corruption;
+use quorumscope_engine::scenario::{Scenario, tolerance};
+use quorumscope_systems::declared::attacks;
 
 fn nodes(scenario: &Scenario) -> Vec<NodeId> {
     Vec::from_iter(byzantine_nodes(scenario).iter().map(|(node, _)| *node))

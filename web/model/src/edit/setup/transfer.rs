@@ -4,10 +4,10 @@ use super::{
     Field, byzantine_nodes, check, current_behaviour, loss, opening_run, with_count, with_loss,
     with_traitors,
 };
-use quorumscope_core::engine::model::knob::{self, Parameter};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::model::parameter::{self, Parameter};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 
 /// The opening run of `to`, with those settings of `from` that differ from its default and opening
 /// runs; and the names of those that it cannot take.
@@ -68,7 +68,7 @@ fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
         Field::Count(role) => next = with_count(to, role, from.membership.count(role)),
         Field::Workload(_) => {
             let value = from.workload.0.get(name).cloned();
-            next.workload = knob::with(
+            next.workload = parameter::with(
                 to.spec.workload,
                 &to.workload,
                 among(to.spec.workload)?,

@@ -9,10 +9,10 @@ use super::limit::{Limit, with_limit};
 use crate::edit::setup::latency::{mean, with_mean};
 use crate::edit::setup::{current_behaviour, loss, opening_run, traitors, with_loss};
 use crate::edit::typed_link::{Origin, Placement, Traitors, TypedLink, Words, get, word};
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{differences, read_over};
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{differences, read_over};
 
 /// A run, as a base and the values of the main settings.
 #[derive(Clone)]

@@ -2,15 +2,15 @@
 
 use super::{Variation, VariedScenario, apply_variation};
 use crate::run::session::Session;
-use quorumscope_core::analysis::comparable::Comparable;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::report::report;
-use quorumscope_core::systems;
-use quorumscope_core::systems::comparison::paired_with;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::comparable::Comparable;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::report::report;
+use quorumscope_systems as systems;
+use quorumscope_systems::comparison::paired_with;
+use quorumscope_systems::presets;
 use serde_json::{Value, json};
 
 fn on_system(document: &Value, system: &str) -> VariedScenario {
@@ -26,7 +26,7 @@ fn byzantine_scenario(protocol: &str, node: u16, behaviour: &str) -> Value {
 fn outcome_at(scenario: &Scenario, until: Time) -> (Vec<&'static str>, u64) {
     let mut session = Session::open(scenario);
     session.advance(until, &mut || true);
-    let present = session.present(quorumscope_core::engine::base::time::Span::ZERO);
+    let present = session.present(quorumscope_engine::base::time::Span::ZERO);
     let violated = present.properties.iter().filter(|one| !one.holds());
     let names = violated.map(|one| one.promise.name).collect();
     (names, present.request_and_response_counts().1)

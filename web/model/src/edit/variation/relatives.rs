@@ -1,9 +1,9 @@
 //! What carries over only between the systems of one family: settings, and whole attacks.
 
 use crate::edit::setup::{byzantine_nodes, check, with_traitors};
-use quorumscope_core::analysis::comparable::Comparable;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::declared::attacks;
+use quorumscope_engine::declarations::comparable::Comparable;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::declared::attacks;
 
 /// Copies each setting that `first` has changed, if `other` has one of that name and type.
 pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Scenario {

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use serde_json::{Value, json};
 
 fn parse_scenario(document: &Value) -> Scenario {

@@ -3,10 +3,10 @@
 use super::Narrator;
 use super::participants::Participants;
 use crate::text::digest;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::model::protocol::{About, Kind, Label, NodeId, Op, value_name};
-use quorumscope_core::engine::text::template::{Fields, Rendered, say};
-use quorumscope_core::engine::trace::Event;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::model::protocol::{About, Kind, Label, NodeId, Op, value_name};
+use quorumscope_engine::text::template::{Fields, Rendered, say};
+use quorumscope_engine::trace::Event;
 
 impl Narrator<'_> {
     /// The kind of message of this index.

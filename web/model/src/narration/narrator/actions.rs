@@ -1,10 +1,10 @@
 //! Narrates script actions.
 
 use super::Narrator;
-use quorumscope_core::engine::fault::{FaultInjection, Sending, sentence};
-use quorumscope_core::engine::text::template::Rendered;
-use quorumscope_core::engine::trace::event_log::ActionWarning;
-use quorumscope_core::engine::trace::{Event, EventKind};
+use quorumscope_engine::fault::{FaultInjection, Sending, sentence};
+use quorumscope_engine::text::template::Rendered;
+use quorumscope_engine::trace::event_log::ActionWarning;
+use quorumscope_engine::trace::{Event, EventKind};
 
 impl Narrator<'_> {
     pub(super) fn narrate_action(&self, index: u32, ended: bool) -> Option<Rendered> {

@@ -4,9 +4,9 @@ use super::story::NarratedLog;
 use super::{Line, Narrator};
 use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Level;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
 /// A caption is stale once the newest event is later by both `STALE` and `STALE_HOPS` message
 /// delays.

@@ -1,9 +1,9 @@
 //! Display text for cells in the replica logs and the inspector, derived from each system's `Spec`.
 
-use quorumscope_core::analysis::operations::{Operations, key_name};
-use quorumscope_core::engine::model::protocol::Cell;
-use quorumscope_core::engine::model::spec::{Spec, Stage};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::model::protocol::Cell;
+use quorumscope_engine::model::spec::{Spec, Stage};
+use quorumscope_engine::t;
 
 /// The terminology for one system's cells in the replica log table.
 #[derive(Clone, Copy, Debug)]

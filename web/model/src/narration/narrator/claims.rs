@@ -2,11 +2,11 @@
 
 use super::participants::Participants;
 use super::{LineParts, Narrator, Tone};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::{About, Claim, Label, Op};
-use quorumscope_core::engine::model::spec::Sentences;
-use quorumscope_core::engine::text::template::{Fields, Rendered, say};
-use quorumscope_core::text;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::{About, Claim, Label, Op};
+use quorumscope_engine::model::spec::Sentences;
+use quorumscope_engine::text::template::{Fields, Rendered, say};
+use quorumscope_engine::text;
 use std::cmp::Ordering;
 
 const RETURNS: &str = text!("The read returns {result}.");

@@ -1,11 +1,11 @@
 //! Filters the event log's lines by category, node and words.
 
 use super::{Line, Member};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::text::template::Arg;
-use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text::template::Arg;
+use quorumscope_engine::trace::{Event, EventKind, Recipients};
+use quorumscope_engine::{t, text};
 
 /// The category of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -255,8 +255,8 @@ fn tokenize(text: &str, membership: &Membership) -> (Vec<String>, Vec<String>) {
 mod tests {
     use super::*;
     use crate::narration::narrator::Tone;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::scenario::Scenario;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::scenario::Scenario;
 
     fn line(text: &str) -> Line {
         let member = |node: u16| Member {
@@ -304,7 +304,7 @@ mod tests {
 
     #[test]
     fn every_node_is_found_by_its_name_its_short_name_and_its_letter() {
-        for preset in quorumscope_core::systems::presets::known() {
+        for preset in quorumscope_systems::presets::known() {
             let membership = preset.scenario().membership;
             for (role, nodes) in membership
                 .role_ranges()

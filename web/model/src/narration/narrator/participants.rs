@@ -1,7 +1,7 @@
 //! The nodes that one line of narration is about.
 
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventKind, Recipients};
 
 /// The acting nodes and their recipients.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

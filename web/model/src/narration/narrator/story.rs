@@ -5,9 +5,9 @@ mod buckets;
 use super::{Line, Narrator};
 use crate::run::sorting::sorted_by_key;
 use crate::ui::Level;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::{Claim, Label, NodeId};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, Recipients, event_index};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::trace::{Event, EventId, EventKind, Recipients, event_index};
 
 /// The maximum gap within a group, in message delays.
 const MAX_GAP_HOPS: u64 = 1;

@@ -5,8 +5,8 @@ use super::cells::{self, Terms};
 use super::story::NarratedLog;
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::expected::expected;
 use std::collections::BTreeSet;
 

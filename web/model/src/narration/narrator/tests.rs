@@ -2,14 +2,14 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::presets;
 
 /// All lines of a whole run.
 fn narrate_run(scenario: &Scenario, level: Level) -> Vec<String> {
     let mut session = Session::open(scenario);
     session.precompute(&mut || true);
-    let present = session.present(quorumscope_core::engine::base::time::Span::ZERO);
+    let present = session.present(quorumscope_engine::base::time::Span::ZERO);
     let scenario = session.scenario();
     session.reader().event_log(|event_log| {
         let narrator = Narrator {

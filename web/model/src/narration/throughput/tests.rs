@@ -1,7 +1,7 @@
 //! The runs saturate the servers, and the sentence follows from them.
 
 use super::*;
-use quorumscope_core::analysis::comparable::family;
+use quorumscope_engine::declarations::comparable::family;
 use serde_json::Value;
 
 fn planned(document: &Value) -> Results {

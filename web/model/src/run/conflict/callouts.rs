@@ -1,9 +1,9 @@
 //! Which violation the stage marks. A figure has one sentence, so it marks no other than that tells.
 
 use crate::run::present::Present;
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::Presentation;
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::Presentation;
 
 /// The violation whose facts stand at their nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! Reads the proposals and votes of a run from a bounded window of its event log.
 
 use crate::run::present::Present;
-use quorumscope_core::analysis::forecast;
-use quorumscope_core::engine::check::property::Witness;
-use quorumscope_core::engine::model::protocol::{Label, NodeId};
-use quorumscope_core::engine::model::stage::Values;
-use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
-use quorumscope_core::engine::trace::{Event, EventKind, Recipients, event_index};
-use quorumscope_core::engine::world::{World, issued_requests};
+use quorumscope_engine::analysis::forecast;
+use quorumscope_engine::check::property::Witness;
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::model::stage::Values;
+use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_engine::trace::{Event, EventKind, Recipients, event_index};
+use quorumscope_engine::world::{World, issued_requests};
 
 /// The window has this many events for each pair of nodes, which covers several rounds of voting.
 const EVENTS_PER_PAIR: usize = 100;

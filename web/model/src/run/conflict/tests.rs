@@ -4,12 +4,12 @@ use super::*;
 use crate::narration::stage::describe;
 use crate::run::exercise::Concealment;
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::systems::attack::with_traitors;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::trace::EventKind;
+use quorumscope_systems::attack::with_traitors;
+use quorumscope_systems::presets;
 use serde_json::json;
 
 /// A pBFT run in which the first `traitors` replicas have this behaviour.
@@ -227,9 +227,9 @@ fn in_every_system_a_later_view_ends_the_split() {
         looks.iter().any(|look| *look != looks[0])
     };
     let (mut settled, mut unsettled) = (Vec::new(), Vec::new());
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         let link = format!("?protocol={}&n=7&attack=two-faced&latency=40", spec.name);
-        let Ok((run, _)) = quorumscope_core::export::link::open(&link) else {
+        let Ok((run, _)) = quorumscope_export::link::open(&link) else {
             continue;
         };
         let mut session = Session::open(&run);

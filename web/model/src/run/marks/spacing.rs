@@ -43,7 +43,7 @@ pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
 mod tests {
     use super::TickKind::{ActionBegan, CrowdedViolation, Response, Round, Violation};
     use crate::run::timeline::Lulls;
-    use quorumscope_core::engine::base::time::{Span, Time};
+    use quorumscope_engine::base::time::{Span, Time};
 
     #[test]
     fn the_more_important_of_two_close_markers_stays() {

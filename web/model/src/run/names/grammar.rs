@@ -1,7 +1,7 @@
 //! Fits a name that begins with an article into a sentence.
 
-use quorumscope_core::engine::text::template::capital;
-use quorumscope_core::{t, text};
+use quorumscope_engine::text::template::capital;
+use quorumscope_engine::{t, text};
 
 /// The corrections of an article, by the word before it and the noun after it. They apply in order,
 /// to whole words. A translation lists those of its language: for gender (`el réplica → la réplica`),

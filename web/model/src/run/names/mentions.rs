@@ -4,10 +4,10 @@
 //! where it is shown. Every such name has a number, and the search starts from the digits.
 
 use super::{Identity, Names, grammar};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::engine::text::template::{capital, list};
-use quorumscope_core::t;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::text::template::{capital, list};
+use quorumscope_engine::t;
 
 /// Stands for a field, to find the words of a translated template around it.
 const HOLE: &str = "\u{1}";

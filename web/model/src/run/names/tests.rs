@@ -2,7 +2,7 @@
 
 use super::grammar::append_with;
 use super::*;
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::world::open;
 
 /// Some texts as the stage of a scenario says them.
 fn said(document: &str, texts: &[&str]) -> Vec<String> {

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
 
 /// The titles of the successive current phases, with `-` while there is none.
 fn active_phases(document: &str, until_ms: u64) -> String {
@@ -16,7 +16,7 @@ fn active_phases(document: &str, until_ms: u64) -> String {
         let present = session.present(Span::ZERO);
         let states = marks.phases.states(&present);
         let current = states.iter().find(|it| it.progress == Progress::Current);
-        titles.push(current.map_or("-", |it| quorumscope_core::t(it.phase.title)));
+        titles.push(current.map_or("-", |it| quorumscope_engine::t(it.phase.title)));
     }
     titles.dedup();
     titles.join(", ")

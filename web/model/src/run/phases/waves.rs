@@ -11,16 +11,14 @@
 //! messages and those between traitors join no wave, since they are no progress.
 
 use super::{Phases, Stretch};
-use quorumscope_core::analysis::overview::{Occurs, Overview, Phase};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::{About, Claim, Label, NodeId, Op};
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{
-    Event, EventId, EventKind, MessageId, Recipients, event_index,
-};
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Recipients, event_index};
+use quorumscope_engine::world::World;
+use quorumscope_systems as systems;
 
 /// Under load, the oldest of this many waves is forgotten, unless it leads.
 const MAX_WAVES: usize = 48;

@@ -3,9 +3,9 @@
 
 use super::{PhaseState, Progress};
 use crate::run::present::Present;
-use quorumscope_core::analysis::overview::Phase;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_engine::declarations::overview::Phase;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
 struct Start {
     event: EventId,

@@ -2,12 +2,12 @@
 
 use crate::run::marks::{ViolationMark, reported_violations};
 use crate::run::snapshots::SnapshotCache;
-use quorumscope_core::analysis::budget::{Budget, in_flight_bytes};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventId, MessageId};
-use quorumscope_core::engine::world::{Snapshot, World};
+use quorumscope_engine::analysis::budget::{Budget, in_flight_bytes};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventId, MessageId};
+use quorumscope_engine::world::{Snapshot, World};
 use quorumscope_sandbox::ticks_spent;
 use serde_json::Value;
 use std::cell::RefCell;
@@ -83,7 +83,7 @@ pub(super) struct Branch {
 
 impl Branch {
     pub(super) fn open(scenario: &Scenario, budget: Budget) -> Self {
-        let mut world = quorumscope_core::engine::world::open(scenario);
+        let mut world = quorumscope_engine::world::open(scenario);
         world.set_event_limit(budget.events());
         world.record(true);
         Self::new(

@@ -3,11 +3,11 @@
 //! A run with random delays cannot tell: a quorum waits only for its fastest messages, and these may
 //! overtake those of an earlier phase. So the count comes from a short run with equal delays.
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::Claim;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::open;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::open;
 use serde_json::json;
 
 /// Further servers add messages, but no phase.

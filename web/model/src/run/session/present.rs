@@ -4,11 +4,11 @@ use super::*;
 use crate::run::board::{ActiveNodes, Board};
 use crate::run::exercise::with_faults_hidden;
 use crate::run::present::sampling_shift;
-use quorumscope_core::analysis::situation;
-use quorumscope_core::analysis::staleness;
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::trace::{DropReason, event_index};
-use quorumscope_core::engine::world::Device;
+use quorumscope_engine::analysis::situation;
+use quorumscope_engine::analysis::staleness;
+use quorumscope_engine::model::removable;
+use quorumscope_engine::trace::{DropReason, event_index};
+use quorumscope_engine::world::Device;
 
 impl Session {
     /// The messages that are in flight in the overlaid previous ("ghost") run but not in this run.

@@ -2,9 +2,9 @@
 
 use super::branch::{Branch, SeekTarget};
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::{Claim, Label, Rule};
-use quorumscope_core::engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::{Claim, Label, Rule};
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
 /// The maximum number of simulation steps to take while waiting for one that logs an event.
 const MAX_SILENT_STEPS: u32 = 100_000;

@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::ui::Target;
-use quorumscope_core::engine::model::protocol::Claim;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::trace::Event;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::trace::Event;
+use quorumscope_systems::presets;
 use serde_json::{Value, json};
 
 fn open() -> Session {

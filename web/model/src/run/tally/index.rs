@@ -2,11 +2,11 @@
 
 use crate::run::phases::Phases;
 use crate::run::repeats::Repeats;
-use quorumscope_core::analysis::overview::{VoteCount, Voting};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{EventId, event_index};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::declarations::overview::{VoteCount, Voting};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{EventId, event_index};
+use quorumscope_engine::world::World;
 use std::cell::RefCell;
 use std::ops::Range;
 

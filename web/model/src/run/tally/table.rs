@@ -3,8 +3,8 @@
 use super::count;
 use super::index::{Key, MAX_OPEN, Slot};
 use crate::run::present::Present;
-use quorumscope_core::analysis::overview::{Subject, Voting};
-use quorumscope_core::engine::world::World;
+use quorumscope_engine::declarations::overview::{Subject, Voting};
+use quorumscope_engine::world::World;
 
 /// The first slot in which two values have a quorum, or else the first in which two have votes, or
 /// else the latest. `None` without traitors.

@@ -5,11 +5,11 @@ use super::*;
 use crate::run::session::Session;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::scene::{Mark, Seg, chart};
-use quorumscope_core::analysis::chart::{Head, Key, Look, Map, Plot, Shape, Spot, places};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::network::latency::{KNOWN_REGIONS, Latency};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::chart::{Head, Key, Look, Map, Plot, Shape, Spot, places};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::network::latency::{KNOWN_REGIONS, Latency};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 const WORLD: [&str; 5] = ["virginia", "oregon", "ireland", "sydney", "tokyo"];

@@ -8,7 +8,7 @@ use super::CardStyle;
 use super::rows::bar;
 use crate::geometry::{Rect, at, rect};
 use crate::run::conflict::Look;
-use quorumscope_core::engine::model::stage::{Cell, Cells, Fill, Text};
+use quorumscope_engine::model::stage::{Cell, Cells, Fill, Text};
 
 const HEIGHT: f32 = 20.0;
 const GAP: f32 = 3.0;

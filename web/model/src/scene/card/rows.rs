@@ -7,7 +7,7 @@ use super::super::{Align, Ink, Scene, Seg, queue};
 use super::{CardStyle, FOOTER, HEADER, PAD, cells};
 use crate::geometry::{Point, Rect, at, rect};
 use crate::run::conflict::Look;
-use quorumscope_core::engine::model::stage::{Dial, Row, Text};
+use quorumscope_engine::model::stage::{Dial, Row, Text};
 use std::f32::consts::TAU;
 
 /// The minimum gap between two texts of a row.

@@ -7,10 +7,10 @@ use super::super::stage_view::StageView;
 use super::super::{conflict, cut};
 use crate::run::conflict::{Conflict, Fact, Look, Told};
 use crate::run::present::{Actor, Present};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Text, Tone};
-use quorumscope_core::t;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::t;
 
 /// A figure has a ring only for a timeout of which less than this is left.
 const ABOUT_TO_EXPIRE: f32 = 0.3;

@@ -2,7 +2,7 @@
 
 use super::{Frame, block, legend, number, row_labels, ticks, x_tick};
 use crate::scene::Scene;
-use quorumscope_core::analysis::chart::Bars;
+use quorumscope_engine::declarations::chart::Bars;
 
 /// The size and pitch of unit squares.
 const SQUARE: (f32, f32) = (9.0, 12.0);

@@ -1,7 +1,7 @@
 //! Shared axes and histogram bins for the charts of two compared runs.
 
 use super::bars;
-use quorumscope_core::analysis::chart::{Plot, Shape, Stroke};
+use quorumscope_engine::declarations::chart::{Plot, Shape, Stroke};
 
 /// The ranges of a chart's axes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -102,10 +102,10 @@ fn bin_micros(plot: &Plot) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::scene::{Mark, chart};
-    use quorumscope_core::analysis::common_charts::latencies;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::engine::scenario::Scenario;
-    use quorumscope_core::engine::world::open;
+    use quorumscope_engine::declarations::common_charts::latencies;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::scenario::Scenario;
+    use quorumscope_engine::world::open;
 
     /// The histogram of pBFT's latency, which is five message delays.
     fn histogram(delay_ms: u32) -> Plot {

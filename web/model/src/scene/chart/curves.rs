@@ -7,9 +7,9 @@ use crate::geometry::{Point, at};
 use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::text::quantity;
-use quorumscope_core::analysis::chart::{Curve, Curves, Stroke};
-use quorumscope_core::analysis::metric::Unit;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Curve, Curves, Stroke};
+use quorumscope_engine::declarations::metric::Unit;
+use quorumscope_engine::t;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
     let (x_max, scale) = (frame.axes.x, Scale::of(shape, frame.axes));

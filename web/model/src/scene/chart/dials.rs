@@ -4,8 +4,8 @@ use super::{Frame, LINE, SMALL, number, text_width};
 use crate::geometry::{Point, at, sin_cos};
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::{Dial, scale, step};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Dial, scale, step};
+use quorumscope_engine::t;
 use std::f32::consts::TAU;
 
 /// The minimum width of a dial with its name.

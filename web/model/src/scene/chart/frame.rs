@@ -4,8 +4,8 @@ use super::compared::Axes;
 use super::{LINE, curves, layers, logs, map, matrix, text_width};
 use crate::geometry::{Point, Rect, at};
 use crate::scene::atlas::land::Projection;
-use quorumscope_core::analysis::chart::{Head, Key, Plot, Shape};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Head, Key, Plot, Shape};
+use quorumscope_engine::t;
 use std::ops::Range;
 
 /// Pictures narrower than this have narrow margins.

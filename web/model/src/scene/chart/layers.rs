@@ -7,8 +7,8 @@
 use super::{Frame, SMALL, fits_bold, row_labels, text_width};
 use crate::geometry::{Rect, at, rect};
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::analysis::chart::{Key, Look, Matrix};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Key, Look, Matrix};
+use quorumscope_engine::t;
 
 /// The height of a machine's name above its layers.
 const NAME: f32 = 19.0;

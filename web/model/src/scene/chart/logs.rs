@@ -4,9 +4,9 @@ use super::{Frame, LINE, SMALL, legend_label, margin_text, rectangle, row_labels
 use crate::geometry::{Point, at};
 use crate::scene::conflict::unequal;
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::analysis::chart::{Head, Log, Logs, Record};
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Head, Log, Logs, Record};
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::t;
 
 pub(super) const MAX_CELL_WIDTH: f32 = 84.0;
 const MAX_CELL_HEIGHT: f32 = 40.0;

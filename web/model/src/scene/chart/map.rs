@@ -6,8 +6,8 @@ use crate::run::regions;
 use crate::scene::atlas::land::{self, Projection};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::{Map, Plot, Shape, Spot};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::{Map, Plot, Shape, Spot};
+use quorumscope_engine::t;
 
 /// The normal size of a marker, and its size when there are `MANY` or more.
 const MARKER_SIZE: (f32, f32) = (10.0, 6.0);

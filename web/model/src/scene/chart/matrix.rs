@@ -6,8 +6,8 @@ use super::{
 };
 use crate::geometry::{at, rect};
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::analysis::chart::Matrix;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::Matrix;
+use quorumscope_engine::t;
 
 pub(super) const MAX_CELL_WIDTH: f32 = 190.0;
 /// With up to this many columns each cell names its state.

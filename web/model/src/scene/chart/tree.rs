@@ -4,8 +4,8 @@ use super::{Frame, LINE, SMALL, block, clipped, label_block, legend, text_width}
 use crate::geometry::{at, rect};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::analysis::chart::Tree;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::Tree;
+use quorumscope_engine::t;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
     legend(scene, shape.keys, frame);

@@ -12,10 +12,10 @@ use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
 use crate::scene::traffic::progress;
 use crate::scene::{Align, Ink, Mark, Scene, headline, picture};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::engine::text::times::rounded;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::text::times::rounded;
 
 /// The largest and the smallest radius of the sign between two facts.
 const SIGN: f32 = 12.0;

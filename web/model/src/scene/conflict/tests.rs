@@ -7,8 +7,8 @@ use crate::scene::signs::Sign;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::scene::{Mark, Seg, picture};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
 
 fn count(scene: &Scene, ink: Ink) -> usize {
     let has = |mark: &&Mark| matches!(mark, Mark::Path { fill, .. } if *fill == Some(ink));
@@ -243,7 +243,7 @@ fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faul
     assert!(found.is_empty(), "{}", found.join("\n"));
     assert_eq!(
         systems.len(),
-        quorumscope_core::systems::LISTED.len(),
+        quorumscope_systems::LISTED.len(),
         "{systems:?}"
     );
 }

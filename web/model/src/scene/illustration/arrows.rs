@@ -7,7 +7,7 @@ use crate::scene::lane::Lane;
 use crate::scene::measure::{SMALL, width};
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Seg};
-use quorumscope_core::engine::model::illustration::{Arrow, Route, Shape};
+use quorumscope_engine::model::illustration::{Arrow, Route, Shape};
 
 /// A smaller ring has no room for labels beside their arrows.
 const MIN_ROOMY_RADIUS: f32 = 100.0;

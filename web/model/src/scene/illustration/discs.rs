@@ -9,9 +9,9 @@ use crate::scene::pen::{Pen, ink_of};
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Mark, node};
 use crate::ui::Target;
-use quorumscope_core::engine::model::illustration::Disc;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Text, Tone};
+use quorumscope_engine::model::illustration::Disc;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Text, Tone};
 use std::f32::consts::PI;
 
 /// A node's disc, found in constant time if the discs are in the order of their nodes.

@@ -10,9 +10,9 @@ use crate::scene::shapes::{colour, on_circle};
 use crate::scene::traffic::{is_visible, progress};
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::engine::model::illustration::Disc;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Hue, Text};
+use quorumscope_engine::model::illustration::Disc;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
 use std::f32::consts::TAU;
 
 /// Up to this many nodes form a ring, and their messages are drawn as in other systems.

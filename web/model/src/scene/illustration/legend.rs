@@ -9,12 +9,10 @@ use crate::scene::card::Status;
 use crate::scene::layout::{Layout, NodePlace};
 use crate::scene::legend::{Entry, SIZE, entry, layout_of};
 use crate::scene::stage_view::StageView;
-use quorumscope_core::engine::model::illustration::{
-    Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock,
-};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Hue, Tone};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::illustration::{Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Tone};
+use quorumscope_engine::{t, text};
 
 /// A description, and how to draw what it describes.
 type Sample = (&'static str, fn(&mut Drawing<'_>));

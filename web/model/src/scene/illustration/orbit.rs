@@ -4,8 +4,8 @@ use crate::geometry::Point;
 use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::layout::Layout;
 use crate::scene::shapes::on_circle;
-use quorumscope_core::engine::model::illustration::Placement;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::illustration::Placement;
+use quorumscope_engine::model::protocol::NodeId;
 use std::f32::consts::TAU;
 
 /// The distance between the centres of neighbours that leaves room for an arrow.

@@ -6,9 +6,9 @@ use crate::geometry::{Point, Rect, at, rect};
 use crate::scene::measure::SMALL;
 use crate::scene::pen::Pen;
 use crate::scene::{Align, Ink};
-use quorumscope_core::engine::model::illustration::Panel;
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::t;
+use quorumscope_engine::model::illustration::Panel;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
 
 /// The size of a resource with its queue below it.
 pub(super) const RESOURCE_SIZE: (f32, f32) = (136.0, 66.0);

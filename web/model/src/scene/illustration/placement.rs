@@ -10,9 +10,9 @@ use crate::scene::card::height_steps;
 use crate::scene::headline;
 use crate::scene::layout::{CardPlace, Layout, NodePlace};
 use crate::scene::shapes::on_circle;
-use quorumscope_core::engine::model::illustration::{Illustration, Panel, Placement};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Flow;
+use quorumscope_engine::model::illustration::{Illustration, Panel, Placement};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Flow;
 use std::f32::consts::TAU;
 
 const MARGIN: f32 = 8.0;

@@ -6,9 +6,9 @@ use crate::scene::measure::{SMALL, width};
 use crate::scene::pen::Pen;
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Scene, Seg};
-use quorumscope_core::engine::model::illustration::Plot;
-use quorumscope_core::engine::model::stage::{Hue, Text};
-use quorumscope_core::t;
+use quorumscope_engine::model::illustration::Plot;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
 
 const LINE: f32 = 15.0;
 /// The least distance between two labels of the x axis.

@@ -8,9 +8,9 @@ use crate::scene::measure::{SMALL, width};
 use crate::scene::pen::{Pen, ink_of};
 use crate::scene::shapes::{colour, on_circle};
 use crate::scene::{Align, Ink, Seg};
-use quorumscope_core::engine::model::illustration::Shape;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Hue, Text};
+use quorumscope_engine::model::illustration::Shape;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
 use std::f32::consts::TAU;
 
 const TAG: Pen = Pen::new(SMALL, false, Ink::Ink);

@@ -9,10 +9,10 @@ use crate::scene::pen::{Pen, observer_icon};
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::engine::model::illustration::{Branch, Tree, TreeBlock};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Hue, Text};
-use quorumscope_core::t;
+use quorumscope_engine::model::illustration::{Branch, Tree, TreeBlock};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
 
 pub(super) const BLOCK_HEIGHT: f32 = 30.0;
 /// The height of a marker, and of a line of text.

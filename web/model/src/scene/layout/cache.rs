@@ -6,9 +6,9 @@ use crate::run::present::Present;
 use crate::run::schematic::Sizes;
 use crate::run::staging::Staging;
 use crate::scene::{atlas, headline, node_panel};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::engine::model::stage::Arrangement;
-use quorumscope_core::engine::network::latency::Regions;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::stage::Arrangement;
+use quorumscope_engine::network::latency::Regions;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -75,8 +75,8 @@ mod tests {
     use super::*;
     use crate::run::session::Session;
     use crate::scene::stage::legibility::{NARROW_FRAME, STAGES, seek};
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::systems::{LISTED, presets_of};
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_systems::{LISTED, presets_of};
 
     #[test]
     #[ignore = "slow tier"]

@@ -11,7 +11,7 @@ use crate::geometry::{Point, Rect};
 use crate::run::board::Board;
 pub use crate::run::card_sizes::{Partner, SizeRequest};
 use crate::run::staging::Staging;
-use quorumscope_core::engine::model::stage::{Arrangement, Card, Flow, Group, Slot};
+use quorumscope_engine::model::stage::{Arrangement, Card, Flow, Group, Slot};
 
 pub(super) const MIN_WIDTH: f32 = 50.0;
 /// A narrower card says less than a small node.

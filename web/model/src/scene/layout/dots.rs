@@ -5,8 +5,8 @@ use super::{COMPACT, Layout, NodePlace};
 use crate::geometry::{Point, at};
 use crate::scene::node::MIN_NAMED_RADIUS;
 use crate::scene::shapes::on_circle;
-use quorumscope_core::engine::model::membership::{Membership, Place};
-use quorumscope_core::text;
+use quorumscope_engine::model::membership::{Membership, Place};
+use quorumscope_engine::text;
 use std::ops::Range;
 
 /// The maximum ratio of the ring's width to its height.
@@ -277,8 +277,8 @@ fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
 #[cfg(test)]
 pub(in crate::scene) mod tests {
     use super::*;
-    use quorumscope_core::engine::model::membership::Role;
-    use quorumscope_core::systems;
+    use quorumscope_engine::model::membership::Role;
+    use quorumscope_systems as systems;
 
     pub(in crate::scene) fn membership(servers: u16, clients: u16) -> Membership {
         let roles = systems::first().roles;

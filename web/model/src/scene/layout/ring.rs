@@ -3,7 +3,7 @@
 
 use super::cards::{Candidate, GAP, GROWTH, SizeRequest};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_core::engine::model::stage::Flow;
+use quorumscope_engine::model::stage::Flow;
 
 /// The maximum horizontal and vertical gap between cards.
 const MAX_GAP: (f32, f32) = (150.0, 120.0);

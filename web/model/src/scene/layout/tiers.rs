@@ -5,7 +5,7 @@
 use super::COMPACT;
 use super::cards::{Candidate, GAP, GROWTH, MIN_WIDTH, SizeRequest, Tier};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_core::engine::model::stage::Flow;
+use quorumscope_engine::model::stage::Flow;
 
 /// The padding of a group's frame, and the height of its title.
 const FRAME: f32 = 6.0;

@@ -4,8 +4,8 @@ use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
 use super::{Entry, SIZE, entry};
 use crate::geometry::rect;
-use quorumscope_core::engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text};
+use quorumscope_engine::{t, text};
 
 /// Puts a sample card into the state to illustrate.
 type CardSetup = fn(&mut Card, &mut Status<'_>);

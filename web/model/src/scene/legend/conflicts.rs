@@ -7,9 +7,9 @@ use super::{Entry, SIZE, entry};
 use crate::geometry::{at, rect};
 use crate::run::conflict::{Look, Told};
 use crate::run::present::Present;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Card;
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Card;
+use quorumscope_engine::{t, text};
 
 /// Each look, with a sample value and its meaning.
 const LOOKS: [(Look, &str, &str); 3] = [

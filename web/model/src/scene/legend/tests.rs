@@ -5,17 +5,17 @@ use crate::run::session::Session;
 use crate::scene::Seg;
 use crate::scene::stage::legibility::{STAGES, render, seek};
 use crate::ui::Target;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::Claim;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::world;
-use quorumscope_core::systems::{LISTED, known, presets, presets_of};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world;
+use quorumscope_systems::{LISTED, known, presets, presets_of};
 
 #[test]
 fn no_two_marks_look_the_same() {
-    let session = Session::open(&quorumscope_core::engine::scenario::Scenario::default());
+    let session = Session::open(&quorumscope_engine::scenario::Scenario::default());
     let present = session.present(Span::ZERO);
     let all: Vec<Entry> = nodes(&present)
         .into_iter()

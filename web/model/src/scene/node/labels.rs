@@ -8,10 +8,10 @@ use crate::scene::layout::{Layout, NodePlace};
 use crate::scene::pen::Pen;
 use crate::scene::token::is_free;
 use crate::scene::{Align, Scene};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::{t, text};
 
 const LINE: f32 = 13.0;
 /// The widths that a label tries in turn.

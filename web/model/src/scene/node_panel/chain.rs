@@ -13,9 +13,9 @@ use crate::scene::pen::{Pen, ink_of};
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene, Seg};
 use columns::{Column, Sizes};
-use quorumscope_core::engine::model::illustration::{Annotation, BlockState, Chain};
-use quorumscope_core::engine::model::stage::Text;
-use quorumscope_core::t;
+use quorumscope_engine::model::illustration::{Annotation, BlockState, Chain};
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
 
 /// The height of the panel.
 const HEIGHT: f32 = 108.0;

@@ -8,8 +8,8 @@ use crate::scene::pen::Pen;
 use crate::scene::shapes::colour;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene, Seg, conflict};
-use quorumscope_core::engine::model::illustration::NamedValue;
-use quorumscope_core::engine::model::stage::Text;
+use quorumscope_engine::model::illustration::NamedValue;
+use quorumscope_engine::model::stage::Text;
 use std::f32::consts::{PI, TAU};
 
 /// The pen of a panel's title.

@@ -17,10 +17,10 @@ use crate::scene::pen::Pen;
 use crate::scene::shapes::colour;
 use crate::scene::{Align, Ink, Scene, Seg};
 use crate::ui::Target;
-use quorumscope_core::analysis::overview::Subject;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Hue, Text};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::overview::Subject;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
 
 /// The heights of the title, and of the notes above the names.
 const TITLE: f32 = 22.0;

@@ -12,9 +12,9 @@ use crate::scene::pen::Pen;
 use crate::scene::shapes::colour;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene, conflict};
-use quorumscope_core::analysis::overview::Subject;
-use quorumscope_core::engine::model::stage::{Hue, Text};
-use quorumscope_core::t;
+use quorumscope_engine::declarations::overview::Subject;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
 
 /// The height of the title with the quorum's label, and that of the words below a row.
 const HEAD: f32 = 35.0;

@@ -12,11 +12,11 @@ use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, covered, problems, render, seek, texts};
 use crate::scene::{Ink, Mark};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::model::stage::Row;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, presets};
 use std::collections::BTreeMap;
 
 /// A half and a third of the stage, for runs side by side.

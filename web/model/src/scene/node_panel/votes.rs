@@ -14,9 +14,9 @@ use crate::scene::pen::Pen;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
-use quorumscope_core::engine::model::illustration::{Tally, VoteRound, VoteTable};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Text;
+use quorumscope_engine::model::illustration::{Tally, VoteRound, VoteTable};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
 use tally::Line;
 
 /// Up to this radius of a node, its padlock would cover its neighbour.

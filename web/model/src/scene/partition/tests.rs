@@ -8,10 +8,10 @@ use crate::scene::Mark;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, texts};
 use crate::scene::stage_view::StageView;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 fn has_line(scene: &Scene) -> bool {

@@ -8,9 +8,9 @@ use crate::scene::stage::legibility::seek;
 use crate::scene::svg::themed::colour;
 use crate::scene::traffic::progress;
 use crate::ui::Theme;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::world::InFlight;
-use quorumscope_core::systems::{LISTED, presets_of};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world::InFlight;
+use quorumscope_systems::{LISTED, presets_of};
 
 const SIZES: [(f32, f32); 2] = [(640.0, 260.0), (360.0, 260.0)];
 

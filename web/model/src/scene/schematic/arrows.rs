@@ -11,8 +11,8 @@ use crate::scene::measure::{self, SMALL};
 use crate::scene::shapes::{shape, style};
 use crate::scene::token::is_free;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::engine::model::schematic::Arrows;
-use quorumscope_core::t;
+use quorumscope_engine::model::schematic::Arrows;
+use quorumscope_engine::t;
 
 /// With more arrows, they are thin.
 const MAX_BOLD: usize = 16;

@@ -17,11 +17,11 @@ use crate::scene::token::is_free;
 use crate::scene::traffic::{flight_hue, progress};
 use crate::scene::{Align, Ink, Mark, Scene, queue};
 use crate::ui::Target;
-use quorumscope_core::engine::model::extensions::{CROSS, DIAMOND};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Card, Hue, MessageLabel, Text};
-use quorumscope_core::engine::world::InFlight;
-use quorumscope_core::t;
+use quorumscope_engine::model::extensions::{CROSS, DIAMOND};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Hue, MessageLabel, Text};
+use quorumscope_engine::world::InFlight;
+use quorumscope_engine::t;
 
 /// The height of a line of text.
 pub(super) const LINE: f32 = 14.0;

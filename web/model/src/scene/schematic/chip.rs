@@ -8,7 +8,7 @@ use crate::scene::measure::{SMALL, width};
 use crate::scene::pen::observer_icon;
 use crate::scene::shapes::colour;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::engine::model::stage::{Cell, Fill, Hue};
+use quorumscope_engine::model::stage::{Cell, Fill, Hue};
 
 /// The usual height of a chip, and the least that has room for a text.
 pub(super) const HEIGHT: f32 = 20.0;

@@ -20,10 +20,10 @@ use crate::scene::pen::{Pen, observer_icon};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
 use plan::{Grid, Place, Plan};
-use quorumscope_core::engine::model::extensions::{CROSS, DOT};
-use quorumscope_core::engine::model::schematic::{Job, Task, TaskState};
-use quorumscope_core::engine::model::stage::{Arrangement, Flow, Text, Tone};
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::extensions::{CROSS, DOT};
+use quorumscope_engine::model::schematic::{Job, Task, TaskState};
+use quorumscope_engine::model::stage::{Arrangement, Flow, Text, Tone};
+use quorumscope_engine::{t, text};
 
 /// The words and counts of the stripes in a key. A block has none before the job begins.
 const SAMPLE: &[(usize, u32)] = &[(0, 3), (1, 2), (2, 1)];

@@ -18,12 +18,12 @@ use crate::scene::queue::Queue;
 use crate::scene::token::is_free;
 use crate::scene::{Align, Ink, Scene, Seg, links};
 use plan::{Part, Plan};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::extensions::{CROSS, DIAMOND, DOT};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::{Ending, Machine, Queues, Uptime};
-use quorumscope_core::engine::model::stage::{Arrangement, Flow, Hue};
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::{Ending, Machine, Queues, Uptime};
+use quorumscope_engine::model::stage::{Arrangement, Flow, Hue};
+use quorumscope_engine::{t, text};
 use std::f32::consts::TAU;
 
 impl Picture for Queues {

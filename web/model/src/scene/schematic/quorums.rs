@@ -13,11 +13,11 @@ use crate::scene::legend::{Entry, Key};
 use crate::scene::measure::{SMALL, width};
 use crate::scene::token::is_free;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::engine::model::extensions::{DIAMOND, DOT};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::Quorums;
-use quorumscope_core::engine::model::stage::{Arrangement, Flow, Hue, Row, Text, Tone};
-use quorumscope_core::t;
+use quorumscope_engine::model::extensions::{DIAMOND, DOT};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::Quorums;
+use quorumscope_engine::model::stage::{Arrangement, Flow, Hue, Row, Text, Tone};
+use quorumscope_engine::t;
 
 /// The least room for a replica and for a client.
 const MIN_REPLICA: f32 = 36.0;

@@ -12,13 +12,13 @@ use crate::scene::stage::legibility::{
 };
 use crate::scene::{Ink, Mark, Seg};
 use crate::ui::Target;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::TaskState;
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{LISTED, presets};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::TaskState;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 
 /// A preset with some of its fields replaced, at this many milliseconds.
@@ -163,7 +163,7 @@ fn a_cache_shortens_the_latency_and_keeps_an_old_version() {
 #[test]
 fn the_drawn_sums_are_what_the_client_reads() {
     let mut jobs = 0;
-    for preset in quorumscope_core::systems::presets_of("hadoop") {
+    for preset in quorumscope_systems::presets_of("hadoop") {
         let mut session = Session::open(&preset.scenario());
         if session.present(Span::ZERO).board.schematic.is_none() {
             continue;
@@ -262,7 +262,7 @@ fn a_map_output_is_lost_with_its_node_until_all_reduces_have_it() {
 #[test]
 fn a_finished_map_has_a_source_which_may_be_remote() {
     let mut remote = 0;
-    for preset in quorumscope_core::systems::presets_of("hadoop") {
+    for preset in quorumscope_systems::presets_of("hadoop") {
         let present = run(preset.name, &json!({}), 20_000);
         let tasks = present
             .board

@@ -7,10 +7,10 @@ use crate::geometry::at;
 use crate::run::time_scale::TimeScale;
 use crate::scene::measure::{SMALL, abridged, width};
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::analysis::space_time::{self, Kind};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::membership::Membership;
-use quorumscope_core::t;
+use quorumscope_engine::analysis::space_time::{self, Kind};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::t;
 
 /// From this width on, a run's title and figures stand beside its diagram, and not above it.
 const WIDE: f32 = 560.0;

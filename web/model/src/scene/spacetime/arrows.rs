@@ -9,8 +9,8 @@ use crate::run::colours;
 use crate::scene::shapes::{COLOURS, colour, star};
 use crate::ui::Target;
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::DropReason;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::DropReason;
 
 /// With more arrows than this, arrowheads are omitted.
 const MAX_ARROWHEADS: usize = 260;

@@ -7,8 +7,9 @@ use crate::geometry::{Rect, at};
 use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::measure::{bounds, width};
 use crate::scene::shapes::{self, style};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::{systems, t};
+use quorumscope_engine::base::time::Time;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 
 /// With more visible phases than this, none is drawn: they would be indistinguishable.
 const MAX_BANDS: usize = 90;

@@ -3,9 +3,9 @@
 use super::{Grid, Sources};
 use crate::geometry::at;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::analysis::causality::{Cone, cone};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::text;
+use quorumscope_engine::analysis::causality::{Cone, cone};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text;
 
 /// The footnote that explains the line styles of the causal past and future.
 pub(super) const LEGEND: &str = text!("thick: happened before · dashed: after · thin: concurrent");

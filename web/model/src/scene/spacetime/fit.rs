@@ -8,8 +8,8 @@ use super::{SPAN_LIMITS, Window};
 use crate::run::present::Present;
 use crate::run::session::Session;
 use crate::run::time_scale::TimeScale;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::{Event, EventKind, event_index};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::{Event, EventKind, event_index};
 
 /// The number of messages that fill a window, and the number kept visible while paused.
 const MESSAGES: usize = 60;
@@ -153,8 +153,8 @@ impl Window {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_core::engine::base::time::Span;
-    use quorumscope_core::systems::presets;
+    use quorumscope_engine::base::time::Span;
+    use quorumscope_systems::presets;
     use quorumscope_testkit::sample;
 
     fn precomputed(preset: &str) -> (Session, Window) {

@@ -8,8 +8,8 @@ use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::shapes::{polygon, star};
 use crate::ui::Target;
-use quorumscope_core::analysis::space_time::{self, Kind, Marker};
-use quorumscope_core::engine::trace::Event;
+use quorumscope_engine::analysis::space_time::{self, Kind, Marker};
+use quorumscope_engine::trace::Event;
 
 /// The radius of event dots in systems whose events are scripted one by one, such as logical
 /// clocks; otherwise 0.

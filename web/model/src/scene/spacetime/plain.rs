@@ -18,10 +18,10 @@ use crate::scene::measure::{abridged, width};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
 use placing::Placing;
-use quorumscope_core::analysis::space_time::Arrow;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::annotation::Annotation;
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::annotation::Annotation;
 use router::Router;
 use std::ops::Range;
 

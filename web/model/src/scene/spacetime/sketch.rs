@@ -4,12 +4,12 @@ use super::super::Scene;
 use super::{Grid, Sources, arrows, bands, markers};
 use crate::run::marks::{sample, stride};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::space_time::{self, Kind, Marker};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{DropReason, Event, EventKind, Transit};
+use quorumscope_engine::analysis::space_time::{self, Kind, Marker};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{DropReason, Event, EventKind, Transit};
 use std::ops::Range;
 
 /// Windows with more events than this are sampled.

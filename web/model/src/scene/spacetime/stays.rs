@@ -3,9 +3,9 @@
 use super::sketch::Sketch;
 use crate::geometry::rect;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::analysis::stays::{Stay, find};
-use quorumscope_core::engine::trace::event_index;
-use quorumscope_core::t;
+use quorumscope_engine::analysis::stays::{Stay, find};
+use quorumscope_engine::trace::event_index;
+use quorumscope_engine::t;
 
 /// The number of events searched before the window. Larger windows show no stays.
 const SEARCH_RANGE: usize = 20_000;

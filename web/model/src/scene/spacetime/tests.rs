@@ -4,10 +4,10 @@ use super::*;
 use crate::geometry::Rect;
 use crate::run::session::Session;
 use crate::scene::{Mark, Seg};
-use quorumscope_core::course::lesson::{Evaluation, Lesson};
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::systems;
-use quorumscope_core::systems::presets;
+use quorumscope_course::lesson::{Evaluation, Lesson};
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_systems as systems;
+use quorumscope_systems::presets;
 
 /// Diagram sizes on a desktop, in an iframe and on a phone.
 const SIZES: [(f32, f32); 3] = [(912.0, 330.0), (640.0, 190.0), (390.0, 260.0)];

@@ -5,9 +5,9 @@ use crate::geometry::at;
 use crate::run::time_scale::Break;
 use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::analysis::space_time;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::text::language::numeral;
+use quorumscope_engine::analysis::space_time;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::text::language::numeral;
 
 /// The minimum distance between time labels, in pixels.
 const TICK_SPACING: f64 = 90.0;

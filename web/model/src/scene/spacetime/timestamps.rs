@@ -5,14 +5,12 @@ use super::{Grid, Sources, bands};
 use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Mark, Scene};
-use quorumscope_core::analysis::causality::cone;
-use quorumscope_core::analysis::logical_time::{
-    LamportTimestamp, LogicalTime, format_vector, name_of,
-};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{EventKind, Recipients};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::causality::cone;
+use quorumscope_engine::analysis::logical_time::{LamportTimestamp, LogicalTime, format_vector, name_of};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{EventKind, Recipients};
+use quorumscope_engine::t;
 
 /// The maximum number of timestamps drawn.
 const MAX_TIMESTAMPS: usize = 160;

@@ -14,15 +14,15 @@ use crate::scene::layout::SizeRequest;
 use crate::scene::measure::SMALL;
 use crate::scene::spacetime::{Extent, Sources, Window, spacetime};
 use crate::ui::{StepDirection, StepUnit, Target};
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::analysis::preset;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::illustration::Placement;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::{Card, Row, Text};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::LISTED;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::illustration::Placement;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Card, Row, Text};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::LISTED;
+use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
 /// Stage sizes on a desktop (before zoom), in an iframe and on a phone.

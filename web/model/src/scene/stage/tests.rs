@@ -11,11 +11,11 @@ use crate::run::present::FlashKind;
 use crate::run::session::Session;
 use crate::scene::Ink;
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{DropReason, Transit};
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{DropReason, Transit};
+use quorumscope_systems::presets;
 
 const SIZE: (f32, f32) = (912.0, 380.0);
 
@@ -26,7 +26,7 @@ fn render(present: &Present, layout: &Layout) -> Scene {
 
 /// The first instant of a preset that meets a condition, and its picture.
 fn run_until(preset: &str, predicate: impl Fn(&Present) -> bool) -> (Present, Layout, Scene) {
-    quorumscope_core::systems::add(quorumscope_core::systems::FIRST);
+    quorumscope_systems::add(quorumscope_systems::FIRST);
     let preset = presets::find(preset).expect("a preset");
     let mut session = Session::open(&preset.scenario());
     for _ in 0..20_000 {
@@ -168,7 +168,7 @@ fn among_many_nodes_messages_become_dots_sooner() {
     let dense = |nodes: u16, flights: usize| {
         let scenario = Scenario::parse(&format!(r#"{{ "nodes": {nodes} }}"#)).unwrap();
         let mut session = Session::open(&scenario);
-        session.seek(quorumscope_core::engine::base::time::Time(70_000));
+        session.seek(quorumscope_engine::base::time::Time(70_000));
         session.continue_move(&mut || true);
         let mut present = session.present(Span::ZERO);
         present.flights = vec![present.flights[0]; flights];

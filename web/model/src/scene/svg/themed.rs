@@ -56,7 +56,7 @@ pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
 #[must_use]
 pub fn inert(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in quorumscope_core::export::escape(text).chars() {
+    for letter in quorumscope_export::escape(text).chars() {
         if "*_`[]{}\\$|~".contains(letter) {
             let _ = write!(out, "&#{};", u32::from(letter));
         } else {

@@ -6,10 +6,10 @@ use crate::run::session::Session;
 use crate::scene::stage::legibility::{STAGES, render, seek, texts};
 use crate::scene::{Mark, Seg, links, token};
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::stage::Flow;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems as systems;
 
 /// The first instant of each system with a message in flight.
 fn first_messages() -> Vec<Present> {

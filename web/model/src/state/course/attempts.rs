@@ -3,9 +3,9 @@
 use crate::action::Navigation;
 use crate::state::State;
 use crate::study::Phase;
-use quorumscope_core::course::lesson::{Step, fingerprint};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{LinkExtras, decode, encode};
+use quorumscope_course::lesson::{Step, fingerprint};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{LinkExtras, decode, encode};
 
 /// The learner's scenario, and the instant of its last change.
 type Attempt = (Scenario, LinkExtras);

@@ -2,11 +2,11 @@
 
 use crate::state::State;
 use crate::study::Study;
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::{Evaluation, Step, Verdict, fingerprint};
-use quorumscope_core::course::progress::{Progress, Record};
-use quorumscope_core::export::link::decode;
-use quorumscope_core::systems::Absent;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::{Evaluation, Step, Verdict, fingerprint};
+use quorumscope_course::progress::{Progress, Record};
+use quorumscope_export::link::decode;
+use quorumscope_systems::Absent;
 use std::rc::Rc;
 
 fn own_steps(curriculum: &Curriculum) -> impl Iterator<Item = &Rc<Step>> {

@@ -11,12 +11,12 @@ use crate::state::lesson::screen;
 use crate::state::workspace::{self, Visit};
 use crate::study::{CourseAction, CoursePage, Phase, Shared, StepRuns, Study};
 use crate::ui::Panel;
-use quorumscope_core::course::lesson::Screen;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::course::prebuilt;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::missing_systems;
-use quorumscope_core::systems::Absent;
+use quorumscope_course::lesson::Screen;
+use quorumscope_course::lesson::Step;
+use quorumscope_course::prebuilt;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::missing_systems;
+use quorumscope_systems::Absent;
 use std::rc::Rc;
 
 /// What must be loaded before the program that was submitted for the open step can run.

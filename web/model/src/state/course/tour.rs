@@ -8,11 +8,11 @@ use crate::state::lesson::Runner;
 use crate::state::lesson::screen;
 use crate::state::lesson::staging;
 use crate::study::{CourseAction, CoursePage, Phase, Section, Shared, Study};
-use quorumscope_core::course::curriculum::Curriculum;
-use quorumscope_core::course::lesson::Step;
-use quorumscope_core::course::library::TOUR;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::source::SourceError;
+use quorumscope_course::curriculum::Curriculum;
+use quorumscope_course::lesson::Step;
+use quorumscope_course::library::TOUR;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::source::SourceError;
 use std::rc::Rc;
 
 /// Gives the prebuilt tour. If that must be downloaded first, [`CourseAction::Retry`] follows.

@@ -12,11 +12,11 @@ use crate::state::{State, editing, panels, speed};
 use crate::text::ms;
 use crate::ui::{Notice, Target};
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::{FaultInjection, names};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::{Scenario, action_to_value};
-use quorumscope_core::t;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::{Scenario, action_to_value};
+use quorumscope_engine::t;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -10,11 +10,11 @@ use crate::state::follow::{self, Cue, follow};
 use crate::state::{State, settings};
 use crate::ui::{Notice, Target};
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::Presentation;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::Presentation;
+use quorumscope_engine::t;
 use std::mem::discriminant;
 
 /// How many dropped script actions a notice names.

@@ -11,10 +11,10 @@ use crate::state::State;
 use crate::text::ms;
 use crate::ui::{Picture, Target};
 use crate::visibility::Fact;
-use quorumscope_core::engine::fault::{Fault, FaultInjection, actions, brief};
-use quorumscope_core::engine::model::knob::Parameter;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_engine::fault::{Fault, FaultInjection, actions, brief};
+use quorumscope_engine::model::parameter::Parameter;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 

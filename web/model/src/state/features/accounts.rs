@@ -10,10 +10,10 @@ use crate::run::session::point::Recording;
 use crate::state::{State, settings};
 use crate::ui::Part;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::{Account, Written};
-use quorumscope_core::engine::check::property::PropertyStatus;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::systems::{Presentation, overview};
+use quorumscope_engine::declarations::account::{Account, Written};
+use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::world::World;
+use quorumscope_systems::{Presentation, overview};
 
 /// The proof of one run's account.
 #[derive(Default)]

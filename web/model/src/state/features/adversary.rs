@@ -1,7 +1,7 @@
 //! The search over the choices of a Byzantine node that the user plays.
 
 use crate::state::{Controller, Signal, State};
-use quorumscope_core::analysis::adversary::{AdversarySearch, SearchOutcome};
+use quorumscope_exploration::adversary::{AdversarySearch, SearchOutcome};
 
 /// The search over the choices of the node that waits.
 #[derive(Default)]

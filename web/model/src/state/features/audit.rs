@@ -7,8 +7,9 @@ use crate::state::panels;
 use crate::state::workspace;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
-use quorumscope_core::engine::audit::{self, MAX_SERVERS};
-use quorumscope_core::{systems, t};
+use quorumscope_engine::audit::{self, MAX_SERVERS};
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 
 /// Opens and closes the audit.
 pub struct Auditing;

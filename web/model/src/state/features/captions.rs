@@ -18,12 +18,12 @@ use crate::run::names::Names;
 use crate::state::{Controller, Signal, State, follow};
 use crate::ui::{Level, Part};
 use crate::visibility::Fact;
-use quorumscope_core::course::lesson::Task;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::text::times::with_rounded_times;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::engine::trace::{Event, event_index};
-use quorumscope_core::systems::Presentation;
+use quorumscope_course::lesson::Task;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::text::times::with_rounded_times;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, event_index};
+use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
 /// How many of the latest narration lines are candidates for the caption of a paused run.

@@ -12,13 +12,14 @@ use crate::scene::chart::with_common_bins;
 use crate::state::{Controller, Signal, State};
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::chart::sweep::{Sweep, Sweeping};
-use quorumscope_core::analysis::chart::{Chart, Pick, Plot, Shape, Source};
-use quorumscope_core::analysis::common_charts::{COST, LATENCIES};
-use quorumscope_core::analysis::comparable::family;
-use quorumscope_core::analysis::demo::curve;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::chart::sweep::Sweep;
+use quorumscope_exploration::chart::Sweeping;
+use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
+use quorumscope_engine::declarations::common_charts::{COST, LATENCIES};
+use quorumscope_engine::declarations::comparable::family;
+use quorumscope_engine::declarations::demo::curve;
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems as systems;
 use std::rc::Rc;
 
 /// A chart that takes longer than this, in milliseconds, skips some updates during playback.

@@ -22,15 +22,15 @@ use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
 use crate::ui::Target;
 use crate::view::{ComparisonRun, Ui};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::problem::Problem;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::stage::Flow;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::systems;
-use quorumscope_core::systems::comparison::{paired_with, short_title};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::stage::Flow;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_systems as systems;
+use quorumscope_systems::comparison::{paired_with, short_title};
 use std::rc::Rc;
 
 /// With three runs, the other two prolong the playback, and keep it from skipping their events.

@@ -3,8 +3,8 @@
 use crate::hooks;
 use crate::run::present::Present;
 use crate::state::{Controller, State};
-use quorumscope_core::engine::fault::Family;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::fault::Family;
+use quorumscope_engine::scenario::Scenario;
 
 /// Enables conflicts on the stage.
 pub struct Conflicts;

@@ -6,12 +6,12 @@ use crate::state::{Controller, Signal, State};
 use crate::ui::{BottomPanel, Target};
 use crate::view::critical_path::{PathPanel, Response};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::RequestRecord;
-use quorumscope_core::engine::world::{World, issued_requests};
-use quorumscope_core::export::critical_path::{CriticalPath, Paths};
-use quorumscope_core::t;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_export::critical_path::{CriticalPath, Paths};
+use quorumscope_engine::t;
 use std::rc::Rc;
 use std::task::Poll;
 

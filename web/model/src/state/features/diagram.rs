@@ -10,8 +10,8 @@ use crate::ui::BottomPanel;
 use crate::view::figure::{FigureView, TellingInstant};
 use crate::visibility::Fact;
 
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::trace::event_log::EventLog;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::trace::event_log::EventLog;
 
 /// Fits the diagram's time range, and computes logical timestamps if it shows them.
 pub struct Diagram;

@@ -17,10 +17,10 @@ use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice};
 use crate::view::figure::{Button, FigureView, TellingInstant};
 use film::Film;
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use std::rc::Rc;
 use std::task::Poll;
 

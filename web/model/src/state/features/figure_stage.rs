@@ -9,10 +9,10 @@ use crate::hooks;
 use crate::run::card_sizes::Partner;
 use crate::run::session::Session;
 use crate::run::staging::{Largest, Staging};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::with_count;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::attack::with_count;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// Up to this many nodes, a figure has room for the cards, which count their own votes.

@@ -17,13 +17,13 @@ use crate::state::{Controller, Effect, Signal, State, settings};
 use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::forecast::Forecast;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::EventLog;
-use quorumscope_core::export::link::{find_in, is_parameter, missing_systems, query_of, warnings};
-use quorumscope_core::systems::{self, presets};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::forecast::Forecast;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_export::link::{find_in, is_parameter, missing_systems, query_of, warnings};
+use quorumscope_systems::{self as systems, presets};
+use quorumscope_engine::t;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -329,7 +329,7 @@ fn verify_trace(state: &mut State) {
     }
     let reader = state.track.session.reader();
     let divergence = |trail: Trail| reader.event_log(|run| trail.divergence(&run.events));
-    let (then, now) = (expected.engine, quorumscope_core::export::link::ENGINE);
+    let (then, now) = (expected.engine, quorumscope_export::link::ENGINE);
     let mut text = t!(
         "This link was made with version {then}. In this version, {now}, the run turns out differently.",
         then,

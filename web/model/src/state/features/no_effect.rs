@@ -2,10 +2,10 @@
 
 use crate::state::State;
 use crate::visibility::Fact;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::check::no_effect::warning;
-use quorumscope_core::engine::fault::sentence;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::fault::sentence;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The warning about an action that begins now or that the caption reports.

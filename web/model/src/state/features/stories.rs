@@ -3,11 +3,11 @@
 use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State, settings};
 use crate::visibility::Fact;
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance};
-use quorumscope_core::analysis::outcome::story::{self, Ending, Part, Story};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 use std::task::Poll;
 

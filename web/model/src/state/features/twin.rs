@@ -12,7 +12,7 @@ use crate::scene::layout::LayoutCache;
 use crate::state::{Controller, Signal, State};
 use crate::study::Shared;
 use crate::ui::Notice;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 use std::task::Poll;
 

@@ -12,15 +12,13 @@ use crate::state::course::attempts;
 use crate::state::course::edited;
 use crate::study::{Answer, Phase, Shared, Study};
 use crate::ui::{Panel, Target};
-use quorumscope_core::course::lesson::{
-    Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint,
-};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::event_log::{EventLog, NoEffectActions};
-use quorumscope_core::engine::trace::{EventId, EventKind};
-use quorumscope_core::export::link::{ENGINE, LinkExtras, decode, encode};
-use quorumscope_core::t;
+use quorumscope_course::lesson::{Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
+use quorumscope_engine::trace::{EventId, EventKind};
+use quorumscope_export::link::{ENGINE, LinkExtras, decode, encode};
+use quorumscope_engine::t;
 use serde_json::json;
 use std::rc::Rc;
 

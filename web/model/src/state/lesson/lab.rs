@@ -10,12 +10,12 @@ use crate::state::State;
 use crate::state::editing;
 use crate::study::{Phase, Shared};
 use crate::ui::Panel;
-use quorumscope_core::course::code;
-use quorumscope_core::course::lesson::lab_task::{Program, Report};
-use quorumscope_core::course::lesson::{Step, is_shortage};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::t;
+use quorumscope_course::code;
+use quorumscope_course::lesson::lab_task::{Program, Report};
+use quorumscope_course::lesson::{Step, is_shortage};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use std::cell::Cell;
 use std::rc::{Rc, Weak};
 

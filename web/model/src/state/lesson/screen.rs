@@ -12,8 +12,8 @@ use crate::state::startup::default_speed;
 use crate::state::workspace;
 use crate::study::{Answer, CourseAction, Phase, Section, Shared};
 use crate::ui::Panel;
-use quorumscope_core::course::lesson::{Evaluation, Figures, Outcome, Step};
-use quorumscope_core::engine::scenario::{Commentary, Scenario};
+use quorumscope_course::lesson::{Evaluation, Figures, Outcome, Step};
+use quorumscope_engine::scenario::{Commentary, Scenario};
 use std::rc::Rc;
 
 /// The longest playback of a choice, in seconds.

@@ -15,11 +15,11 @@ use crate::state::{Effect, State};
 use crate::study::{Phase, Shared, Study};
 use crate::ui::{BottomPanel, Level, PageRegion, Target};
 use crate::visibility::Fact;
-use quorumscope_core::course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::comparison::short_title;
-use quorumscope_core::t;
+use quorumscope_course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::comparison::short_title;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The milliseconds that a step's runs may take before it is first shown.

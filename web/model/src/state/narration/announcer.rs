@@ -6,7 +6,7 @@ use crate::state::features::outcome;
 use crate::state::follow;
 use crate::view::shown_bound;
 use crate::visibility::Fact;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The minimum interval between announcements during playback, in milliseconds.

@@ -6,8 +6,8 @@ use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
 use crate::state::features::stories;
 use crate::ui::Part;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Note;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Note;
 use std::rc::Rc;
 
 /// The scenario author's timed notes for the main run.

@@ -11,10 +11,10 @@ use crate::scene::measure::{abridged, wrap};
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::stage::{Flow, duration};
-use quorumscope_core::export::Size;
-use quorumscope_core::systems::Presentation;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::stage::{Flow, duration};
+use quorumscope_export::Size;
+use quorumscope_systems::Presentation;
 
 /// The width of a page of notes in the units of a scene, and in pixels.
 const NOTES: (f32, f32) = (680.0, 720.0);

@@ -4,10 +4,10 @@ use crate::narration::narrator::passages::PASSAGE;
 use crate::narration::narrator::steps::{LULL, SKIP};
 use crate::run::spotlight::Spotlight;
 use crate::state::State;
-use quorumscope_core::analysis::account::Step;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::{Event, EventKind, Recipients, event_index};
+use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind, Recipients, event_index};
 
 /// A sentence about more messages is about the whole system.
 const MAX_MESSAGES: usize = 200;
@@ -149,8 +149,8 @@ pub(super) fn of_caption(state: &State) -> Spotlight {
 mod tests {
     use super::*;
     use crate::run::session::beginning;
-    use quorumscope_core::engine::base::time::Time;
-    use quorumscope_core::systems;
+    use quorumscope_engine::base::time::Time;
+    use quorumscope_systems as systems;
 
     #[test]
     fn in_every_system_only_the_copies_to_lit_nodes_are_drawn_in_full() {

@@ -5,11 +5,11 @@ use crate::narration::account;
 use crate::run::session::point::{self, Point};
 use crate::state::features::links::preset_of;
 use crate::visibility::Fact;
-use quorumscope_core::analysis::account::Account;
-use quorumscope_core::analysis::point::PresetPoint;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{Presentation, point_of};
+use quorumscope_engine::declarations::account::Account;
+use quorumscope_engine::declarations::point::PresetPoint;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{Presentation, point_of};
 
 impl Screenplay {
     /// The account of a figure. It has one sentence at rest, so a preset's own point comes first.

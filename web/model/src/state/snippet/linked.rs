@@ -6,7 +6,7 @@ use crate::address::share::{Format, encoded, format_link, linked_picture};
 use crate::scene::sentence_band::sentence_band;
 use crate::scene::svg::themed::{self, FILE_MARK, inert};
 use crate::ui::BottomPanel;
-use quorumscope_core::systems::point_of;
+use quorumscope_systems::point_of;
 
 /// The forms of a figure whose still is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The snippet of every system, and of an author's words.
 
 use super::*;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_systems as systems;
 
 const PAGE: &str = "https://example.org/q/";
 

@@ -3,8 +3,8 @@
 use crate::address;
 use crate::address::share::encoded;
 use crate::edit::twin::{Twin, TwinRun};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{is_parameter, query_of};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{is_parameter, query_of};
 use std::rc::Rc;
 
 /// A twin, and how a link names it.

@@ -7,12 +7,12 @@ use crate::edit::experiments::fitting;
 use crate::narration::conclusion::{conclusion, inferred_conclusion};
 use crate::run::session::point::recorded;
 use crate::state::screenplay::{Screenplay, TellingInstant};
-use quorumscope_core::analysis::account::Written;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{LISTED, accounts, presets, presets_of};
+use quorumscope_engine::declarations::account::Written;
+use quorumscope_engine::declarations::demo;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{LISTED, accounts, presets, presets_of};
 use serde_json::{Value, json};
 
 fn written(system: &str) -> impl Iterator<Item = &'static Written> {

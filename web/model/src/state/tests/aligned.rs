@@ -6,7 +6,7 @@ use crate::scene::stage::legibility::text_problems;
 use crate::scene::{Ink, Mark, Seg};
 use crate::state::features::comparison::aligned::{Alignment, scene};
 use crate::ui::Panel;
-use quorumscope_core::systems::ALL;
+use quorumscope_systems::ALL;
 
 fn settled(query: &str) -> Page {
     let mut page = Page::open(&format!("?autoplay=0&{query}"));

@@ -5,11 +5,11 @@ use crate::action::{Navigation, UiAction};
 use crate::state::features::charts::Charts;
 use crate::study::{CourseAction, CoursePage, Phase, Section};
 use crate::ui::{BottomPanel, Level};
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::course::lesson::Task;
-use quorumscope_core::course::library;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{LISTED, charts_of};
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_course::lesson::Task;
+use quorumscope_course::library;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{LISTED, charts_of};
 use quorumscope_testkit::sample;
 
 fn with_charts(mut page: Page) -> Page {

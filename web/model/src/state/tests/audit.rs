@@ -4,8 +4,8 @@ use super::Page;
 use crate::action::{Change, History, Navigation, Pointer, UiAction};
 use crate::ui::{BottomPanel, Dialog, Panel};
 use crate::visibility::Fact;
-use quorumscope_core::engine::audit::is_on;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::audit::is_on;
+use quorumscope_engine::model::protocol::NodeId;
 
 fn marks_a_traitor(page: &Page) -> bool {
     let actors = &page.state.view.present.actors;

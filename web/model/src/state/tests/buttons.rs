@@ -5,7 +5,7 @@ use super::experiments::opening;
 use super::*;
 use crate::action::Navigation;
 use crate::playback::Command;
-use quorumscope_core::systems;
+use quorumscope_systems as systems;
 
 const MAX_SECONDS: f64 = 30.0;
 

@@ -6,10 +6,10 @@ use crate::action::{Edit, History, Navigation, Pacing, Pointer};
 use crate::edit::by_hand::{Intervention, Offer, in_lesson, offers};
 use crate::edit::sliders::Move;
 use crate::ui::Panel;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::engine::world::InFlight;
-use quorumscope_core::systems;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::InFlight;
+use quorumscope_systems as systems;
 
 const FRAME: &str = "?embed=1&view=stage,overview&latency=40";
 

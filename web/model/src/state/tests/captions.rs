@@ -16,8 +16,9 @@ use crate::run::exercise::Concealment;
 use crate::run::phases::Progress;
 use crate::state::features::accounts;
 use crate::visibility::Fact;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::{systems, t};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 
 const FRAME_MS: f64 = 50.0;
 /// A story ends after this many frames, or where playback stops.

@@ -4,8 +4,8 @@ use super::*;
 use crate::action::Edit;
 use crate::edit::setup::{Field, behaviour_menu, can_run, check};
 use crate::edit::sliders::{Move, Sliders};
-use quorumscope_core::engine::model::knob::{self, ParameterType};
-use quorumscope_core::systems::{self, presets, presets_of};
+use quorumscope_engine::model::parameter::{self, ParameterType};
+use quorumscope_systems::{self as systems, presets, presets_of};
 
 /// The edits that the lists of a run offer, each with a description.
 fn offered(run: &Scenario) -> Vec<(String, Edit)> {
@@ -17,8 +17,8 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
             _ => continue,
         };
         let values = match parameter.value_type {
-            ParameterType::Flag => [false, true].map(knob::Value::Flag).into(),
-            ParameterType::Choice(names) => names.iter().copied().map(knob::Value::Name).collect(),
+            ParameterType::Flag => [false, true].map(parameter::Value::Flag).into(),
+            ParameterType::Choice(names) => names.iter().copied().map(parameter::Value::Name).collect(),
             _ => Vec::new(),
         };
         for value in values {
@@ -26,7 +26,7 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
             let what = format!("{name} = {value:?}");
             match field {
                 Field::System(_) => next.settings = spec.with(&run.settings, name, Some(value)),
-                _ => next.workload = knob::with(spec.workload, &run.workload, name, Some(value)),
+                _ => next.workload = parameter::with(spec.workload, &run.workload, name, Some(value)),
             }
             if can_run(next.clone(), name) {
                 all.push((

@@ -7,8 +7,8 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::setup::{byzantine_nodes, with_loss};
 use crate::edit::sliders::Move;
 use crate::playback::Command;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems as systems;
 
 impl Page {
     /// Presses a button beside a node, and returns all captions up to the rest.

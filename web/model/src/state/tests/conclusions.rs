@@ -7,14 +7,14 @@ use crate::narration::account;
 use crate::narration::conclusion::inferred_conclusion;
 use crate::narration::narrator::Tone;
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_core::analysis::outcome::Grade;
-use quorumscope_core::analysis::requests::unissued;
-use quorumscope_core::course::lesson::Query;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::duration;
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::Grade;
+use quorumscope_engine::analysis::requests::unissued;
+use quorumscope_course::lesson::Query;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 
 /// The expectations for a system that has none of its own. `ALL` includes the requests that a

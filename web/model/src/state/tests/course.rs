@@ -7,9 +7,9 @@ use crate::state::course::{Library, apply_in_course};
 use crate::state::lesson::grading::advance_step;
 use crate::study::work::Ownership;
 use crate::study::{CourseAction, OwnLessons, ParsedLessons, Shared, Study};
-use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::progress::Progress;
-use quorumscope_core::course::{library, prebuilt};
+use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_course::progress::Progress;
+use quorumscope_course::{library, prebuilt};
 use std::sync::LazyLock;
 
 thread_local! {

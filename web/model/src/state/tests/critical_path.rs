@@ -8,10 +8,10 @@ use crate::scene::{Ink, Mark, Scene};
 use crate::state::features::diagram;
 use crate::ui::BottomPanel;
 use crate::view::critical_path::PathPanel;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::export::link::LinkExtras;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_export::link::LinkExtras;
+use quorumscope_systems as systems;
 use serde_json::json;
 use std::rc::Rc;
 

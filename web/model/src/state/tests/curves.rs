@@ -7,12 +7,12 @@ use crate::action::{Change, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::Signal;
-use quorumscope_core::analysis::chart::{Curves, Shape};
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::model::knob;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::chart::{Curves, Shape};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::model::parameter;
+use quorumscope_systems::presets;
 
 impl Page {
     fn shape(&self) -> Shape {
@@ -148,7 +148,7 @@ fn a_curve_has_the_points_that_need_more_time_than_the_open_run() {
     let demo = demo::of(&preset).unwrap();
     let slider = &demo.sliders[0];
     let mut run = slider.with(&preset, 3);
-    let text = knob::Value::text(&"to be or not\n".repeat(54));
+    let text = parameter::Value::text(&"to be or not\n".repeat(54));
     run.settings = run.spec.with(&run.settings, "text", Some(text));
     let mut page = Page::of_demo(demo);
     page.act(Change::OpenAt(Rc::new(run), Time::ZERO));

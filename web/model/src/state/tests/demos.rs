@@ -7,8 +7,8 @@ use crate::action::{Change, Edit, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::features::charts::Charts;
-use quorumscope_core::analysis::demo::{self, Demo};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::demo::{self, Demo};
+use quorumscope_systems::{self as systems, presets};
 
 pub(super) fn demos() -> impl Iterator<Item = &'static Demo> {
     systems::LISTED.iter().flat_map(|it| demo::all(it.name))

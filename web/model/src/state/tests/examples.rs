@@ -5,9 +5,9 @@ use crate::action::UiAction;
 use crate::address::example::Example;
 use crate::address::share::{FigureOptions, Shown};
 use crate::study::{Answer, CourseAction, Phase};
-use quorumscope_core::course::glossary::questions::{self, QUESTIONS};
-use quorumscope_core::course::glossary::{self, terms};
-use quorumscope_core::course::search::primer::sections;
+use quorumscope_course::glossary::questions::{self, QUESTIONS};
+use quorumscope_course::glossary::{self, terms};
+use quorumscope_course::search::primer::sections;
 
 #[test]
 fn a_term_of_each_section_plays_its_figure_and_hands_it_to_share() {

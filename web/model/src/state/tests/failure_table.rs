@@ -6,13 +6,13 @@ use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
 use crate::failure_table::{Class, Question, Table};
 use crate::ui::BottomPanel;
-use quorumscope_core::analysis::outcome::Grade;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::Grade;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
+use quorumscope_systems as systems;
 use std::rc::Rc;
 
 fn table(scenario: &Scenario) -> Table {

@@ -9,11 +9,11 @@ use crate::edit::sliders::Move;
 use crate::state::features::figure::Illustrating;
 use crate::state::screenplay::{Screenplay, TellingInstant};
 use crate::ui::{BottomPanel, Part};
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::export::link::{LinkExtras, is_parameter};
-use quorumscope_core::systems::{self, presets};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_export::link::{LinkExtras, is_parameter};
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::sample;
 use serde_json::json;
 
@@ -133,7 +133,7 @@ fn a_range_beyond_a_settings_limits_is_cut_with_a_notice() {
 
 #[test]
 fn no_setting_of_any_system_takes_an_endless_range() {
-    for spec in quorumscope_core::systems::known() {
+    for spec in quorumscope_systems::known() {
         let run = crate::edit::setup::opening_run(spec);
         for (name, _) in crate::address::figure::choices(&run) {
             let query = [("figure".into(), format!("{name}:0..{}", u32::MAX))];
@@ -262,7 +262,7 @@ fn settings_are_named_as_in_links() {
     }
     assert_eq!(fields(&open("?figure=ttl&preset=caching")), ["ttl_ms"]);
     for spec in systems::known() {
-        let scenario = quorumscope_core::engine::scenario::Scenario::of(spec);
+        let scenario = quorumscope_engine::scenario::Scenario::of(spec);
         let all = choices(&scenario);
         assert_eq!(all[0].1, Field::primary(&scenario)[0], "{}", spec.name);
         for (index, (name, _)) in all.iter().enumerate() {

@@ -7,7 +7,7 @@ use crate::scene::Mark;
 use crate::scene::chart::compared_chart;
 use crate::state::features::charts::{Charts, axes_partner};
 use crate::state::features::figure::Illustrating;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 
 /// The numbers on the axes, and the other marks.
 fn chart(page: &Page) -> (Vec<Mark>, Vec<Mark>) {

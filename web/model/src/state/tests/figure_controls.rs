@@ -9,13 +9,13 @@ use crate::action::Change;
 use crate::address::figure::{button_name, buttons};
 use crate::edit::setup::Field;
 use crate::state::snippet::Snippet;
-use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::course::search::primer;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::export::link::{LinkExtras, encode};
-use quorumscope_core::systems::{LISTED, presets};
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_course::search::primer;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::link::{LinkExtras, encode};
+use quorumscope_systems::{LISTED, presets};
 
 /// The runs of the demos, and those that these systems open with.
 fn runs<'a>(systems: impl Iterator<Item = &'a str>) -> Vec<(&'a str, Scenario)> {

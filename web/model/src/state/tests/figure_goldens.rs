@@ -6,10 +6,10 @@ use super::experiments::{opening, paused, selected_systems};
 use crate::action::Change;
 use crate::edit::experiments::fitting;
 use crate::state::screenplay::TellingInstant;
-use quorumscope_core::analysis::demo::Demo;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{Presentation, presets, presets_of};
+use quorumscope_engine::declarations::demo::Demo;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{Presentation, presets, presets_of};
 
 fn line(name: &str, instant: &TellingInstant) -> String {
     let mut text = format!("{name} at {}: {}\n", instant.at, instant.sentence);

@@ -8,8 +8,8 @@ use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Ink, Mark};
 use crate::state::features::figure::Illustrating;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::world;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::world;
 
 fn figure(query: &str) -> Page {
     let mut page = Page::open(query);

@@ -9,12 +9,12 @@ use crate::scene::stage::draw_stage;
 use crate::state::features::figure::Illustrating;
 use crate::state::screenplay::TellingInstant;
 use crate::state::snippet::Snippet;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::comparison::paired_with;
-use quorumscope_core::systems::presets;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::comparison::paired_with;
+use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
 /// The figure of a preset, at its rest.

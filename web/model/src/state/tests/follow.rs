@@ -5,8 +5,8 @@ use crate::action::{Edit, History, Navigation, Pacing, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::latency;
 use crate::edit::sliders::Move;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems as systems;
 
 const FRAME: &str = "?embed=1&view=stage,overview&n=4&f=1&behaviour=two-faced";
 

@@ -9,11 +9,11 @@ use crate::edit::by_hand::{Intervention, drop_future, yet_to_act};
 use crate::edit::experiments::fitting;
 use crate::edit::experiments::moment::trial;
 use crate::edit::setup::{Field, byzantine_nodes};
-use quorumscope_core::analysis::experiment::{Experiment, Plan};
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{Presentation, presets};
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{Presentation, presets};
 
 impl Page {
     fn press(&mut self, title: &str) {

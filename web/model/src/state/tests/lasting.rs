@@ -8,12 +8,12 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
-use quorumscope_core::analysis::outcome::Grade;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::comparison::leading;
-use quorumscope_core::systems::{self, Presentation, presets};
+use quorumscope_explain::outcome::Grade;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::comparison::leading;
+use quorumscope_systems::{self as systems, Presentation, presets};
 
 impl Page {
     fn go_to_end(&mut self) {

@@ -9,8 +9,8 @@ use crate::state::lesson::grading::{accuse, enter_number, test_setup};
 use crate::study::{Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Phase, Shared};
 use crate::ui::Panel;
 use crate::visibility::Fact;
-use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::course::library;
+use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_course::library;
 
 const LESSON: &str = "---\nlesson: 1\nid: test\ntitle: Test\n---
 ## Commits {#commits}
@@ -251,8 +251,8 @@ fn an_inherited_run_is_hidden_until_the_step_that_hides_it_reveals_it() {
 
 #[test]
 fn a_selection_is_right_on_the_row_of_the_event_and_on_that_of_its_rule() {
-    use quorumscope_core::engine::model::protocol::Claim;
-    use quorumscope_core::engine::trace::{Event, EventKind};
+    use quorumscope_engine::model::protocol::Claim;
+    use quorumscope_engine::trace::{Event, EventKind};
     let text = "# Test\n## Point {#point}\nSelect an execution.\n```run\nworkload: { requests: 1 }\n```\n```task\npoint: executed\n```\n";
     let is_right = |offset: u64| {
         let mut page = open_step(text);

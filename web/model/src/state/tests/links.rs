@@ -98,7 +98,7 @@ fn a_run_that_differs_from_its_link_is_reported_once_its_end_is_known() {
         let mut page = Page::open_in(&browser, &format!("?autoplay=0{link}"));
         assert_eq!(page.notice().is_empty(), !is_known);
         page.finish(Navigation::End);
-        let now = quorumscope_core::export::link::ENGINE;
+        let now = quorumscope_export::link::ENGINE;
         assert_eq!(
             page.notice(),
             format!(

@@ -6,11 +6,11 @@ use crate::narration::narrator::Line;
 use crate::narration::stage::describe;
 use crate::run::names::Names;
 use crate::run::present::Present;
-use quorumscope_core::course::lesson::Figures;
-use quorumscope_core::course::library;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems;
+use quorumscope_course::lesson::Figures;
+use quorumscope_course::library;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::open;
+use quorumscope_systems as systems;
 
 /// Whether a text has these whole words, in either case.
 fn has_words(text: &str, words: &str) -> bool {

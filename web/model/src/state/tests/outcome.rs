@@ -3,7 +3,7 @@
 use super::*;
 use crate::action::{Navigation, Pacing, UiAction};
 use crate::ui::BottomPanel;
-use quorumscope_core::analysis::outcome::OutcomeKind::{self, *};
+use quorumscope_explain::outcome::OutcomeKind::{self, *};
 
 impl Page {
     fn shown_kind(&self) -> Option<OutcomeKind> {
@@ -150,8 +150,8 @@ fn a_step_that_would_mislead_is_not_offered() {
 
 #[test]
 fn every_system_has_the_outcome_of_the_command_line_however_slow_the_page() {
-    use quorumscope_core::analysis::outcome;
-    for system in quorumscope_core::systems::ALL {
+    use quorumscope_explain::outcome;
+    for system in quorumscope_systems::ALL {
         let document = json!({ "protocol": system.spec.name, "script": [{ "do": "isolate", "node": 0, "at_ms": 70 }],
             "latency": { "model": "uniform", "min_ms": 250, "max_ms": 750 } });
         let mut page = Page::open_in(

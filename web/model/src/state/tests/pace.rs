@@ -4,9 +4,9 @@ use super::*;
 use crate::action::{Edit, Navigation};
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::Move;
-use quorumscope_core::analysis::outcome::OutcomeKind::{self, *};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::OutcomeKind::{self, *};
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 60.0;
 

@@ -4,9 +4,9 @@ use super::course::{HOMEWORK, assignment, enrol};
 use super::*;
 use crate::action::{History, Navigation};
 use crate::study::{CourseAction, CoursePage, Phase, Section};
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::gradebook::{Flag, Gradebook, Marking};
-use quorumscope_core::course::{code, intake, library};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::gradebook::{Flag, Gradebook, Marking};
+use quorumscope_course::{code, intake, library};
 
 #[test]
 fn every_chapter_opens_by_its_file_name_and_an_unknown_one_is_reported() {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::action::{Navigation, Pointer, UiAction};
 use crate::ui::{BottomPanel, Dialog, LoopMark, Panel, StepDirection, StepUnit};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 #[test]
 fn a_run_plays_to_its_end_and_then_from_its_start() {
@@ -71,7 +71,7 @@ fn saved_panels_open_on_a_plain_visit_only() {
 /// Never change these keys and values.
 #[test]
 fn the_panels_that_version_0_7_1_saved_open() {
-    let mut charts = quorumscope_core::systems::charts_of("pbft").iter();
+    let mut charts = quorumscope_systems::charts_of("pbft").iter();
     let index = charts.position(|it| it.title == "Consistency").unwrap();
     let consistency = BottomPanel::Chart(index as u8);
     for (side, panel, below, bottom) in [

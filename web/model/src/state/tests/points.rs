@@ -3,13 +3,13 @@
 use crate::narration::conclusion::conclusion;
 use crate::state::screenplay::TellingInstant;
 use crate::state::snippet::Snippet;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::point::{PresetPoint, Statement};
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::course::lesson::Query;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems::{LISTED, Presentation, accounts, points, presets, presets_of};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::declarations::point::{PresetPoint, Statement};
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_course::lesson::Query;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems::{LISTED, Presentation, accounts, points, presets, presets_of};
 
 /// A figure on a phone has room for three lines.
 const MAX_LENGTH: usize = 170;

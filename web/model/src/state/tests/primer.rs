@@ -12,7 +12,7 @@ mod pictures;
 
 use super::Page;
 use figure::Figure;
-use quorumscope_core::course::search::primer::{Block, Section, opening, sections};
+use quorumscope_course::search::primer::{Block, Section, opening, sections};
 
 const CLAIMS: [&str; 2] = [
     include_str!("primer/ideas.rs"),

@@ -11,14 +11,14 @@ use crate::state::features::figure::Illustrating;
 use crate::study::{CourseAction, Section};
 use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
-use quorumscope_core::course::curriculum::Bundle;
-use quorumscope_core::course::gradebook::{Flag, Gradebook, Marking};
-use quorumscope_core::course::search::primer;
-use quorumscope_core::course::{code, intake};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world;
-use quorumscope_core::export::link;
-use quorumscope_core::systems::{Presentation, presets};
+use quorumscope_course::curriculum::Bundle;
+use quorumscope_course::gradebook::{Flag, Gradebook, Marking};
+use quorumscope_course::search::primer;
+use quorumscope_course::{code, intake};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world;
+use quorumscope_export::link;
+use quorumscope_systems::{Presentation, presets};
 
 fn sample(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compat");

@@ -6,11 +6,11 @@ use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
 use crate::playback::Command;
-use quorumscope_core::analysis::demo::{self, Demo};
-use quorumscope_core::analysis::outcome::Grade;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::demo::{self, Demo};
+use quorumscope_explain::outcome::Grade;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{self as systems, presets};
 
 /// A page that jumps to each rest, and plays a run at a share of its length.
 pub(super) fn playing(scenario: &Scenario, percent: u64) -> Page {

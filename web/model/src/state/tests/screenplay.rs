@@ -4,9 +4,9 @@ use super::*;
 use crate::address::link_view::LinkView;
 use crate::edit::setup::opening_run;
 use crate::state::screenplay::Screenplay;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::export::Size;
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_export::Size;
+use quorumscope_systems as systems;
 
 const ATTACK: &str = "?n=4&f=2&attack=two-faced&latency=40";
 

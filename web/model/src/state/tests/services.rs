@@ -4,7 +4,7 @@ use super::*;
 use crate::action::Pointer;
 use crate::edit::applicable::{applicable, common};
 use crate::ui::{Picture, PointerPhase, Target};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 const SERVICE: NodeId = NodeId(6);
 

@@ -4,7 +4,7 @@ use super::*;
 use crate::action::Navigation;
 use crate::edit::by_hand::Intervention;
 use crate::view::caption::{CaptionKind, ShownCaption, choose};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 fn shown(page: &Page) -> ShownCaption {
     choose(&page.state.view)

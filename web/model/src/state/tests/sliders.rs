@@ -10,13 +10,13 @@ use crate::edit::stops;
 use crate::edit::typed_link::TypedLink;
 use crate::run::session::beginning;
 use crate::state::settings;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::analysis::outcome::{self, OutcomeKind};
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::knob::{self, ParameterType};
-use quorumscope_core::engine::model::workload;
-use quorumscope_core::export::{link, source};
-use quorumscope_core::systems;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::{self, OutcomeKind};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::parameter::{self, ParameterType};
+use quorumscope_engine::model::workload;
+use quorumscope_export::{link, source};
+use quorumscope_systems as systems;
 use quorumscope_testkit::sample;
 
 fn slide(page: &mut Page, change: Move) {
@@ -173,7 +173,7 @@ fn way_back(run: &Scenario, opening: &Scenario, field: Field) -> Move {
         let position = stops::position(&scale.stops(0.0, 2000.0, value), value);
         scale.stops(0.0, 2000.0, 1.0)[position]
     };
-    let other = |args: &knob::Args| {
+    let other = |args: &parameter::Args| {
         let value = args.0.get(field.name(run.spec)).cloned();
         Move::Other(with_value(run, field, value).into())
     };
@@ -254,11 +254,11 @@ fn the_limit_does_not_depend_on_the_timing() {
 }
 
 /// The run with another value of a setting of its system or workload.
-fn with_value(run: &Scenario, field: Field, value: Option<knob::Value>) -> Scenario {
+fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> Scenario {
     let (spec, name) = (run.spec, field.name(run.spec));
     let mut next = run.clone();
     match field {
-        Field::Workload(_) => next.workload = knob::with(spec.workload, &run.workload, name, value),
+        Field::Workload(_) => next.workload = parameter::with(spec.workload, &run.workload, name, value),
         _ => next.settings = spec.with(&run.settings, name, value),
     }
     reconciled(next, name)
@@ -284,17 +284,17 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
         Field::System(index) => spec.parameters[index].value_type,
         _ => unreachable!("{name} is no main setting"),
     };
-    let values: Vec<knob::Value> = match takes {
-        ParameterType::Flag => [false, true].map(knob::Value::Flag).into(),
-        ParameterType::Choice(names) => names.iter().copied().map(knob::Value::Name).collect(),
+    let values: Vec<parameter::Value> = match takes {
+        ParameterType::Flag => [false, true].map(parameter::Value::Flag).into(),
+        ParameterType::Choice(names) => names.iter().copied().map(parameter::Value::Name).collect(),
         ParameterType::Number { min, max } => {
             let all = [0, 1, 2, 3, 4, 10, 50, 99, 300, 1000].into_iter();
             all.filter(|it| (min..=max).contains(it))
-                .map(knob::Value::Number)
+                .map(parameter::Value::Number)
                 .collect()
         }
         ParameterType::Span | ParameterType::Period => [1, 10, 100, 500, 2000, 10_000, 60_000]
-            .map(|it| knob::Value::Span(Span::from_ms(it)))
+            .map(|it| parameter::Value::Span(Span::from_ms(it)))
             .into(),
         _ => Vec::new(),
     };
@@ -406,7 +406,7 @@ fn the_generals_m_follows_the_algorithm() {
         run.settings = run.spec.with(
             &run.settings,
             "algorithm",
-            Some(knob::Value::Name(algorithm)),
+            Some(parameter::Value::Name(algorithm)),
         );
         slide(&mut page, Move::Other(Box::new(run)));
         assert_eq!(page.state.view.scenario.settings.number("m"), m);
@@ -539,7 +539,7 @@ fn an_input_text_replaces_only_the_settings_of_generated_input() {
 fn the_time_limit_follows_the_text_of_a_demo() {
     let mut page = Page::open("?preset=parallelism&n=3");
     let paste = |run: &Scenario| {
-        let text = knob::Value::text(&"to be or not\n".repeat(54));
+        let text = parameter::Value::text(&"to be or not\n".repeat(54));
         Scenario {
             settings: run.spec.with(&run.settings, "text", Some(text)),
             ..run.clone()
@@ -550,7 +550,7 @@ fn the_time_limit_follows_the_text_of_a_demo() {
     await_limit(&mut page);
     let pasted = Scenario::clone(&page.state.view.scenario);
     let world = super::experiments::finished(&pasted);
-    let job_time = quorumscope_core::analysis::demo::of(&pasted)
+    let job_time = quorumscope_engine::declarations::demo::of(&pasted)
         .unwrap()
         .sliders[0]
         .figures[0];

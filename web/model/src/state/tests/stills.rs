@@ -8,7 +8,8 @@ use crate::run::phases::Progress;
 use crate::scene::{Mark, Scene};
 use crate::state::still::{is_view_final, view_at};
 use crate::view::View;
-use quorumscope_core::{systems, t};
+use quorumscope_systems as systems;
+use quorumscope_engine::t;
 
 /// The bold texts of the main run's bar, after a check that all its texts fit.
 fn emphasized(view: &View, width: f32) -> Vec<String> {

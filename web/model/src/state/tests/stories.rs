@@ -7,11 +7,11 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
 use crate::playback::Command;
 use crate::scene::layout::Layout;
-use quorumscope_core::analysis::cue::Sign;
-use quorumscope_core::analysis::outcome::slices::{Sliced, advance, finish};
-use quorumscope_core::analysis::outcome::story::{self, Ending, Part, Story};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::cue::Sign;
+use quorumscope_explain::outcome::slices::{Sliced, advance, finish};
+use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems as systems;
 use std::task::Poll;
 
 fn stories(document: &Value) -> Vec<Story> {

@@ -5,9 +5,9 @@ use crate::action::{Edit, History, UiAction};
 use crate::edit::setup;
 use crate::edit::setup::{Field, reconciled};
 use crate::ui::Target;
-use quorumscope_core::engine::model::knob::{self, ParameterType};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::model::parameter::{self, ParameterType};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{self as systems, presets};
 
 fn chosen(system: &str) -> Page {
     let mut page = Page::open_in(&Browser::slow(), "?autoplay=0");
@@ -20,7 +20,7 @@ fn presentation(page: &Page) -> (f64, crate::ui::BottomPanel) {
 }
 
 /// An edit for each option of a field that is a list.
-fn choices(scenario: &Scenario, field: Field) -> Vec<(knob::Value, Edit)> {
+fn choices(scenario: &Scenario, field: Field) -> Vec<(parameter::Value, Edit)> {
     let (spec, name) = (scenario.spec, field.name(scenario.spec));
     let takes = match field {
         Field::Workload(index) => &spec.workload[index].value_type,
@@ -29,17 +29,17 @@ fn choices(scenario: &Scenario, field: Field) -> Vec<(knob::Value, Edit)> {
         _ => return Vec::new(),
     };
     let values = match takes {
-        ParameterType::Flag => [false, true].map(knob::Value::Flag).into(),
-        ParameterType::Choice(names) => names.iter().copied().map(knob::Value::Name).collect(),
+        ParameterType::Flag => [false, true].map(parameter::Value::Flag).into(),
+        ParameterType::Choice(names) => names.iter().copied().map(parameter::Value::Name).collect(),
         _ => Vec::new(),
     };
-    let edit = |value: knob::Value| {
+    let edit = |value: parameter::Value| {
         Edit::standalone(move |before| {
             let (mut next, value) = (before.clone(), Some(value.clone()));
             match field {
-                Field::Fifo => next.set_fifo(value == Some(knob::Value::Flag(true))),
+                Field::Fifo => next.set_fifo(value == Some(parameter::Value::Flag(true))),
                 Field::Workload(_) => {
-                    next.workload = knob::with(spec.workload, &next.workload, name, value);
+                    next.workload = parameter::with(spec.workload, &next.workload, name, value);
                 }
                 _ => next.settings = spec.with(&next.settings, name, value),
             }
@@ -113,7 +113,7 @@ fn only_the_systems_of_a_family_take_n_f_and_latency() {
         assert_eq!(page.notice(), "");
         if *page.state.view.scenario != setup::opening_run(spec) {
             assert!(
-                quorumscope_core::analysis::comparable::family(spec.name).len() == 3,
+                quorumscope_engine::declarations::comparable::family(spec.name).len() == 3,
                 "{}",
                 spec.name
             );

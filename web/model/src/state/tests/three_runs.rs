@@ -7,7 +7,7 @@ use crate::edit::variation::{Variation, available_variations};
 use crate::playback::Command;
 use crate::view::totals::{is_unattacked, totals, without_effect};
 use crate::view::{ComparisonRun, View};
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::NodeId;
 
 const FAMILY: [&str; 3] = ["pbft", "tendermint", "hotstuff"];
 

@@ -7,7 +7,7 @@ use crate::run::marks::TickKind;
 use crate::scene::{Ink, Mark};
 use crate::state::features::diagram;
 use crate::ui::BottomPanel;
-use quorumscope_core::engine::trace::EventKind;
+use quorumscope_engine::trace::EventKind;
 use quorumscope_testkit::sample;
 
 /// A paused page on a slow device, once it has simulated ahead.

@@ -4,7 +4,7 @@ use super::*;
 use crate::run::plain::{self, Card, Request};
 use crate::study::{CourseAction, CoursePage, Phase, Section};
 use crate::ui::Panel;
-use quorumscope_core::export::link;
+use quorumscope_export::link;
 
 impl Page {
     /// Plays a choice at normal speed, and returns the text of its result.

@@ -8,13 +8,13 @@ use crate::edit::by_hand::offers;
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::{Move, Sliders};
 use crate::narration::conclusion::conclusion;
-use quorumscope_core::analysis::demo::{self, Demo};
-use quorumscope_core::analysis::outcome::{self, Grade};
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::issued_requests;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::demo::{self, Demo};
+use quorumscope_explain::outcome::{self, Grade};
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::issued_requests;
+use quorumscope_systems::{self as systems, presets};
 
 /// The opening run after a move of the sliders for n and f.
 fn with_traitors(nodes: u16, traitors: usize) -> Scenario {
@@ -232,7 +232,7 @@ fn the_headline_and_the_violation_name_the_same_lost_block() {
     let world = finished(&page.state.view.scenario);
     let mut violated = world.properties().iter().filter(|status| !status.holds());
     let block = violated.next().unwrap().witnesses[0].sequence;
-    let headline = quorumscope_core::analysis::situation::obstacle(&*world).unwrap();
+    let headline = quorumscope_engine::analysis::situation::obstacle(&*world).unwrap();
     let named = format!("block {block}, the input of map 3,");
     assert!(headline.full.contains(&named), "{}", headline.full);
 }

@@ -10,11 +10,11 @@ use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::{self, Twinning, picture};
 use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::fault::FaultInjection;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{LISTED, accounts, charts_of, points};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{LISTED, accounts, charts_of, points};
 
 const PAYMENTS: &str = "?preset=votes-for-both&twin=stays-silent&figure=quorum,n&view=votes";
 

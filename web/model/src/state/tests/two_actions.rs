@@ -10,9 +10,9 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::Move;
 use crate::view::slider::Baseline;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{Presentation, presets};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{Presentation, presets};
 
 /// The experiments of a run, a move of its first two main settings, and a crash by hand.
 fn actions(run: &Scenario) -> Vec<(String, Action)> {
@@ -141,9 +141,9 @@ fn of_two_faults_an_ending_names_the_one_that_decides() {
 fn the_story_of_a_lie_tells_if_an_honest_primary_is_replaced() {
     for n in 4..=8 {
         let link = format!("?preset=lying-primary&n={n}");
-        let (scenario, _) = quorumscope_core::export::link::open(&link).unwrap();
+        let (scenario, _) = quorumscope_export::link::open(&link).unwrap();
         let world = super::experiments::finished(&scenario);
-        let outcome = quorumscope_core::analysis::outcome::of(&*world).unwrap();
+        let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
         let steps = crate::narration::account::fitting(&*world).unwrap().lead;
         let is_told = (steps.iter()).any(|step| step.sentence.contains("replica 1 is honest"));
         assert_eq!(is_told, outcome.title() == "Honest leader replaced", "{n}");

@@ -10,9 +10,9 @@ use crate::state::follow::is_resting;
 use crate::state::follow::replays_settings;
 use crate::state::pointer::window;
 use crate::ui::{BottomPanel, LANGUAGE_KEY, Level, Panel, Target};
-use quorumscope_core::engine::base::rng::{below, mix};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems;
+use quorumscope_engine::base::rng::{below, mix};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems as systems;
 
 fn settled(mut page: Page) -> Page {
     page.settle();

@@ -6,8 +6,8 @@ use crate::run::exercise::reveals_fault;
 use crate::ui::Target;
 use crate::view::View;
 use crate::visibility::Fact;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::Event;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::Event;
 
 /// A run with a crash, simulated to its end and then taken back to just after the crash.
 fn after_the_crash(options: &str) -> Page {

@@ -9,8 +9,8 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::narration::stage::headline;
 use crate::narration::verdict::reason_title;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_systems::{self as systems, presets};
 
 /// The headline, the verdict, the caption and the reason.
 fn texts(page: &Page) -> Vec<String> {
@@ -110,7 +110,7 @@ fn a_preset_shows_the_figures_that_it_is_about() {
 fn only_servers_of_unequal_speed_put_the_tail_before_the_mean() {
     for (speeds, expected) in [("4000", "recent latency"), ("1000,4000", "recent p99")] {
         let query = format!("?protocol=service&requests=500&speeds_per_mille={speeds}");
-        let page = paused(&quorumscope_core::export::link::open(&query).unwrap().0);
+        let page = paused(&quorumscope_export::link::open(&query).unwrap().0);
         let figures = &page.state.view.present.board.headline.figures;
         assert_eq!(figures[1].label, expected);
     }

@@ -8,12 +8,12 @@ use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
 use crate::narration::account;
 use crate::state::features::stories;
-use quorumscope_core::analysis::voters::best_roll;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::export::link::read_over;
-use quorumscope_core::systems::{LISTED, Presentation, accounts, attack, presets};
+use quorumscope_engine::analysis::voters::best_roll;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::world::open;
+use quorumscope_export::link::read_over;
+use quorumscope_systems::{LISTED, Presentation, accounts, attack, presets};
 
 fn press(page: &mut Page, title: &str) {
     let mut offered = fitting(&page.state.view.scenario).into_iter();

@@ -13,13 +13,13 @@ use crate::state::features::{captions, links, outcome, stories};
 use crate::state::startup::Startup;
 use crate::state::{Environment, State, editing, update};
 use crate::ui::Theme;
-use quorumscope_core::analysis::demo;
-use quorumscope_core::analysis::metric::DROPPED;
-use quorumscope_core::analysis::outcome::slices::finish;
-use quorumscope_core::engine::model::knob::{self, ParameterType, Value};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::export::link::{query_of, read_over};
-use quorumscope_core::systems;
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::metric::DROPPED;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_engine::model::parameter::{self, ParameterType, Value};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_export::link::{query_of, read_over};
+use quorumscope_systems as systems;
 
 struct Address(String);
 
@@ -201,7 +201,7 @@ fn another_position(run: &Scenario, field: Field) -> (&'static str, Move) {
         let mut next = run.clone();
         match field {
             Field::Workload(_) => {
-                next.workload = knob::with(spec.workload, args, name, Some(value));
+                next.workload = parameter::with(spec.workload, args, name, Some(value));
             }
             _ => next.settings = spec.with(args, name, Some(value)),
         }

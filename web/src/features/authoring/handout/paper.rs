@@ -3,7 +3,7 @@
 use super::Prepared;
 use crate::widgets::lesson::prose::Images;
 use crate::widgets::lesson::sheet::Sheet;
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::study::OwnLessons;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;

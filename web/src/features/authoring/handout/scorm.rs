@@ -4,10 +4,10 @@ use super::package;
 use crate::browser::archive::File;
 use crate::browser::lms::manifest::Version;
 use crate::browser::{lms, sandbox, site};
-use quorumscope_core::course::curriculum::{Bundle, Curriculum};
-use quorumscope_core::export::escape;
-use quorumscope_core::systems::Absent;
-use quorumscope_core::t;
+use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_export::escape;
+use quorumscope_systems::Absent;
+use quorumscope_engine::t;
 
 /// The most characters of a title that the schema of SCORM 1.2 allows.
 const MAX_TITLE: usize = 200;
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_long_title_is_cut_before_it_is_escaped() {
-        let mut course = quorumscope_core::course::library::course();
+        let mut course = quorumscope_course::library::course();
         course.title = "ä&".repeat(150);
         let title = format!("<title>{}</title>", "ä&amp;".repeat(100));
         assert_eq!(

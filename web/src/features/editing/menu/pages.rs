@@ -3,11 +3,11 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::{PageContext, inspect};
-use quorumscope_core::engine::fault::{Family, Fault, names};
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Regions;
-use quorumscope_core::t;
+use quorumscope_engine::fault::{Family, Fault, names};
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::Regions;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, Edit, UiAction};
 use quorumscope_model::edit::applicable::{ApplicableFault, applicable, common};
 use quorumscope_model::edit::by_hand::{Intervention, Offer, in_lesson, offers};

@@ -3,7 +3,7 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 use quorumscope_model::action::commands::{self, STEP_UNITS};
 use quorumscope_model::action::{Action, Pacing, UiAction};
 use quorumscope_model::playback::{Pace, RATES, SPEEDS, format_speed, from_slider, to_slider};

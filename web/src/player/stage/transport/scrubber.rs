@@ -3,8 +3,8 @@
 use crate::browser::icons::tick_shape;
 use crate::widgets::PageContext;
 use crate::widgets::timeline::{THUMB, x};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Navigation, Pointer};
 use quorumscope_model::run::marks::{Tick, TickKind, spaced};
 use quorumscope_model::run::timeline::Timeline;

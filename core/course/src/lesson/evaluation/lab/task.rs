@@ -67,7 +67,6 @@ impl Program {
 
 impl Evaluation {
     /// The program that it tests, if it is an attempt at a lab.
-    #[doc(hidden)]
     #[must_use]
     pub fn program(&self) -> Option<Program> {
         let (step, attempt) = self.lab.as_ref()?.program();
@@ -75,7 +74,6 @@ impl Evaluation {
     }
 
     /// Takes its result from the report on [its program](Self::program).
-    #[doc(hidden)]
     pub fn adopt(&mut self, report: &Report) {
         self.result.clone_from(&report.result);
     }

@@ -4,7 +4,7 @@ use super::without_added_faults;
 use crate::declarations::chart::{Axis, Bars, Curve, Curves, Head, Key, Look, Plot, Shape, Stroke};
 use crate::declarations::demo::Slider;
 use crate::declarations::metric::Unit;
-use crate::model::knob::ParameterType;
+use crate::model::parameter::ParameterType;
 use crate::scenario::{Scenario, top_level};
 use crate::text::language::numeral;
 use crate::{t, text};

@@ -2,7 +2,7 @@
 
 use crate::base::time::MAX_MS;
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::ScriptedEvent;
 use crate::network::NodeAction;
 use crate::t;

@@ -2,7 +2,7 @@
 
 use crate::fault::actions::{CLIENT, always_valid, client};
 use crate::fault::{Family, Fault, Scope, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::model::spec::Spec;
 use crate::model::workload;
 use crate::network::NodeAction;

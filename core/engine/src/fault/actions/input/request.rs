@@ -2,7 +2,7 @@
 
 use crate::fault::actions::{CLIENT, client};
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::workload::PER_CLIENT;
 use crate::network::NodeAction;
 use crate::t;

@@ -2,7 +2,7 @@
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 
 pub(crate) const SURGE: Fault = Fault {
     name: names::SURGE,

@@ -1,7 +1,7 @@
 //! Byzantine failure: a node starts to deviate from the protocol.
 
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::Op;
 use crate::network::NodeAction;
 use crate::t;

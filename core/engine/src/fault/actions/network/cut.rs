@@ -2,7 +2,7 @@
 
 use crate::fault::actions::{BOTH, FROM, KINDS, TO, add_link_rules, always_valid};
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::LinkEffect;
 
 pub(crate) const CUT: Fault = Fault {

@@ -3,7 +3,7 @@
 use super::partition::isolating;
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
 
 pub(crate) const ISOLATE: Fault = Fault {
     name: names::ISOLATE,

@@ -7,7 +7,7 @@
 use crate::base::json::quoted;
 use crate::fault::actions::{KINDS, PER_MILLE, add_link_rule};
 use crate::fault::{Family, Fault, Scope, names};
-use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::drop_reason::DropReason;
@@ -133,7 +133,6 @@ fn unchecked(args: &Args) -> bool {
 impl Spec {
     /// Whether a corrupted message can arrive. If none can be parsed, corruption is loss even
     /// without a checksum. A system of another program need not declare that.
-    #[doc(hidden)]
     #[must_use]
     pub fn delivers_corruption(&self) -> bool {
         self.extensions().has_garbled_messages || !registry().names.contains(&self.name)

@@ -2,7 +2,7 @@
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, Scope, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::model::protocol::NodeId;
 use crate::network::Partition;
 

@@ -3,7 +3,7 @@
 use crate::base::time::Span;
 use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, add_link_rules, always_valid};
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Parameter, ParameterType};
+use crate::model::parameter::{Parameter, ParameterType};
 use crate::network::{LinkEffect, Tail};
 
 pub(crate) const REORDER: Fault = Fault {

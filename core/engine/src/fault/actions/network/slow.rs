@@ -3,7 +3,7 @@
 use crate::base::time::Span;
 use crate::fault::actions::{BOTH, FROM, KINDS, PER_MILLE, TO, add_link_rules};
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Args, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::network::{LinkEffect, Tail};
 use crate::t;
 

@@ -5,7 +5,7 @@ use crate::fault::actions::{
     KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
 };
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Args, NodeFilter, Parameter, ParameterType, ValidationError};
 use crate::network::{NodeAction, Tampering};
 use crate::t;
 

@@ -5,7 +5,7 @@ use crate::fault::actions::{
     KIND, SENDER, SEQUENCE, VIEW, check_message, message_number, message_pattern,
 };
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
 use crate::network::NodeAction;
 
 pub(crate) const DICTATE: Fault = Fault {

@@ -2,7 +2,7 @@
 
 use crate::fault::actions::always_valid;
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{NodeFilter, Parameter, ParameterType};
+use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
 use crate::network::NodeAction;
 
 pub(crate) const TIME_OUT: Fault = Fault {

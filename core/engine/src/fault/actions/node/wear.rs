@@ -2,7 +2,7 @@
 
 use crate::fault::actions::OLD_MESSAGES;
 use crate::fault::{Family, Fault, names};
-use crate::model::knob::{Parameter, ParameterType, ValidationError};
+use crate::model::parameter::{Parameter, ParameterType, ValidationError};
 use crate::network::NodeAction;
 use crate::t;
 

@@ -6,7 +6,7 @@ use crate::message::{Certificate, Msg, Timeout};
 use crate::replica::Replica;
 use crate::{Node, SPEC, Timer};
 use quorumscope_bft::request::altered;
-use quorumscope_engine::model::knob::Value;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Op};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_testkit::driver::{Driver, voters};

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::knob::{DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour::new("false-view-change", |scope| {

@@ -1,7 +1,7 @@
 //! A Byzantine replica ignores one client and serves the others.
 
 use quorumscope_engine::fault::Behaviour;
-use quorumscope_engine::model::knob::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::network::ByzantinePlan;
 
 pub(super) const IGNORED_CLIENT: Behaviour =

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
-use quorumscope_engine::model::knob::{DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::network::ByzantineAct;
 
 pub(super) const LYING_STATE: Behaviour = Behaviour::new("lying-state", |scope| {

@@ -2,7 +2,7 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::PER_MILLE;
-use quorumscope_engine::model::knob::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 
 pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope| {

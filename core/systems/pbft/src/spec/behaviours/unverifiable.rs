@@ -3,7 +3,7 @@
 use crate::replica::lies::half_mask;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, rule};
-use quorumscope_engine::model::knob::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::network::ByzantineAct;
 
 pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour::new("unverifiable", |scope| {

@@ -13,7 +13,7 @@ use quorumscope_engine::declarations::demo::{Demo, Slider};
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::metric::{LATENCY_MEAN, MESSAGES_PER_ANSWER};
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::knob::Value as Argument;
+use quorumscope_engine::model::parameter::Value as Argument;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

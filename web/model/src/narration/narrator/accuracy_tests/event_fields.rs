@@ -1,9 +1,9 @@
 //! Extracts expected field values from single events.
 
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::protocol::{Claim, NodeId};
-use quorumscope_core::engine::text::template::Arg;
-use quorumscope_core::engine::trace::{Event, EventKind, Recipients};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text::template::Arg;
+use quorumscope_engine::trace::{Event, EventKind, Recipients};
 
 /// Whether two sends have the same sender, kind, label and unicast recipient.
 pub(super) fn is_same_message(one: &Event, other: &Event) -> bool {

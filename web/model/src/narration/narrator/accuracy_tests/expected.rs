@@ -1,8 +1,8 @@
 //! The expected value of each field of a sentence, recomputed from the events alone.
 
 use super::*;
-use quorumscope_core::engine::fault::NodeReference;
-use quorumscope_core::engine::text::template::Arg;
+use quorumscope_engine::fault::NodeReference;
+use quorumscope_engine::text::template::Arg;
 
 /// The acceptable values of a template field, computed from the events alone.
 pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: &str) -> Vec<Arg> {
@@ -206,7 +206,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             text(&match name {
                 "witness" => names.witness(&property.witnesses[*witness as usize]),
                 "promise" => spec.property_title(property.promise.name),
-                _ => quorumscope_core::systems::overview(spec.name)
+                _ => quorumscope_systems::overview(spec.name)
                     .violation(property.promise.name, ""),
             })
         }
@@ -443,7 +443,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
             }
         });
         let args: Vec<String> = args.collect();
-        return vec![Arg::Text(quorumscope_core::engine::text::template::list(
+        return vec![Arg::Text(quorumscope_engine::text::template::list(
             &args,
         ))];
     }
@@ -475,7 +475,7 @@ fn expected_arg(narrator: &Narrator<'_>, field: &str, value: &Value) -> Arg {
             Arg::Text(format!("{} %", number.abs() as f64 / 1e4))
         }
         Value::Number(key) if field == "key" && spec.stores_keys() => Arg::Text(
-            quorumscope_core::analysis::operations::key_name(*key as u32),
+            quorumscope_engine::analysis::operations::key_name(*key as u32),
         ),
         // A written value may be negative.
         Value::Number(number) if field == "value" => Arg::Text(number.to_string()),

@@ -1,8 +1,8 @@
 //! Violations are ranked.
 
 use super::*;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems::presets;
 
 #[test]
 fn agreement_is_the_most_severe_violation() {

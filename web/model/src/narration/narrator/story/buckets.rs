@@ -2,15 +2,15 @@
 
 use crate::narration::narrator::participants::Participants;
 use crate::narration::narrator::{LineParts, Narrator, Tone};
-use quorumscope_core::analysis::chart::step;
-use quorumscope_core::engine::base::sorted::distinct;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::knob::NodeFilter;
-use quorumscope_core::engine::model::protocol::Claim;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::text::template::say;
-use quorumscope_core::engine::trace::{Event, EventKind};
-use quorumscope_core::text;
+use quorumscope_engine::declarations::chart::step;
+use quorumscope_engine::base::sorted::distinct;
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::parameter::NodeFilter;
+use quorumscope_engine::model::protocol::Claim;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::template::say;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::text;
 
 /// Smaller workloads are narrated operation by operation.
 const MIN_OPERATIONS: u64 = 200;

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::run::session::Session;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
 
 /// The narration of the default run.
 fn with_story<R>(read: impl FnOnce(NarratedLog<'_>, &[Event]) -> R) -> R {

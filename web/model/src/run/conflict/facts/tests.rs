@@ -4,12 +4,12 @@ use super::*;
 use crate::edit::setup::parse_actions;
 use crate::narration::stage::describe;
 use crate::run::session::Session;
-use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::analysis::opening::Opening;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, presets};
 
 /// How many slices of a run are computed; only the longest runs have more.
 const SLICES: usize = 60;

@@ -1,8 +1,8 @@
 //! Trees of blocks keep their branches apart, their markers in view, and their secrets.
 
 use super::*;
-use quorumscope_core::engine::model::illustration::{Branch, Tree, TreeBlock};
-use quorumscope_core::engine::model::stage::Hue;
+use quorumscope_engine::model::illustration::{Branch, Tree, TreeBlock};
+use quorumscope_engine::model::stage::Hue;
 
 /// A run with branches, each given as its kind, the index of its parent and its length. Blocks are
 /// named by branch and height, as in `b3`, and the last four branches have a marker each.

@@ -1,7 +1,7 @@
 //! Assigns the blocks of a tree to columns and rows.
 
 use crate::run::sorting::insertion_sort_by_key;
-use quorumscope_core::engine::model::illustration::{Branch, TreeBlock};
+use quorumscope_engine::model::illustration::{Branch, TreeBlock};
 
 /// The heights to show, in ascending order: the highest, but with up to half of the columns for
 /// older blocks that have a marker or a note.

@@ -7,12 +7,10 @@ use crate::scene::legend::{Entry, SIZE, entry};
 use crate::scene::pen::Pen;
 use crate::scene::signs::Symbol;
 use crate::scene::{Ink, Scene, Seg};
-use quorumscope_core::engine::model::illustration::{
-    BlockState, Certificate, ChainBlock, NamedValue,
-};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::illustration::{BlockState, Certificate, ChainBlock, NamedValue};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::{t, text};
 use std::f32::consts::TAU;
 
 /// The height of a box with a name and a caption.

@@ -1,7 +1,7 @@
 //! Chooses the views of a chain that fit, and their places.
 
 use crate::geometry::Rect;
-use quorumscope_core::engine::model::illustration::{Annotation, Chain, ChainBlock};
+use quorumscope_engine::model::illustration::{Annotation, Chain, ChainBlock};
 use std::ops::Range;
 
 /// The diameter of a certificate.

@@ -5,10 +5,10 @@ use crate::run::session::Session;
 use crate::run::staging::Staging;
 use crate::scene::Mark;
 use crate::scene::stage::legibility::{render, seek, text_problems, texts};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::attack::{leading, with_servers, with_traitors};
-use quorumscope_core::systems::{LISTED, presets_of};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::attack::{leading, with_servers, with_traitors};
+use quorumscope_systems::{LISTED, presets_of};
 
 const SIZES: [(f32, f32); 3] = [(640.0, 260.0), (320.0, 260.0), (316.0, 150.0)];
 
@@ -99,7 +99,7 @@ fn it_stays_on_the_slot_that_traitors_have_split_at_every_size_of_cluster() {
 
 #[test]
 fn its_heading_names_the_vote_that_it_stays_on() {
-    let lie = quorumscope_core::systems::presets::find("lying-primary").unwrap();
+    let lie = quorumscope_systems::presets::find("lying-primary").unwrap();
     let present = table_at(&lie.scenario(), 3000);
     for size in SIZES {
         let scene = render(&present, size).1;

@@ -9,11 +9,11 @@ use crate::run::session::Session;
 use crate::scene::layout::Layout;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::systems::{self, presets};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::sample;
 use serde_json::json;
 
@@ -155,7 +155,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
     for spec in voting_systems().filter(|it| it.extensions().values.is_some()) {
         let fork = presets::known()
             .into_iter()
-            .map(quorumscope_core::analysis::preset::Preset::scenario)
+            .map(quorumscope_engine::declarations::preset::Preset::scenario)
             .filter(|it| it.spec.name == spec.name && it.servers() < 8);
         let mut runs = fork.map(|it| Session::open(&it));
         let found = runs.find_map(|mut session| {

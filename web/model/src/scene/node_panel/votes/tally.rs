@@ -5,10 +5,10 @@ use crate::geometry::{Rect, at, rect};
 use crate::scene::legend::{Entry, SIZE, entry};
 use crate::scene::measure::{SMALL, width};
 use crate::scene::{Ink, Scene, Seg};
-use quorumscope_core::engine::model::illustration::{NamedValue, Tally};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::t;
+use quorumscope_engine::model::illustration::{NamedValue, Tally};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::t;
 
 /// The least width and height that a voter needs for a cell with a name.
 const MIN_CELL: (f32, f32) = (22.0, 13.0);

@@ -6,8 +6,8 @@
 use crate::geometry::{Point, Rect, at};
 use crate::run::present::Present;
 use crate::run::sorting::insertion_sort_by_key;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::Caches;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::Caches;
 
 pub(super) const ORIGIN: NodeId = NodeId(0);
 /// The least height of a row.

@@ -4,8 +4,8 @@ use super::words;
 use crate::geometry::{Rect, at, rect};
 use crate::scene::schematic::chip::{HEIGHT, MIN_HEIGHT};
 use crate::scene::schematic::{at_most, column, row};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::{Job, Task};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::{Job, Task};
 
 /// Indices into [`Plan::columns`].
 pub(super) const STORE: usize = 0;

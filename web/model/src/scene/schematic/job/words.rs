@@ -7,7 +7,7 @@ use crate::scene::schematic::canvas::ink;
 use crate::scene::schematic::chip::{Chip, MIN_HEIGHT};
 use crate::scene::schematic::column;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::engine::model::schematic::{Job, Task, TaskState};
+use quorumscope_engine::model::schematic::{Job, Task, TaskState};
 
 /// The width of a chip with a word and its count, and the least of stripes beside a name.
 pub(super) const WIDTH: f32 = 56.0;

@@ -5,10 +5,10 @@ use crate::run::present::Present;
 use crate::scene::legend::Key;
 use crate::scene::schematic::canvas::{glyph, ink, kind_keys};
 use crate::scene::shapes::{colour, style};
-use quorumscope_core::engine::model::extensions::{DIAMOND, DOT};
-use quorumscope_core::engine::model::schematic::{Ending, Queues};
-use quorumscope_core::engine::model::stage::Hue;
-use quorumscope_core::{t, text};
+use quorumscope_engine::model::extensions::{DIAMOND, DOT};
+use quorumscope_engine::model::schematic::{Ending, Queues};
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::{t, text};
 
 pub(super) fn of(service: &Queues, present: &Present) -> Vec<Key> {
     let message = |name, form, hue| {

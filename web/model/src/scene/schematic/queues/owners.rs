@@ -3,9 +3,9 @@
 use super::plan::Plan;
 use crate::geometry::{Rect, rect};
 use crate::scene::schematic::at_most;
-use quorumscope_core::engine::model::schematic::Queues;
-use quorumscope_core::engine::model::stage::Arrangement;
-use quorumscope_core::t;
+use quorumscope_engine::model::schematic::Queues;
+use quorumscope_engine::model::stage::Arrangement;
+use quorumscope_engine::t;
 
 /// The room of a frame above its machines, which holds its title, and at most on its other sides.
 const TITLE: f32 = 26.0;

@@ -3,8 +3,8 @@
 use crate::geometry::{Rect, at, rect};
 use crate::scene::queue::Queue;
 use crate::scene::schematic::{at_most, row};
-use quorumscope_core::engine::model::schematic::{Machine, Queues};
-use quorumscope_core::engine::model::stage::{Arrangement, Slot};
+use quorumscope_engine::model::schematic::{Machine, Queues};
+use quorumscope_engine::model::stage::{Arrangement, Slot};
 
 /// The distances between the places of a queue that are tried.
 const PITCHES: [f32; 9] = [28.0, 24.0, 21.0, 18.0, 16.0, 14.0, 12.0, 10.0, 8.0];

@@ -5,10 +5,10 @@ use crate::geometry::{Point, Rect, rect};
 use crate::scene::schematic::canvas::{Canvas, Node};
 use crate::scene::schematic::{at_most, column, row};
 use crate::scene::{Ink, Scene, Seg};
-use quorumscope_core::engine::base::sorted::few_ascending;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::{Ending, Queues};
-use quorumscope_core::engine::model::stage::Text;
+use quorumscope_engine::base::sorted::few_ascending;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::{Ending, Queues};
+use quorumscope_engine::model::stage::Text;
 
 pub(super) const ENDINGS: [Ending; 3] = [Ending::Served, Ending::Fallback, Ending::Failed];
 

@@ -10,12 +10,12 @@ use crate::scene::pen::Pen;
 use crate::scene::schematic::canvas::Canvas;
 use crate::scene::schematic::{at_most, row, sample};
 use crate::scene::{Align, Ink, Scene, Seg};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::model::schematic::Uptime;
-use quorumscope_core::engine::model::stage::{Slot, Text, Tone, duration};
-use quorumscope_core::engine::text::language::decimal;
-use quorumscope_core::{t, text};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::schematic::Uptime;
+use quorumscope_engine::model::stage::{Slot, Text, Tone, duration};
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::{t, text};
 
 /// The line of the note above the strips, and that of the time axis below them.
 const MARGIN: f32 = 16.0;

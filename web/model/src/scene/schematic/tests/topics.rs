@@ -1,8 +1,8 @@
 //! Availability is drawn over time, caching by distance, and delegation by owner.
 
 use super::*;
-use quorumscope_core::engine::model::schematic::Uptime;
-use quorumscope_core::engine::world::{self, issued_requests};
+use quorumscope_engine::model::schematic::Uptime;
+use quorumscope_engine::world::{self, issued_requests};
 
 fn uptime(present: &Present) -> &Uptime {
     data::<Queues>(present).uptime.as_ref().unwrap()

@@ -5,14 +5,14 @@ use super::super::{HEADER, markers};
 use super::placing::{Label, Placing, outward};
 use crate::geometry::{Point, at, rect};
 use crate::scene::{Ink, Scene};
-use quorumscope_core::analysis::space_time::{self, Kind};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::trace::annotation::{Annotation, TimedAnnotation};
-use quorumscope_core::systems::declared::{self, Meaning};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::space_time::{self, Kind};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::trace::annotation::{Annotation, TimedAnnotation};
+use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_engine::t;
 
 /// The actions that the lanes or the arrows already show.
 const SHOWN: [&str; 3] = [names::CRASH, names::RESTART, names::SLOW];

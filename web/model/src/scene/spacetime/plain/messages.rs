@@ -6,10 +6,10 @@ use super::events::cross;
 use super::placing::{Label, Placing};
 use crate::geometry::Point;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::fault::names;
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::t;
 
 /// Draws the arrows, and returns their labels. The titles of phases already name the kinds.
 pub(super) fn draw(

@@ -6,7 +6,7 @@ use crate::geometry::{Rect, at};
 use crate::scene::measure::{SMALL, width};
 use crate::scene::shapes::style;
 use crate::scene::{Ink, Scene};
-use quorumscope_core::t;
+use quorumscope_engine::t;
 
 /// The least room between two titles, so that they do not read as one word.
 const SPACE: f32 = 4.0;

@@ -8,11 +8,11 @@ use super::{MARGIN, SIZE};
 use crate::geometry::{at, rect};
 use crate::scene::shapes::style;
 use crate::scene::{Align, Ink, Scene};
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::network::latency::Latency;
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::t;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::t;
 
 /// A longer queue has no room for its places.
 const MAX_PLACES: u64 = 8;

@@ -8,9 +8,9 @@ use crate::run::{present::Present, spotlight::Spotlight};
 use crate::scene::spacetime::HEADER;
 use crate::scene::{Mark, Seg};
 use crate::visibility::Visibility;
-use quorumscope_core::analysis::preset::Preset;
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::declarations::preset::Preset;
+use quorumscope_engine::base::time::Span;
+use quorumscope_systems::presets;
 
 /// The texts of a preset's diagram at an instant. They are inside of it, and apart.
 fn texts(preset: &str, ms: u64, width: f32) -> Option<Vec<String>> {

@@ -3,8 +3,8 @@
 use super::*;
 use crate::scene::lane::Lane;
 use crate::scene::stage::legibility::{self, NARROW_FRAME, problems, seek, texts};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::systems;
+use quorumscope_engine::base::time::Time;
+use quorumscope_systems as systems;
 
 /// The default run of a system at this many milliseconds.
 fn narrow(system: &str, ms: u64) -> (Layout, Scene) {
@@ -135,7 +135,7 @@ fn a_leader_whose_tag_has_no_room_shows_its_value_like_the_others() {
 
 #[test]
 fn a_message_between_near_cards_keeps_its_vector() {
-    let preset = quorumscope_core::systems::presets::find("vector-tells").unwrap();
+    let preset = quorumscope_systems::presets::find("vector-tells").unwrap();
     let present = seek(&mut Session::open(&preset.scenario()), Time(26_000));
     let (_, scene) = legibility::render(&present, NARROW_FRAME);
     assert!(

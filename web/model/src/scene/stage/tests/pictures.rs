@@ -7,8 +7,8 @@ use crate::run::session::Session;
 use crate::scene::Scene;
 use crate::scene::stage::legibility::{STAGES, diagram, render, seek, texts};
 use crate::ui::Target;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::base::time::Time;
+use quorumscope_systems::presets;
 
 fn preset_at(name: &str, ms: u64) -> (Present, Scene) {
     let mut session = Session::open(&presets::find(name).expect("a preset").scenario());

@@ -1,12 +1,12 @@
 //! Tests that a quantity has one value in the headline, in the captions of charts and as a metric.
 
-use quorumscope_core::analysis::chart::Source;
-use quorumscope_core::analysis::metric::{Metric, Unit};
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::engine::model::stage::Figure;
+use quorumscope_engine::declarations::chart::Source;
+use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::Figure;
 
-use quorumscope_core::engine::world::{World, open};
-use quorumscope_core::systems::{charts_of, metrics_of, presets};
+use quorumscope_engine::world::{World, open};
+use quorumscope_systems::{charts_of, metrics_of, presets};
 use std::collections::BTreeSet;
 
 /// The instants that are compared, in milliseconds. Few are round, so most lie between events.

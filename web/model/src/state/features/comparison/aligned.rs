@@ -8,12 +8,12 @@ use crate::scene::spacetime::aligned::{Sheet, Strip};
 use crate::state::State;
 use crate::text::ms;
 use crate::view::View;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::trace::EventKind;
-use quorumscope_core::engine::trace::event_log::{EventLog, RequestRecord};
-use quorumscope_core::t;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_engine::t;
 use std::iter::once;
 
 /// The message delays across the picture, unless responses decide that.

@@ -1,7 +1,7 @@
 //! The pace of a figure: which stretch of the run each step gets, and how much wall time.
 
 use crate::view::figure::TellingInstant;
-use quorumscope_core::engine::base::time::{Span, Time};
+use quorumscope_engine::base::time::{Span, Time};
 use std::collections::VecDeque;
 
 /// The most wall time between the end of a step and the next, in milliseconds.

@@ -7,7 +7,7 @@ use crate::hooks::IS_SPLIT;
 use crate::state::screenplay::Request;
 use crate::state::{Controller, State};
 use crate::view::slider::Moved;
-use quorumscope_core::analysis::outcome::slices::Sliced;
+use quorumscope_explain::outcome::slices::Sliced;
 use std::rc::Rc;
 
 pub(super) trait Replays {

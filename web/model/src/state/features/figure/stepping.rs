@@ -6,7 +6,7 @@ use crate::playback::{Command, Pace, Pause};
 use crate::state::{SLICE_MS, State};
 use crate::ui::{Part, StepDirection};
 use crate::view::figure::FigureView;
-use quorumscope_core::engine::base::time::Time;
+use quorumscope_engine::base::time::Time;
 use std::rc::Rc;
 
 /// The figure, if the steps of the run on the stage are known.

@@ -6,9 +6,9 @@ use crate::scene::Mark;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
-use quorumscope_core::engine::base::time::Time;
-use quorumscope_core::export::link::query_of;
-use quorumscope_core::systems::{LISTED, presets_of};
+use quorumscope_engine::base::time::Time;
+use quorumscope_export::link::query_of;
+use quorumscope_systems::{LISTED, presets_of};
 
 fn figure(query: &str) -> Figure {
     options(&query_of(query)).figure.unwrap_or_default()

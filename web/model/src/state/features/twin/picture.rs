@@ -9,8 +9,8 @@ use crate::state::State;
 use crate::ui::{BottomPanel, Part};
 use crate::view::figure::{FigureView, TwinSide};
 use crate::view::{Ui, View};
-use quorumscope_core::analysis::chart::Plot;
-use quorumscope_core::t;
+use quorumscope_engine::declarations::chart::Plot;
+use quorumscope_engine::t;
 
 /// The panel that takes the place of the stages; `Hidden` if none does.
 fn panel(ui: &Ui) -> BottomPanel {

@@ -6,8 +6,8 @@ use crate::edit::setup::with_traitors;
 use crate::state::tests::editing::type_nodes;
 use crate::study::CoursePage;
 use crate::ui::{Dialog, EditorStart, Panel, Target};
-use quorumscope_core::course::lesson::Task;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_course::lesson::Task;
+use quorumscope_engine::model::protocol::NodeId;
 use std::hash::{DefaultHasher, Hasher};
 
 #[derive(Debug)]

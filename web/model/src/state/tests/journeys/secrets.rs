@@ -4,7 +4,7 @@
 use super::*;
 use crate::state::host::{export_for_host, scenario_for_host};
 use crate::ui::Dialog;
-use quorumscope_core::export::{self, exercise};
+use quorumscope_export::{self as export, exercise};
 
 /// The traitor's behaviour, in a script and in a sentence.
 const SECRET: [&str; 2] = ["double-vote", "votes twice"];

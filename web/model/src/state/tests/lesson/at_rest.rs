@@ -7,7 +7,7 @@ use crate::state::features::diagram::Diagram;
 use crate::state::lesson::grading::answer;
 use crate::state::tests::captions::file;
 use crate::ui::BottomPanel;
-use quorumscope_core::course::lesson::{Goal, Task};
+use quorumscope_course::lesson::{Goal, Task};
 
 /// Answers a step, or solves its goal, and lets its run come to rest.
 fn answered(course: &Shared<Curriculum>, lesson: usize, index: usize) -> Page {
@@ -79,7 +79,7 @@ fn a_prepared_replica_shows_its_three_votes() {
     let course = Shared::new(library::course());
     let page = answered(&course, course.find("pbft").unwrap(), 1);
     let view = &page.state.view;
-    let node = quorumscope_core::engine::model::protocol::NodeId(1);
+    let node = quorumscope_engine::model::protocol::NodeId(1);
     let card = view
         .reader
         .with_world(|world| world.visuals().card(node).spoken());

@@ -4,8 +4,8 @@ use super::*;
 use crate::narration::conclusion::conclusion;
 use crate::scene::layout::Layout;
 use crate::state::lesson::grading::answer;
-use quorumscope_core::engine::world::open;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::world::open;
+use quorumscope_systems::presets;
 
 fn at(chapter: &str, number: usize) -> Page {
     let course = Shared::new(library::course());

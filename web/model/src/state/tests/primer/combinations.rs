@@ -7,8 +7,8 @@ use super::super::captions::file;
 use super::{Figure, opening, sections};
 use crate::edit::setup::byzantine_nodes;
 use crate::narration::account;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::model::protocol::NodeId;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::broken;
 
 /// A long range is tried in this many steps.

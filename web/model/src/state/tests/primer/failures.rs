@@ -1,14 +1,14 @@
 //! The claims of the sections on failures and on agreement.
 
 use super::Figure;
-use quorumscope_core::analysis::operations::Operations;
-use quorumscope_core::analysis::space_time::Arrow;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::trace::DropReason;
-use quorumscope_core::engine::trace::annotation::Annotation;
-use quorumscope_core::engine::trace::event_log::RequestRecord;
-use quorumscope_core::engine::world::issued_requests;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::DropReason;
+use quorumscope_engine::trace::annotation::Annotation;
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::issued_requests;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 

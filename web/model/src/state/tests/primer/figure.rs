@@ -14,12 +14,12 @@ use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::Twinning;
 use crate::view::View;
 use crate::view::figure::FigureView;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::knob::ParameterType;
-use quorumscope_core::engine::scenario::Scenario;
-use quorumscope_core::engine::world::World;
-use quorumscope_core::export::link::read_over;
-use quorumscope_core::systems::metrics_of;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::parameter::ParameterType;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+use quorumscope_export::link::read_over;
+use quorumscope_systems::metrics_of;
 use std::fmt::Display;
 
 /// A figure at its rest.

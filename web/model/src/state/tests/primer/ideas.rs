@@ -1,14 +1,14 @@
 //! The claims of the sections on what a distributed system is, and on why one is built.
 
 use super::Figure;
-use quorumscope_core::analysis::requests::Requests;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::engine::model::protocol::NodeId;
-use quorumscope_core::engine::scenario::{Scenario, action_from_value};
-use quorumscope_core::engine::trace::event_log::RequestRecord;
-use quorumscope_core::engine::world::{self, World, issued_requests};
-use quorumscope_core::export::link::read_over;
-use quorumscope_core::systems::metrics_of;
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_engine::world::{self, World, issued_requests};
+use quorumscope_export::link::read_over;
+use quorumscope_systems::metrics_of;
 
 fn failed(figure: &Figure) -> usize {
     Requests::of(&*figure.finished()).failed

@@ -6,9 +6,9 @@ use crate::run::session::Session;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
 use crate::scene::{Ink, Mark, Scene, Seg};
-use quorumscope_core::analysis::experiment::Plan;
-use quorumscope_core::engine::base::time::{Span, Time};
-use quorumscope_core::systems::{Presentation, presets};
+use quorumscope_engine::declarations::experiment::Plan;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_systems::{Presentation, presets};
 
 fn stage(figure: &Figure, size: (f32, f32)) -> Scene {
     let present = &figure.view().present;

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::edit::experiments::fitting;
-use quorumscope_core::engine::world::issued_requests;
-use quorumscope_core::systems::presets;
+use quorumscope_engine::world::issued_requests;
+use quorumscope_systems::presets;
 use quorumscope_testkit::sample;
 
 fn opening_runs() -> Vec<Scenario> {

@@ -1,14 +1,12 @@
 //! Describes a parameter (a setting, or a field of an action): its type, default and meaning.
 
-use quorumscope_core::engine::base::time::Span;
-use quorumscope_core::engine::model::knob::{
-    self, MAX_CHARACTERS, NodeFilter, Parameter, ParameterType, defaults,
-};
-use quorumscope_core::engine::model::removable;
-use quorumscope_core::engine::model::spec::Spec;
-use quorumscope_core::engine::scenario::write_value;
-use quorumscope_core::engine::text::language::t;
-use quorumscope_core::systems::declared::{self, Meaning};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::parameter::{self, MAX_CHARACTERS, NodeFilter, Parameter, ParameterType, defaults};
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::scenario::write_value;
+use quorumscope_engine::text::language::t;
+use quorumscope_systems::declared::{self, Meaning};
 use serde_json::Value;
 
 /// The values that a parameter accepts.
@@ -142,11 +140,11 @@ pub(crate) fn derived_from(parameter: &Parameter, siblings: &[Parameter]) -> Vec
 }
 
 /// A different value of the same type.
-fn another(value: &knob::Value) -> Option<knob::Value> {
+fn another(value: &parameter::Value) -> Option<parameter::Value> {
     Some(match value {
-        knob::Value::Number(number) => knob::Value::Number(number + 1),
-        knob::Value::Span(span) => knob::Value::Span(Span(span.0 + 1)),
-        knob::Value::Flag(flag) => knob::Value::Flag(!flag),
+        parameter::Value::Number(number) => parameter::Value::Number(number + 1),
+        parameter::Value::Span(span) => parameter::Value::Span(Span(span.0 + 1)),
+        parameter::Value::Flag(flag) => parameter::Value::Flag(!flag),
         _ => return None,
     })
 }
