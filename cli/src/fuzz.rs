@@ -66,7 +66,7 @@ thread_local! {
 
 /// The seed of the input that this thread is parsing, for the panic hook.
 #[must_use]
-pub fn read_now() -> u64 {
+pub(crate) fn read_now() -> u64 {
     CURRENT_SEED.get()
 }
 

@@ -2,7 +2,7 @@
 
 pub mod commands;
 pub mod fuzz;
-pub mod parallel;
+pub(crate) mod parallel;
 pub mod reference;
 pub mod soak;
 

@@ -12,7 +12,7 @@ const WAITING: usize = 256;
 ///
 /// Each thread calls `worker` once for its own function, because a scenario cannot be shared between
 /// threads. `consume` sees the same sequence on any number of threads.
-pub fn in_order<R: Send, W: FnMut(u64) -> R>(
+pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
     jobs: Range<u64>,
     threads: usize,
     worker: impl Fn() -> W + Sync,

@@ -4,8 +4,8 @@
 //! Texts are plain, except that identifiers stand in backticks.
 
 pub mod actions;
-pub mod parameters;
 pub(crate) mod latency;
+pub mod parameters;
 pub mod removable;
 pub mod rules;
 pub mod schema;

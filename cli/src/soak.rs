@@ -11,10 +11,10 @@ mod generator;
 pub mod light_load;
 mod shrink;
 
-use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;

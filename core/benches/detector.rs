@@ -5,11 +5,11 @@
 mod allocator;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use quorumscope_engine::declarations::chart::Source;
-use quorumscope_exploration::chart::Sweeping;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems::{charts_of, detector};
 
 const NODES: u64 = 200;

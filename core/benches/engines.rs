@@ -10,7 +10,10 @@ use quorumscope_engine::model::protocol::Protocol;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::simulation::plain::Plain;
 use quorumscope_engine::world::open;
-use quorumscope_systems::{broadcast, cache, chord, commit, election, generals, gossip, hadoop, hotstuff, mutex, nakamoto, paxos, pbft, raft, service, snapshot, store, tendermint};
+use quorumscope_systems::{
+    broadcast, cache, chord, commit, election, generals, gossip, hadoop, hotstuff, mutex, nakamoto,
+    paxos, pbft, raft, service, snapshot, store, tendermint,
+};
 
 fn compare_engines<P: Protocol>(c: &mut Criterion, name: &str, document: &str) {
     let scenario = Scenario::parse(document).expect("a valid scenario");

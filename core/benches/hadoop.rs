@@ -8,12 +8,12 @@ mod allocator;
 
 use criterion::measurement::{Measurement, WallTime};
 use criterion::{Criterion, criterion_group, criterion_main};
-use quorumscope_engine::declarations::chart::Source;
-use quorumscope_exploration::chart::Sweeping;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{Snapshot, World, open};
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems::charts_of;
 
 const JOB: &str = r#"{"protocol":"hadoop","cast":{"workers":20},"until_ms":200000,

@@ -149,8 +149,8 @@ pub mod engine {
         /// Properties and their checkers.
         pub mod property {
             pub use quorumscope_engine::check::property::{
-                CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
-                PropertyBuilder, PropertyStatus, Witness, checker_fn,
+                CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee,
+                Property, PropertyBuilder, PropertyStatus, Witness, checker_fn,
             };
         }
         /// What became of each property.

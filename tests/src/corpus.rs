@@ -2,8 +2,8 @@
 
 mod examples;
 
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{ENGINE, LinkExtras, encode, query_of, read_query};
 use quorumscope_systems::presets;

@@ -5,10 +5,10 @@
 use cap::Cap;
 use quorumscope::fuzz::heavy::{Outcome, heavy, play};
 use quorumscope_engine::analysis::budget::Budget;
-use quorumscope_explain::outcome;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
+use quorumscope_explain::outcome;
 use quorumscope_tests::sample;
 use serde_json::json;
 use std::alloc::System;

@@ -58,7 +58,6 @@ pub(crate) use interface::{Feature, Handout, Inset, Slot};
 
 use crate::browser::sandbox;
 use quorumscope_engine::model::removable::removed;
-use quorumscope_systems::LISTED;
 use quorumscope_model::action::{Action, External};
 use quorumscope_model::state::State;
 use quorumscope_model::state::features::conflicts::may_show_conflict;
@@ -69,6 +68,7 @@ use quorumscope_model::state::features::tally::has_votes;
 use quorumscope_model::state::features::twin::is_requested as is_twin_requested;
 use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
 use quorumscope_model::view::View;
+use quorumscope_systems::LISTED;
 
 // The translation catalogues that a feature needs besides the main one. A field's hint links to
 // the glossary.

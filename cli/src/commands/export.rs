@@ -12,7 +12,9 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use quorumscope_export::{self as export, Format, Piece, Refusal, Size, Stretch, Way, Writing, exercise};
+use quorumscope_export::{
+    self as export, Format, Piece, Refusal, Size, Stretch, Way, Writing, exercise,
+};
 use quorumscope_model::address::{self, link_view::LinkView};
 use quorumscope_model::ui::BottomPanel;
 use quorumscope_model::view::ReasonMode;

@@ -8,15 +8,15 @@ pub(super) use main_file::MainFile;
 use super::output::open_input;
 use super::{style, wildcards};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::json::MAX_TEXT;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::exercise;
 use quorumscope_export::link::{self, is_link};
 use quorumscope_export::recorded::MAX_BYTES;
 use quorumscope_export::source::{self, SourceError};
-use quorumscope_systems::presets;
 use quorumscope_model::address::{self, link_view::LinkView};
+use quorumscope_systems::presets;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 

@@ -132,8 +132,6 @@ fn seed(text: &str) -> Result<u64, String> {
             Ok(drawn) => Ok(drawn & MAX_SEED),
             Err(error) => Err(error.to_string()),
         },
-        _ => {
-            quorumscope_engine::scenario::parse_seed(text).map_err(|why| why.message.clone())
-        }
+        _ => quorumscope_engine::scenario::parse_seed(text).map_err(|why| why.message.clone()),
     }
 }

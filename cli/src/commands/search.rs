@@ -8,7 +8,9 @@ use super::workers::Workers;
 use super::{Outcome, interrupt, limits, output, print, style};
 use crate::parallel::in_order;
 use crate::reference;
-use quorumscope_exploration::search::{Counterexample, Coverage, Finding, RUNS_PER_TRIAL, Search, Shrinking, Trial};
+use quorumscope_exploration::search::{
+    Counterexample, Coverage, Finding, RUNS_PER_TRIAL, Search, Shrinking, Trial,
+};
 use quorumscope_export::link::{ENGINE, LinkExtras, fragment};
 use quorumscope_systems::removable_rules;
 use serde_json::Value;

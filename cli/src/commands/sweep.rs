@@ -7,11 +7,13 @@ use super::progress::{Progress, speed};
 use super::workers::Workers;
 use super::{Outcome, interrupt, output, print, style};
 use crate::parallel::in_order;
-use quorumscope_engine::declarations::metric::Metric;
-use quorumscope_exploration::sweep::{DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::{
+    DEFAULT_SEEDS, Execution, MAX_EVENTS, Results, Row, Status, Sweep, written,
+};
 use quorumscope_export::Size;
 use quorumscope_export::sweep::{Figure, csv_header, csv_line, link, usual_metric};
 use quorumscope_systems::closed_forms;

@@ -1,7 +1,9 @@
 //! Describes a parameter (a setting, or a field of an action): its type, default and meaning.
 
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::parameter::{self, MAX_CHARACTERS, NodeFilter, Parameter, ParameterType, defaults};
+use quorumscope_engine::model::parameter::{
+    self, MAX_CHARACTERS, NodeFilter, Parameter, ParameterType, defaults,
+};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::write_value;

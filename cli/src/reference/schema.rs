@@ -9,8 +9,8 @@ mod script;
 mod types;
 
 use super::parameters::default_value;
-use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::top_level;
 use quorumscope_engine::text::language::t;

@@ -1,8 +1,8 @@
 //! `describe` and `new`: what they print is readable, complete, and accepted by the parser.
 
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::analysis::verdict::{Status, stall, verdicts};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{issued_requests, open};

@@ -1,13 +1,13 @@
 //! `export` at a target size, and of the stage and the reason.
 
 use crate::commands::{quorumscope, text};
-use quorumscope_explain::outcome;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome;
 use quorumscope_export::escape;
 use quorumscope_export::link::{LinkExtras, fragment};
-use quorumscope_systems::{self as systems, presets};
 use quorumscope_model::run::names::Names;
+use quorumscope_systems::{self as systems, presets};
 use serde_json::json;
 
 const SLIDE: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="1280" height="720" "#;

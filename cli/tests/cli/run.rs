@@ -1,8 +1,8 @@
 //! Tests of `run`: the human-readable summary, resource limits and streamed output.
 
 use quorumscope_engine::analysis::forecast::beyond;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 use quorumscope_export::report::report;

@@ -2,8 +2,8 @@
 
 mod sizes;
 
-use quorumscope_exploration::sweep::{Results, Sweep, fields};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::{Results, Sweep, fields};
 use quorumscope_export::link;
 use quorumscope_systems::{self as systems, closed_forms};
 use serde_json::{Value, json};

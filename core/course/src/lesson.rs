@@ -50,7 +50,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The version of the lesson format that this engine reads and writes.
-pub const FORMAT: u32 = 1;
+pub(crate) const FORMAT: u32 = 1;
 /// The maximum size of a lesson or course file, in bytes.
 pub const MAX_BYTES: usize = 500_000;
 

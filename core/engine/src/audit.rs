@@ -24,8 +24,10 @@ pub use transcripts::Statements;
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::check::monitor::Monitor;
-use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType, ValidationError, Value};
 use crate::model::membership::Membership;
+use crate::model::parameter::{
+    Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
+};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::registry;

@@ -1,7 +1,7 @@
 //! Building blocks that know nothing of a run: time, randomness, collections, JSON, quorum sizes.
 
 pub mod copy_on_write;
-pub mod distributions;
+pub(crate) mod distributions;
 pub mod json;
 pub mod persistent_list;
 pub mod persistent_map;

@@ -16,8 +16,8 @@ mod sentence;
 
 use crate::base::setters::setters;
 use crate::base::time::Time;
-use crate::model::parameter::{Args, NodeFilter, Parameter, ValidationError};
 use crate::model::membership::Membership;
+use crate::model::parameter::{Args, NodeFilter, Parameter, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::t;
@@ -179,7 +179,7 @@ pub struct Scope<'a> {
 impl Scope<'_> {
     /// The named kinds as a bit mask over their indices; all kinds when none is named.
     #[must_use]
-    pub fn kind_mask(&self, name: &str) -> u64 {
+    pub(crate) fn kind_mask(&self, name: &str) -> u64 {
         match self.args.names(name) {
             [] => u64::MAX,
             names => self.spec.mask_of(names),

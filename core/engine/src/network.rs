@@ -26,7 +26,8 @@ mod unused;
 pub use byzantine::{ByzantineAct, ByzantinePlan, ByzantineRule};
 use clocks::Clock;
 pub(crate) use clocks::TRUE_SPEED;
-pub use links::{Impairment, LinkEffect, LinkFaultKind, LinkRule, Tail};
+pub use links::{Impairment, LinkFaultKind};
+pub(crate) use links::{LinkEffect, LinkRule, Tail};
 pub use node_action::{MessagePattern, NodeAction, Tampering};
 pub use partitions::Partition;
 pub(crate) use queues::Backlog;
@@ -162,7 +163,7 @@ impl Network {
     }
 
     /// Adds a link rule.
-    pub fn add_link_rule(&mut self, rule: LinkRule) {
+    pub(crate) fn add_link_rule(&mut self, rule: LinkRule) {
         self.unused.add(rule.action);
         self.rules.add(self.seed, rule);
         self.refresh_flags();
@@ -177,7 +178,7 @@ impl Network {
     }
 
     /// Gives a node a finite queue.
-    pub fn add_queue(&mut self, queue: Queue) {
+    pub(crate) fn add_queue(&mut self, queue: Queue) {
         self.unused.add(queue.action);
         self.queues.push(queue);
         self.refresh_flags();
@@ -191,7 +192,7 @@ impl Network {
     }
 
     /// Scales a machine's speed by `per_mille` thousandths.
-    pub fn slow_cpu(&mut self, action: u32, node: NodeId, per_mille: u32) {
+    pub(crate) fn slow_cpu(&mut self, action: u32, node: NodeId, per_mille: u32) {
         self.unused.add(action);
         self.cpu_slowdowns.push((action, node, per_mille));
     }
@@ -206,25 +207,25 @@ impl Network {
     }
 
     /// Scales the arrival rate of requests by `per_mille` thousandths.
-    pub fn add_load_spike(&mut self, action: u32, per_mille: u32) {
+    pub(crate) fn add_load_spike(&mut self, action: u32, per_mille: u32) {
         self.load_spikes.push((action, per_mille));
     }
 
     /// Enables random crashes until the script action ends.
-    pub fn enable_random_crashes(&mut self, action: u32) {
+    pub(crate) fn enable_random_crashes(&mut self, action: u32) {
         self.unused.add(action);
         self.random_crashes.push(action);
     }
 
     /// Whether a script action still causes random crashes.
     #[must_use]
-    pub fn causes_random_crashes(&self, action: u32) -> bool {
+    pub(crate) fn causes_random_crashes(&self, action: u32) -> bool {
         self.random_crashes.contains(&action)
     }
 
     /// The speed of a node's machine, in thousandths of its normal speed.
     #[must_use]
-    pub fn cpu_speed(&self, node: NodeId) -> u64 {
+    pub(crate) fn cpu_speed(&self, node: NodeId) -> u64 {
         let own = self.cpu_slowdowns.iter().filter(|(_, who, _)| *who == node);
         own.fold(1000, |speed, (_, _, per_mille)| {
             speed * u64::from(*per_mille) / 1000
@@ -239,7 +240,7 @@ impl Network {
 
     /// Scales an inter-arrival time by the active load spikes.
     #[must_use]
-    pub fn scale_inter_arrival(&self, distance: Span) -> Span {
+    pub(crate) fn scale_inter_arrival(&self, distance: Span) -> Span {
         let shorter = |span: u64, (_, per_mille): &(u32, u32)| {
             (u128::from(span) * 1000 / u128::from((*per_mille).max(1))) as u64
         };

@@ -34,8 +34,8 @@ use crate::base::quorum::Quorums;
 use crate::base::time::{Span, Time};
 use crate::check::property::Property;
 use crate::fault::FaultInjection;
-use crate::model::parameter::{Args, defaults};
 use crate::model::membership::Membership;
+use crate::model::parameter::{Args, defaults};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::latency::{self, Latency};
@@ -66,8 +66,7 @@ pub use action::{action_from_value, action_to_value};
 pub use commentary::{Commentary, Note};
 pub use names::MAX_NAME_CHARACTERS;
 pub use parameter::write_value;
-pub use read::FIELDS;
-pub use seed::{MAX_SEED_CHARACTERS, parse_seed, seed_of_text};
+pub use seed::{parse_seed, seed_of_text};
 pub use top_level::TOP_LEVEL_FIELDS;
 
 /// The version of the document that is written.

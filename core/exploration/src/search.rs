@@ -45,7 +45,7 @@ use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
 /// The step limit of one run. A longer run is stopped there and checked up to that point.
-pub const MAX_STEPS: u64 = 300_000;
+pub(crate) const MAX_STEPS: u64 = 300_000;
 
 /// What to search for, and within which faults.
 #[derive(Clone, Debug)]

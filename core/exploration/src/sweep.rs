@@ -17,9 +17,9 @@ mod values;
 pub use execution::{Execution, MAX_EVENTS};
 pub use field::{SweepField, fields};
 pub use quorumscope_engine::declarations::closed_form::ClosedForm;
-pub use results::{MAX_PLOTTED_RUNS, Point, Results};
+pub use results::{Point, Results};
 pub use row::{Row, Status};
-pub use values::{MAX_VALUES, written};
+pub use values::written;
 
 use parameter::LinkParameter;
 use quorumscope_engine::base::json::{Field, MAX_WHOLE, quoted};
@@ -35,10 +35,10 @@ use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
 /// The most fields that one sweep varies.
-pub const MAX_FIELDS: usize = 4;
+pub(crate) const MAX_FIELDS: usize = 4;
 
 /// The most combinations of values.
-pub const MAX_CELLS: u64 = 100_000;
+pub(crate) const MAX_CELLS: u64 = 100_000;
 
 /// The most seeds for each combination.
 pub const MAX_SEEDS: u64 = 1_000_000;

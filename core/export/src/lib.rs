@@ -61,7 +61,7 @@ pub const ALL: &[&Format] = &[
 ];
 
 /// The names of the formats that every system supports, for callers that do not need the writers.
-pub const NAMES: [&str; 12] = [
+pub const NAMES: &[&str] = &[
     "svg",
     "svg-stamps",
     "mermaid",

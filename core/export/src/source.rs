@@ -52,10 +52,12 @@ pub struct Position {
 }
 
 impl Position {
+    /// The position at this line and column.
     pub const fn new(line: usize, column: usize) -> Self {
         Self { line, column }
     }
 
+    /// The beginning of a text.
     pub const START: Self = Self { line: 1, column: 1 };
 
     /// The line of `text` at this position, without its line end.
@@ -85,6 +87,7 @@ impl Position {
         self.with(Problem::new("", message))
     }
 
+    /// A problem at this position.
     pub fn with(self, problem: Problem) -> SourceError {
         SourceError {
             problem,

@@ -1,10 +1,10 @@
 //! The settings n, f and behaviour set up attacks that act, and idle traitors are reported.
 
+use quorumscope_engine::analysis::no_effect::warnings;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::analysis::no_effect::warnings;
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;

@@ -1,8 +1,8 @@
 //! The measured map of the bound agrees with theory.
 
-use quorumscope_explain::outcome::OutcomeKind::{self, *};
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::OutcomeKind::{self, *};
 use quorumscope_systems::attack::{leading, with_servers, with_traitors};
 use quorumscope_systems::bound_map::{BoundMap, Cell, Measurement, traitor_bound, worst};
 use quorumscope_systems::declared::{Meaning, named};

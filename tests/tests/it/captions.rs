@@ -1,8 +1,8 @@
 //! Chart captions and the texts in the cluster view agree with the run that they describe.
 
-use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{Plot, Shape, Source};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::{World, open};
 use quorumscope_systems::{System, hadoop, raft, store};

@@ -1,8 +1,8 @@
 //! The cases of the game "Find the traitor", for every system that has any.
 
-use quorumscope_explain::outcome::finished;
 use quorumscope_engine::audit::{self, Audit, Servers};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::outcome::finished;
 use quorumscope_systems::cases::{Case, Ruling, deal, differing, judge, level, next, traitors};
 use quorumscope_systems::declared::{self, NAMES, has_cases};
 use std::collections::BTreeSet;

@@ -3,10 +3,10 @@
 //! Each system with formulas has `tests/closed-forms.json`: scenarios within their assumptions. These
 //! are then changed in one field at a time, which leaves many of them outside.
 
-use quorumscope_exploration::sweep::{Results, Sweep};
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::{Results, Sweep};
 use quorumscope_systems::{self as systems, closed_forms};
 use quorumscope_tests::{files, read, run};
 use serde::Deserialize;

@@ -1,8 +1,11 @@
 //! Tests of the counterexample search: real violations, no false positives, and shrinking.
 
-use quorumscope_exploration::search::{Counterexample, Coverage, FaultClass, FaultModel, Finding, RUNS_PER_TRIAL, Search, Shrinking, Trial};
 use quorumscope_engine::model::parameter::Value as Setting;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::search::{
+    Counterexample, Coverage, FaultClass, FaultModel, Finding, RUNS_PER_TRIAL, Search, Shrinking,
+    Trial,
+};
 use quorumscope_systems::{LISTED, removable_rules};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::{broken, read, run};

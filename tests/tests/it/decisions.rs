@@ -1,14 +1,14 @@
 //! The messages and message delays per decision match each consensus system's formula, and so does
 //! the cost of a failed leader.
 
-use quorumscope_exploration::chart::Sweeping;
 use quorumscope_engine::declarations::chart::{Key, Shape, Source, Stroke};
 use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::declarations::failover::FailoverCost;
-use quorumscope_explain::outcome::finished;
 use quorumscope_engine::model::decision::{Cost, DELAY};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::finished;
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems::{declared, find};
 use quorumscope_tests::expected::expected;
 use quorumscope_tests::systems;

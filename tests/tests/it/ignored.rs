@@ -8,13 +8,13 @@ mod reported;
 
 use inputs::{Input, inputs_of, variants_of};
 use quorumscope::soak::{self, Plan};
-use quorumscope_exploration::search::{Coverage, FaultClass, Search, Trial};
+use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::ignored;
-use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_exploration::search::{Coverage, FaultClass, Search, Trial};
 use quorumscope_export::report::without_outcome;
 use quorumscope_systems as systems;
 use quorumscope_testkit::channels::with;

@@ -1,13 +1,15 @@
 //! A lab's tests end at the first failure, proceed in slices, and shrink the run that fails.
 
-use quorumscope_exploration::search::{Coverage, Explaining, Search, Shrinking, Shrunk, Trial, shrink_document, shrink_task};
-use quorumscope_exploration::task::{self, Task};
 use quorumscope_course::lesson::lab_task::{self, FEEDBACK, Program, Report, VERDICTS};
 use quorumscope_course::lesson::{Evaluation, Lesson, Outcome, Step, Verdict};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::world::open;
+use quorumscope_exploration::search::{
+    Coverage, Explaining, Search, Shrinking, Shrunk, Trial, shrink_document, shrink_task,
+};
+use quorumscope_exploration::task::{self, Task};
 use quorumscope_systems::removable_rules;
 use serde_json::{Value, json};
 use std::rc::Rc;

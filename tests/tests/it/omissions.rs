@@ -1,9 +1,9 @@
 //! A counterexample's narration includes the step at which the removed rule would have acted.
 
-use quorumscope_exploration::search::Counterexample;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::world::open;
+use quorumscope_exploration::search::Counterexample;
 use quorumscope_systems::{LISTED, removable_rules};
 
 fn rules() -> impl Iterator<Item = &'static RemovableRule> {

@@ -14,7 +14,6 @@ mod votes;
 
 use oracle::Trace;
 use proptest::prelude::*;
-use quorumscope_explain::outcome::{self, OutcomeKind, timeouts};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
@@ -22,6 +21,7 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests, open};
+use quorumscope_explain::outcome::{self, OutcomeKind, timeouts};
 use quorumscope_export::report::report;
 use quorumscope_systems::{self as systems, attack, declared};
 use quorumscope_testkit::{read, report_on, run};

@@ -1,10 +1,10 @@
 //! What the engine adds for the user's program: `code`, message kinds, client links and errors.
 
-use quorumscope_exploration::search::{FaultClass, FaultModel};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::code::Code;
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::world::{World, open};
+use quorumscope_exploration::search::{FaultClass, FaultModel};
 use quorumscope_export::link::{self, LinkExtras};
 use quorumscope_export::report::report;
 use quorumscope_export::{source, yaml};

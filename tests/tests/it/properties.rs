@@ -4,8 +4,8 @@
 //! `quorumscope soak` runs more of the same scenarios, with the same seeds.
 
 use quorumscope::soak::{Plan, flaw, scenario, search, shrink};
-use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::fault::actions;
 use quorumscope_engine::fault::{Fault, FaultInjection};
 use quorumscope_engine::network::latency;

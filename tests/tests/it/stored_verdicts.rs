@@ -5,8 +5,8 @@
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{self, ENGINE};
-use quorumscope_export::{recorded, source};
 use quorumscope_export::report::report;
+use quorumscope_export::{recorded, source};
 use quorumscope_tests::corpus::{self, CorpusEntry};
 use quorumscope_tests::{broken, read, run};
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! Every system's texts use standard terms, and none that are specific to another system.
 
 use quorumscope_course::glossary::terms;
-use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{self as systems, System};
 use quorumscope_tests::expected::expected;

@@ -1,14 +1,14 @@
 //! A top-level field means the same in a link, a file, the schema, a sweep, a cause and a goal.
 
 use quorumscope::reference::schema;
-use quorumscope_explain::outcome::{Cause, without};
-use quorumscope_exploration::sweep::Sweep;
 use quorumscope_course::lesson::Lesson;
 use quorumscope_course::library;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::top_level::{self, FieldType, Purpose};
+use quorumscope_explain::outcome::{Cause, without};
+use quorumscope_exploration::sweep::Sweep;
 use quorumscope_export::{link, source, yaml};
 use quorumscope_systems::{self as systems, attack, presets};
 use serde_json::json;

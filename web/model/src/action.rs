@@ -16,12 +16,12 @@ use crate::ui::{
     BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
     StepDirection, StepUnit, Target, Theme,
 };
-use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_course::glossary::Term;
 use quorumscope_course::library::TOUR;
 use quorumscope_course::prebuilt;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, MessageId};

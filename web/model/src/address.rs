@@ -6,11 +6,14 @@ use crate::place::TOOLS;
 use crate::run::trail::Trail;
 use crate::study::ROUTE;
 use link_view::LinkView;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_course::{assignment, code, curriculum};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_export::link::{ENGINE, LinkExtras, damaged, decode, find_in, fragment, has_stray_code, is_parameter, query_of, read_query};
+use quorumscope_export::link::{
+    ENGINE, LinkExtras, damaged, decode, find_in, fragment, has_stray_code, is_parameter, query_of,
+    read_query,
+};
 use serde_json::json;
 
 /// The key of the run's `Trail` in a link's view object, where older pages ignore it.
@@ -80,7 +83,7 @@ pub fn link(scenario: &Scenario, end: Option<(u64, Option<Trail>)>) -> Result<St
 
 /// The digits of a trace hash that a link carries.
 #[must_use]
-pub fn hash_prefix(hash: u64) -> u32 {
+pub(crate) fn hash_prefix(hash: u64) -> u32 {
     (hash >> 32) as u32
 }
 

@@ -12,16 +12,16 @@ pub use fork::{Fork, Quorum};
 pub use tables::{Chip, Table, Tables};
 
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_explain::outcome::finished;
 use quorumscope_engine::audit::{self, Audit, Exhibit, Proof, Receipt, Servers, Statement};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::finished;
 use quorumscope_systems::declared::log_format;
-use quorumscope_engine::t;
 
 /// What a pool of logs holds against a node, weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

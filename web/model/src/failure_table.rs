@@ -19,12 +19,12 @@ pub use verdict::Cell;
 use crate::edit::variation::{Variation, apply_variation};
 use hearing::Run;
 use plan::Plan;
-use quorumscope_explain::outcome::Baseline;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::template::capital;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
+use quorumscope_explain::outcome::Baseline;
 use std::ops::Range;
 use std::rc::Rc;
 

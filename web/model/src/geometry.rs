@@ -35,7 +35,7 @@ pub fn sin_cos(angle: f32) -> (f32, f32) {
 impl Point {
     /// Interpolates linearly from this point to `other`.
     #[must_use]
-    pub fn lerp(self, other: Self, fraction: f32) -> Self {
+    pub(crate) fn lerp(self, other: Self, fraction: f32) -> Self {
         at(
             self.x + (other.x - self.x) * fraction,
             self.y + (other.y - self.y) * fraction,
@@ -77,7 +77,7 @@ pub const fn rect(x: f32, y: f32, w: f32, h: f32) -> Rect {
 impl Rect {
     /// A rectangle of the given size, centered on a point.
     #[must_use]
-    pub fn from_center(center: Point, (w, h): (f32, f32)) -> Self {
+    pub(crate) fn from_center(center: Point, (w, h): (f32, f32)) -> Self {
         rect(center.x - w / 2.0, center.y - h / 2.0, w, h)
     }
 
@@ -126,7 +126,7 @@ impl Rect {
 
     /// This rectangle, moved as little as possible to lie inside `outer`.
     #[must_use]
-    pub fn clamp_to(self, outer: Self) -> Self {
+    pub(crate) fn clamp_to(self, outer: Self) -> Self {
         let x = self.x.min(outer.right() - self.w).max(outer.x);
         let y = self.y.min(outer.bottom() - self.h).max(outer.y);
         Self { x, y, ..self }
@@ -134,7 +134,7 @@ impl Rect {
 
     /// Where the line from its center to a point crosses its edge.
     #[must_use]
-    pub fn edge_towards(self, towards: Point) -> Point {
+    pub(crate) fn edge_towards(self, towards: Point) -> Point {
         let center = self.center();
         let across = self.w / 2.0 / (towards.x - center.x).abs().max(1e-3);
         let down = self.h / 2.0 / (towards.y - center.y).abs().max(1e-3);

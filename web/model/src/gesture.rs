@@ -7,7 +7,7 @@ const MIN_PINCH_DISTANCE: f32 = 24.0;
 
 /// A recognized gesture.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Gesture {
+pub(crate) enum Gesture {
     /// No gesture is recognized yet.
     None,
     /// The picture moves to the right by this many pixels.
@@ -26,7 +26,7 @@ struct TrackedPointer {
 
 /// The fingers that are down.
 #[derive(Clone, Debug, Default)]
-pub struct Pointers {
+pub(crate) struct Pointers {
     down: Vec<TrackedPointer>,
     start: (f32, f32),
     moved: bool,
@@ -34,7 +34,7 @@ pub struct Pointers {
 
 impl Pointers {
     /// Handles `pointerdown`.
-    pub fn down(&mut self, id: i32, x: f32, y: f32) {
+    pub(crate) fn down(&mut self, id: i32, x: f32, y: f32) {
         self.cancel(id);
         self.moved = !self.down.is_empty();
         self.start = (x, y);
@@ -42,7 +42,7 @@ impl Pointers {
     }
 
     /// Handles `pointermove`.
-    pub fn moved(&mut self, id: i32, x: f32, y: f32) -> Gesture {
+    pub(crate) fn moved(&mut self, id: i32, x: f32, y: f32) -> Gesture {
         let before = self.spread();
         let Some(finger) = self.down.iter_mut().find(|finger| finger.id == id) else {
             return Gesture::None;
@@ -62,7 +62,7 @@ impl Pointers {
     }
 
     /// Handles `pointerup`.
-    pub fn up(&mut self, id: i32, x: f32, y: f32) -> Gesture {
+    pub(crate) fn up(&mut self, id: i32, x: f32, y: f32) -> Gesture {
         let known = self.down.iter().any(|finger| finger.id == id);
         self.cancel(id);
         if known && !self.moved {
@@ -72,7 +72,7 @@ impl Pointers {
     }
 
     /// Handles `pointercancel`.
-    pub fn cancel(&mut self, id: i32) {
+    pub(crate) fn cancel(&mut self, id: i32) {
         self.down.retain(|finger| finger.id != id);
     }
 

@@ -17,7 +17,7 @@
 //! The modules are listed in dependency order: each imports only from those before it.
 
 pub mod geometry;
-pub mod gesture;
+pub(crate) mod gesture;
 pub mod study;
 pub mod text;
 pub mod ui;

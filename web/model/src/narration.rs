@@ -8,7 +8,7 @@ pub mod comparison;
 pub mod conclusion;
 pub mod critical_path;
 pub mod narrator;
-pub mod ongoing;
+pub(crate) mod ongoing;
 pub mod puppet;
 pub mod reason_figure;
 pub mod stage;

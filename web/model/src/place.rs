@@ -3,8 +3,8 @@
 use crate::study::{CoursePage, Section, Study};
 use crate::ui::{Dialog, EditorStart};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::LISTED;
 use quorumscope_engine::{t, text};
+use quorumscope_systems::LISTED;
 
 /// The dialogs that are places of their own, each with its parameter in the address and its title.
 pub(crate) const TOOLS: [(Dialog, &str, &str); 4] = [

@@ -22,10 +22,12 @@ mod command;
 mod frame;
 mod rest;
 
-pub use clock::{Pace, RATES, SPEEDS, Tempo, Wait, format_speed, from_slider, to_slider};
+pub(crate) use clock::Tempo;
+pub use clock::{Pace, RATES, SPEEDS, Wait, format_speed, from_slider, to_slider};
 pub use command::{Command, Pacing};
 pub use frame::Limits;
-pub use rest::{Approach, Rest};
+pub(crate) use rest::Approach;
+pub use rest::Rest;
 
 use clock::Clock;
 use quorumscope_engine::base::time::Time;

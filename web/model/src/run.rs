@@ -3,16 +3,16 @@
 //! Only `Session` moves the run; the rest reads it. Nothing here draws, narrates or edits.
 
 pub mod board;
-pub mod card_sizes;
+pub(crate) mod card_sizes;
 pub mod challenge;
 pub mod colours;
-pub mod conflict;
-pub mod exercise;
+pub(crate) mod conflict;
+pub(crate) mod exercise;
 pub mod focus;
 mod idle;
 pub mod intercepted;
 pub mod key_moment;
-pub mod knowledge;
+pub(crate) mod knowledge;
 pub(crate) mod link_faults;
 pub mod marks;
 pub mod memory;
@@ -24,18 +24,18 @@ pub mod phases;
 pub mod plain;
 pub mod present;
 pub mod regions;
-pub mod repeats;
+pub(crate) mod repeats;
 pub mod request;
 pub mod schematic;
 pub mod session;
 mod sides;
 pub mod snapshots;
 pub mod sorting;
-pub mod spotlight;
+pub(crate) mod spotlight;
 
-pub mod staging;
+pub(crate) mod staging;
 pub mod tally;
-pub mod time_scale;
+pub(crate) mod time_scale;
 pub mod timeline;
-pub mod trail;
+pub(crate) mod trail;
 pub(crate) mod votes;

@@ -24,7 +24,7 @@ pub mod node_button;
 
 pub mod node_panel;
 
-pub mod overlay;
+pub(crate) mod overlay;
 
 pub mod partition;
 

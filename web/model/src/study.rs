@@ -376,14 +376,14 @@ impl Study {
 
     /// Where playback stops to show a result.
     #[must_use]
-    pub const fn stop_at(&self) -> Option<Time> {
+    pub(crate) const fn stop_at(&self) -> Option<Time> {
         self.runs.stop_at
     }
 
     /// Where the run rests with its result: at the step's stop, or later if the learner has skipped
     /// past that.
     #[must_use]
-    pub fn rests_at(&self) -> Option<Time> {
+    pub(crate) fn rests_at(&self) -> Option<Time> {
         Some(self.shown_outcome()?.stop.max(self.runs.shown_at))
     }
 

@@ -1,13 +1,13 @@
 //! Short helpers for text on screen: digests, instants, capital letters.
 
-use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 pub use quorumscope_engine::text::template::capital;
 use quorumscope_engine::text::times;
-use quorumscope_engine::t;
 use std::ops::Range;
 
 /// A digest as a short name; the null request has none.

@@ -8,9 +8,9 @@ pub use part::Part;
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
 use quorumscope_engine::trace::{EventId, MessageId};
 use quorumscope_systems::{charts_of, opening};
-use quorumscope_engine::text;
 use std::rc::Rc;
 
 /// A selectable object, shared by all views.
@@ -147,7 +147,7 @@ impl BottomPanel {
     /// The scenario's default panel, or else the first that is not `hidden`. Exercises have no
     /// charts.
     #[must_use]
-    pub fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
+    pub(crate) fn default_visible(scenario: &Scenario, hidden: &[Part], exercise: bool) -> Self {
         let shown = |part| !hidden.contains(&part);
         let charts = shown(Part::Charts) && !exercise;
         match Self::of(scenario) {

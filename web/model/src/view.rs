@@ -38,14 +38,13 @@ use crate::scene::layout::{Layout, LayoutCache};
 use crate::text::capital;
 use crate::ui::{BottomPanel, Level, Notice, Panel, Part, Target};
 use crate::visibility::Fact;
-use quorumscope_exploration::adversary::SearchOutcome;
-use quorumscope_engine::declarations::chart::{Chart, Plot};
 use quorumscope_engine::analysis::forecast::Forecast;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{Chart, Plot};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Card;
@@ -53,9 +52,10 @@ use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::{EventId, Transit};
 use quorumscope_engine::world::Awaited;
+use quorumscope_engine::{t, text};
+use quorumscope_exploration::adversary::SearchOutcome;
 use quorumscope_export::exercise;
 use quorumscope_systems::{charts_of, presets_of};
-use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
 /// The playback state.
@@ -297,7 +297,7 @@ impl View {
 
     /// Whether the diagram shows logical timestamps.
     #[must_use]
-    pub fn shows_timestamps(&self) -> bool {
+    pub(crate) fn shows_timestamps(&self) -> bool {
         self.ui.shows_timestamps(self.present.spec)
     }
 

@@ -101,7 +101,7 @@ impl Visibility {
 
     /// Whether an event may be shown, when `happened` events have happened.
     #[must_use]
-    pub fn shows_event(self, event: &Event, happened: EventId) -> bool {
+    pub(crate) fn shows_event(self, event: &Event, happened: EventId) -> bool {
         if event.id < happened {
             self.shows_once_past(event)
         } else {

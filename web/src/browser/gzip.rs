@@ -1,8 +1,8 @@
 //! Writes and reads gzip files through the browser's compression streams.
 
 use js_sys::{Array, Function, Reflect, Uint8Array};
-use quorumscope_export::recorded::MAX_BYTES;
 use quorumscope_engine::t;
+use quorumscope_export::recorded::MAX_BYTES;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{

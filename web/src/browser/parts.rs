@@ -12,9 +12,9 @@ use quorumscope_course::lesson::Step;
 use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::text::display_names;
+use quorumscope_model::scene::schematic::Kind;
 use quorumscope_systems::deferred::{self, Deferred};
 use quorumscope_systems::{self as systems, Absent, System};
-use quorumscope_model::scene::schematic::Kind;
 
 /// Registers a system, after what it needs. The conditions are constant, so that each call is linked
 /// only into the parts that need it.

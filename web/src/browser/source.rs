@@ -4,10 +4,10 @@ use crate::browser::{parts, sandbox, window};
 use quorumscope_engine::base::json;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_export::{link, source};
-use quorumscope_systems::{self as systems, Absent, polyfills};
 use quorumscope_engine::t;
+use quorumscope_export::{link, source};
 use quorumscope_model::edit::draft::SourceProblem;
+use quorumscope_systems::{self as systems, Absent, polyfills};
 
 /// Reads YAML or JSON, and loads the system that it names.
 ///

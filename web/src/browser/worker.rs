@@ -5,9 +5,9 @@
 use super::js::method;
 use super::{language, loader, tasks};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_export::{Size, Stretch};
-use quorumscope_engine::t;
 use serde::Deserialize;
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};

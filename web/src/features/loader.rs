@@ -3,9 +3,9 @@
 use super::{Feature, Id, Inset, Slot, TABLE};
 use crate::browser::{app, language, loader, parts, tasks, window};
 use crate::widgets::PageContext;
-use quorumscope_systems::Absent;
 use quorumscope_model::action::External;
 use quorumscope_model::state::Need;
+use quorumscope_systems::Absent;
 use std::cell::Cell;
 use std::pin::Pin;
 use wasm_bindgen_futures::JsFuture;

@@ -6,10 +6,10 @@ use crate::browser::environment::Window;
 use crate::browser::{chapters, parts, repair, sandbox, window};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_export::link::{missing_systems, needs_repair, query_of};
-use quorumscope_systems::Absent;
 use quorumscope_model::address::options::{Options, options};
 use quorumscope_model::address::{self, RequestedRun};
 use quorumscope_model::state::startup::Startup;
+use quorumscope_systems::Absent;
 
 /// A parsed address.
 type ParsedUrl = (Options, Result<RequestedRun, Problem>);

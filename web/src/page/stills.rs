@@ -7,10 +7,9 @@
 mod covers;
 
 use crate::browser::theme;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::{LISTED, presets};
 use quorumscope_model::edit::setup::{first_run, opening_run};
 use quorumscope_model::run::present::Present;
 use quorumscope_model::run::session::Session;
@@ -18,6 +17,7 @@ use quorumscope_model::scene::layout::Layout;
 use quorumscope_model::scene::stage::draw_stage;
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::scene::{Ink, Scene, svg};
+use quorumscope_systems::{LISTED, presets};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::{Path, PathBuf};

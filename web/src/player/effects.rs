@@ -5,11 +5,11 @@ use super::loading::load_error;
 use crate::browser::theme::{self, Theme};
 use crate::browser::{app, language, parts, sandbox, tasks, window};
 use crate::features::loader;
-use quorumscope_systems::Absent;
 use quorumscope_engine::t;
 use quorumscope_model::action::{External, UiAction};
 use quorumscope_model::state::Effect;
 use quorumscope_model::ui::Notice;
+use quorumscope_systems::Absent;
 use std::rc::Rc;
 
 impl App {

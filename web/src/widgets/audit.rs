@@ -1,9 +1,9 @@
 //! What the audit, the game and the help share: the marks on nodes, and loading an auditor.
 
 use crate::browser::{parts, tasks, window};
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::evidence::Standing;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 /// The outline of a seal, with twelve points.

@@ -2,8 +2,8 @@
 
 use crate::browser::js::method;
 use js_sys::{Array, Function, JSON, Reflect, Uint8Array};
-use quorumscope_export::source::{NamedEncoding, with_encoding};
 use quorumscope_engine::t;
+use quorumscope_export::source::{NamedEncoding, with_encoding};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

@@ -2,10 +2,10 @@
 
 use crate::browser::{parts, window};
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_systems::{self as systems, presets};
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, UiAction};
 use quorumscope_model::ui::Notice;
+use quorumscope_systems::{self as systems, presets};
 use yew::Callback;
 
 /// The preset with this name. If its download fails, a notice says so.

@@ -2,8 +2,8 @@
 
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
-use quorumscope_explain::outcome::Grade;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::Grade;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::verdict::Verdict;
 use quorumscope_model::scene::look::Look;

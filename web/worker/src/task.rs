@@ -2,9 +2,9 @@
 //! or the tests of a lab in a Web Worker.
 
 use crate::language::translated;
+use quorumscope_course::lesson::lab_task;
 use quorumscope_exploration::search::{SHRINK_KIND, shrink_task};
 use quorumscope_exploration::task::{self, Job, Task};
-use quorumscope_course::lesson::lab_task;
 use quorumscope_systems::bound_map::{self, BoundMap};
 use wasm_bindgen::prelude::wasm_bindgen;
 

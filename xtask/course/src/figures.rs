@@ -2,10 +2,10 @@
 
 use anyhow::{Result, anyhow};
 use quorumscope_explain::outcome::slices::finish;
-use quorumscope_systems::{LISTED, presets_of};
 use quorumscope_model::address;
 use quorumscope_model::state::features::figure::prebuilt;
 use quorumscope_model::state::snippet::Snippet;
+use quorumscope_systems::{LISTED, presets_of};
 use serde_json::Map;
 use std::fs;
 use std::path::Path;

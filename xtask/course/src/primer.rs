@@ -1,8 +1,8 @@
 //! The stills of the primer's figures, which `xtask/src/primer.rs` puts into its page.
 
 use anyhow::{Context, Result, anyhow};
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_course::search::primer::{self, Section};
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_model::address;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
 use serde_json::json;

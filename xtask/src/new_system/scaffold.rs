@@ -85,7 +85,8 @@ pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<File>> {
 /// One of Echo's files, for a crate of the core.
 fn adapted(path: &str, original: &str, name: &Name) -> Result<String> {
     let mut text = original
-        .replace("quorumscope_core::engine::", "quorumscope_engine::").replace("model::knob::", "model::parameter::")
+        .replace("quorumscope_core::engine::", "quorumscope_engine::")
+        .replace("model::knob::", "model::parameter::")
         .replace("::<Node>(\"echo\")", &format!("::<Node>(\"{name}\")"))
         .replace(".title(\"Echo\")", &format!(".title(\"{}\")", name.title()))
         .replace(

@@ -2,13 +2,13 @@
 
 use crate::commands::limits::Exceeded;
 use crate::commands::runner::Runner;
-use quorumscope_engine::declarations::metric::{THROUGHPUT, response_times};
-use quorumscope_explain::outcome::{timeouts, trials};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::metric::{THROUGHPUT, response_times};
 use quorumscope_engine::model::decision::DELAY;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::{timeouts, trials};
 use serde_json::{Value, json};
 
 /// The requests in flight, unless a flag gives them.

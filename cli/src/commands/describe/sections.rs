@@ -2,14 +2,14 @@
 
 use super::outline::{Entry, Section};
 use crate::reference::actions::{NODE_WORDS, accepted, accepted_fields, example, note};
-use crate::reference::parameters::{default_and_meaning, derived_from, says_more, type_of};
 use crate::reference::latency::{Field, MODELS, Model};
+use crate::reference::parameters::{default_and_meaning, derived_from, says_more, type_of};
 use crate::reference::removable;
 use crate::reference::rules::{legend, sentence};
 use crate::reference::top_level::MAIN_FIELDS;
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::KNOWN_REGIONS;

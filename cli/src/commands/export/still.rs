@@ -3,13 +3,11 @@
 use super::super::run::warnings;
 use super::super::runner::Runner;
 use super::super::{Outcome, print, style};
-use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::slices::pause;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome;
+use quorumscope_explain::outcome::slices::pause;
 use quorumscope_export::Size;
-use quorumscope_systems::comparison::title_alone;
-use quorumscope_systems::presets_of;
 use quorumscope_model::address::link_view::LinkView;
 use quorumscope_model::narration::reason_figure;
 use quorumscope_model::run::names::Names;
@@ -17,6 +15,8 @@ use quorumscope_model::scene::figure::{self, Stage};
 use quorumscope_model::scene::stage_view::StageView;
 use quorumscope_model::state::screenplay::Screenplay;
 use quorumscope_model::state::still::view_in_slices;
+use quorumscope_systems::comparison::title_alone;
+use quorumscope_systems::presets_of;
 use std::process::ExitCode;
 
 /// A figure without a time range.

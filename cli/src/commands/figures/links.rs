@@ -2,9 +2,9 @@
 
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link::{is_parameter, query_of};
-use quorumscope_systems::{self as systems, presets};
 use quorumscope_model::address::options::options;
 use quorumscope_model::state::snippet::Snippet;
+use quorumscope_systems::{self as systems, presets};
 
 fn value(link: &str, wanted: &str) -> Option<String> {
     let mut query = query_of(link).into_iter();

@@ -3,8 +3,8 @@
 use super::document::{Content, Item};
 use crate::reference::parameters::{choices, default_value};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::spec::{Spec, Words};
 use quorumscope_engine::model::workload::{GAP, READS, REQUESTS};
 use quorumscope_engine::scenario::Scenario;

@@ -3,9 +3,9 @@
 use super::sheet::{Sheet, listed};
 use crate::commands::style::{BAD, CAUTION, FAINT, GOOD, PLAIN, STRONG};
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::property::{Property, PropertyStatus};
-use quorumscope_engine::analysis::verdict::{Status, verdicts};
 use quorumscope_engine::model::programmable;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;

@@ -10,13 +10,16 @@ use crate::commands::limits::Resource;
 use crate::commands::link::Page;
 use crate::commands::style::{BAD, CAUTION, FAINT, PLAIN, QUOTED, STRONG};
 use crate::reference;
-use quorumscope_engine::declarations::metric::{ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER, Metric, STALE, THROUGHPUT, Unit, throughput_caveat};
-use quorumscope_explain::outcome;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::ignored;
+use quorumscope_engine::declarations::metric::{
+    ANSWERED, ASKED, LATENCY_MEAN, LATENCY_P50, LATENCY_P90, LATENCY_P99, MESSAGES_PER_ANSWER,
+    Metric, STALE, THROUGHPUT, Unit, throughput_caveat,
+};
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome;
 use quorumscope_systems as systems;
 use quorumscope_systems::comparison::title_alone;
 

@@ -1,10 +1,10 @@
 //! Warnings on standard error about inputs without effect and about stalled runs.
 
 use crate::commands::style;
-use quorumscope_engine::base::time::Time;
-use quorumscope_engine::analysis::verdict::{Stall, stall};
-use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::analysis::verdict::{Stall, stall};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::ignored;
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;

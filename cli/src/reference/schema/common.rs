@@ -11,7 +11,9 @@ use quorumscope_engine::base::json::MAX_WHOLE;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::KNOWN_REGIONS;
 use quorumscope_engine::scenario::code::Code;
-use quorumscope_engine::scenario::{Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION, costs};
+use quorumscope_engine::scenario::{
+    Commentary, MAX_NAME_CHARACTERS, Note, Scenario, VERSION, costs,
+};
 use quorumscope_engine::text::language::t;
 use serde_json::{Value, json};
 

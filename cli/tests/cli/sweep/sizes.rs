@@ -1,8 +1,8 @@
 //! A user sweeps the size of a cluster.
 
 use super::sweep;
-use quorumscope_exploration::sweep::Sweep;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::Sweep;
 use quorumscope_systems as systems;
 use serde_json::json;
 

@@ -26,7 +26,7 @@ pub const SEEDS: u32 = 20;
 /// The first of the extra seeds, chosen above those that authors typically use.
 const FIRST_SEED: u64 = 101;
 /// The views that every system has. `ledger` is the former name of `table`.
-pub const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
+pub(crate) const VIEWS: [&str; 3] = ["stage", "spacetime", "ledger"];
 
 /// An error or a warning about a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,14 +161,6 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
     })
 }
 
-/// Checks a step once: with its own seeds, or with this seed in all its runs.
-///
-/// A system that must be loaded first is named in the problem of an error.
-#[must_use]
-pub fn with_seed(step: &Rc<Step>, seed: Option<u64>) -> Vec<Diagnostic> {
-    at_once(in_background(step, seed, async |_| {}))
-}
-
 fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
     let mut check = pin!(check);
     loop {
@@ -178,8 +170,8 @@ fn at_once(check: impl Future<Output = Vec<Diagnostic>>) -> Vec<Diagnostic> {
     }
 }
 
-/// Like `with_seed`, for callers that must stay responsive: `run` drives each `Evaluation` and may
-/// yield.
+/// Checks a step once: with its own seeds, or with this seed in all its runs. `run` drives each
+/// `Evaluation` and may yield. A system that must be loaded first is named in the problem of an error.
 ///
 /// The first evaluation is of the step's runs. Those of a goal's attempts follow, its solution last.
 pub async fn in_background(

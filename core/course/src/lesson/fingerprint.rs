@@ -99,7 +99,7 @@ pub fn recorded(record: &Record) -> Option<String> {
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
-pub fn has_changed(step: &Step, progress: &Progress) -> Result<bool, SourceError> {
+pub(crate) fn has_changed(step: &Step, progress: &Progress) -> Result<bool, SourceError> {
     let then = progress.steps.get(&step.name).and_then(recorded);
     then.map_or(Ok(false), |then| Ok(!matches(step, progress, &then)?))
 }

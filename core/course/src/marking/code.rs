@@ -160,7 +160,7 @@ impl Marker {
 
     /// As [`Self::check`], for a caller that has the step. Unlike the lookup by name, this links
     /// neither the built-in chapters nor the parsers.
-    pub fn check_step(
+    pub(crate) fn check_step(
         &mut self,
         step: &Rc<Step>,
         progress: &Progress,

@@ -27,7 +27,7 @@ mod scan;
 mod table;
 
 pub use record::{Ambiguity, Column};
-pub use roster::{ClassList, Listed, MAX_STUDENTS};
+pub use roster::{ClassList, Listed};
 
 /// Finds the entries in the rows of a file.
 type Finder = fn(&str, &[table::Row]) -> Vec<Submission>;

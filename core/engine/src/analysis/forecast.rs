@@ -6,8 +6,8 @@
 //! [`beyond`].
 
 use crate::base::time::{Span, Time};
-use crate::model::parameter::{self, Value};
 use crate::model::membership::Membership;
+use crate::model::parameter::{self, Value};
 use crate::model::workload::{ARRIVALS, CONCURRENCY, RATE, REQUESTS};
 use crate::scenario::Scenario;
 use crate::trace::event_log::RequestRecord;

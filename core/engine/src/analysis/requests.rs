@@ -23,12 +23,15 @@ pub struct Requests {
     pub asked: usize,
     /// Those that are [`unissued`].
     pub unsent: usize,
+    /// Those with a response.
     pub answered: usize,
     /// Those without an answer, with or without a fallback response.
     pub failed: usize,
     /// Those of the failed ones that got a fallback response.
     pub degraded: usize,
+    /// When the first one failed.
     pub first_failure: Option<Time>,
+    /// When the last response arrived.
     pub last_response: Option<Time>,
     /// The latency of the slowest answered one, when it was issued, and its client.
     pub slowest: Option<(Span, Time, NodeId)>,
@@ -47,6 +50,7 @@ impl Requests {
         self.sent() - self.answered - self.failed
     }
 
+    /// Reads it from a run's present state.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
         let (mut all, now) = (Self::default(), world.now());
@@ -85,7 +89,7 @@ pub fn planned(world: &dyn World, client: NodeId) -> usize {
 
 /// The same for all clients together.
 #[must_use]
-pub fn all_planned(world: &dyn World) -> usize {
+pub(crate) fn all_planned(world: &dyn World) -> usize {
     let clients = world.scenario().membership.matching(NodeFilter::Requesting);
     clients.fold(0, |sum, client| sum.saturating_add(planned(world, client)))
 }

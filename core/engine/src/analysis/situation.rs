@@ -34,7 +34,9 @@ pub fn confirmed(world: &dyn World, alert: Option<Text>) -> Option<Text> {
 pub struct Violation<'a> {
     /// The property's place among those of the run.
     pub index: usize,
+    /// The violated property.
     pub property: &'static Property,
+    /// The evidence of the violation.
     pub witness: &'a Witness,
 }
 
@@ -67,6 +69,7 @@ impl<'a> Violation<'a> {
         !self.is_of_progress() && trade_off(scenario) != Some(self.property.name)
     }
 
+    /// Whether the violated property is progress.
     #[must_use]
     pub fn is_of_progress(&self) -> bool {
         self.property.name == PROGRESS.name

@@ -184,7 +184,7 @@ pub fn lacks_quorum(world: &dyn World, members: &[NodeId], needed: usize) -> boo
 /// Whether servers that vote are still completing a request: a response is on its way, or, given a
 /// quorum, any other message of the normal case that follows the request.
 #[must_use]
-pub fn is_advancing(world: &dyn World) -> bool {
+pub(crate) fn is_advancing(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let (Some(quorums), [_, later @ ..]) = (scenario.quorums(), scenario.spec.normal_path) else {
         return false;

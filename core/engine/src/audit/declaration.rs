@@ -120,7 +120,7 @@ pub struct Offence {
 impl Offence {
     /// Whether it is found only in the transcripts of all correct nodes together [6].
     #[must_use]
-    pub const fn needs_all_transcripts(&self) -> bool {
+    pub(crate) const fn needs_all_transcripts(&self) -> bool {
         matches!(self.pattern, Pattern::Unjustified(..))
     }
 }

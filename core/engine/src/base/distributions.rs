@@ -27,7 +27,7 @@ pub(crate) fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
 
 /// An exponential sample.
 #[inline(never)]
-pub fn exponential(mean: Span, bits: u64) -> Span {
+pub(crate) fn exponential(mean: Span, bits: u64) -> Span {
     let micros = mean.0 as f64 * -libm::log(unit(bits));
     // Clamped, most of these samples would fall on the last instant of the longest run.
     if mean > Span::MAX {

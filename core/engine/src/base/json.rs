@@ -183,7 +183,7 @@ impl<'a> Object<'a> {
     }
 
     /// The path of the field `name`.
-    pub fn path_to(&self, name: &str) -> String {
+    pub(crate) fn path_to(&self, name: &str) -> String {
         if self.path.is_empty() {
             return name.into();
         }

@@ -33,14 +33,17 @@ impl<T> Default for PersistentList<T> {
 }
 
 impl<T: Clone> PersistentList<T> {
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.paged + self.rest.len()
     }
 
+    /// Whether it has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
+    /// The entry at this place, if any.
     pub fn get(&self, index: usize) -> Option<&T> {
         if index >= self.paged {
             return self.rest.get(index - self.paged);
@@ -52,6 +55,7 @@ impl<T: Clone> PersistentList<T> {
         pages.get(index / PAGE % PAGE)?.get(index % PAGE)
     }
 
+    /// The entry at this place, to change it.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         if index >= self.paged {
             return self.rest.get_mut(index - self.paged);
@@ -63,10 +67,12 @@ impl<T: Clone> PersistentList<T> {
         Rc::make_mut(pages.get_mut(index / PAGE % PAGE)?).get_mut(index % PAGE)
     }
 
+    /// The last entry, if any.
     pub fn last(&self) -> Option<&T> {
         self.get(self.len().checked_sub(1)?)
     }
 
+    /// Appends an entry.
     pub fn push(&mut self, item: T) {
         self.rest.push(item);
         if self.rest.len() == PAGE {
@@ -83,6 +89,7 @@ impl<T: Clone> PersistentList<T> {
         (self.len()..len).for_each(|_| self.push(item.clone()));
     }
 
+    /// Keeps only the first `len` entries.
     pub fn truncate(&mut self, len: usize) {
         if let Some(book) = self.books.get(len / BOOK) {
             self.pages = book.to_vec();

@@ -29,10 +29,12 @@ impl<K, T> Default for PersistentMap<K, T> {
 }
 
 impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
+    /// The number of entries.
     pub const fn len(&self) -> usize {
         self.len
     }
 
+    /// Whether it has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -71,6 +73,7 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         (page, index)
     }
 
+    /// The entry at this place, if any.
     pub fn get(&self, key: K) -> Option<&T> {
         let (page, index) = self.find(key);
         let index = index.ok()?;

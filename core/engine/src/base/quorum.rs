@@ -34,12 +34,6 @@ impl ReadWrite {
     pub const fn reads_see_writes(self) -> bool {
         self.read + self.write > self.n
     }
-
-    /// Whether any two write quorums intersect, so that writes can be ordered.
-    #[must_use]
-    pub const fn writes_are_ordered(self) -> bool {
-        2 * self.write > self.n
-    }
 }
 
 /// The quorum configuration of a cluster.
@@ -127,12 +121,6 @@ impl Quorums {
         self.overlap() > faulty as i64
     }
 
-    /// Whether any f + 1 replicas include a correct one, with `faulty` Byzantine replicas.
-    #[must_use]
-    pub const fn weak_certificate_sound_with(self, faulty: u32) -> bool {
-        self.weak() > faulty
-    }
-
     /// Whether every quorum includes f + 1 correct replicas, with `faulty` Byzantine replicas.
     #[must_use]
     pub const fn has_correct_weak_quorum_with(self, faulty: u32) -> bool {
@@ -202,8 +190,6 @@ mod tests {
         assert!(ReadWrite::of(3, 2, 2).reads_see_writes());
         assert!(ReadWrite::of(3, 1, 3).reads_see_writes());
         assert!(!ReadWrite::of(3, 1, 2).reads_see_writes());
-        assert!(ReadWrite::of(3, 2, 2).writes_are_ordered());
-        assert!(!ReadWrite::of(4, 3, 2).writes_are_ordered());
         assert_eq!(
             ReadWrite::of(3, 9, 0),
             ReadWrite {
@@ -238,7 +224,6 @@ mod tests {
         let seven = Quorums::byzantine(7);
         assert!(seven.has_correct_weak_quorum_with(0) && seven.has_correct_weak_quorum_with(2));
         assert!(!seven.has_correct_weak_quorum_with(3) && !seven.has_correct_weak_quorum_with(7));
-        assert!(seven.weak_certificate_sound_with(2) && !seven.weak_certificate_sound_with(3));
     }
 
     #[test]

@@ -53,6 +53,7 @@ impl Condition {
         matches!(self, Self::Correct | Self::Lying)
     }
 
+    /// Reads it from a run's present state.
     #[must_use]
     pub fn of(world: &dyn World, node: NodeId) -> Self {
         match world.node_status(node) {
@@ -91,6 +92,7 @@ pub struct Struck<'a> {
 }
 
 impl<'a> Struck<'a> {
+    /// Reads it from a run's present state.
     #[must_use]
     pub fn of(world: &'a dyn World) -> Self {
         let begun = world.begun_actions();

@@ -31,10 +31,15 @@ pub enum Sign {
 /// The place of a cue in a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
+    /// A node notices that something is missing.
     Detection,
+    /// An attempt at recovery fails.
     Setback,
+    /// The system works again.
     Recovery,
+    /// The fault does no harm.
     Masked,
+    /// The system cannot go on.
     Blocked,
 }
 
@@ -44,13 +49,21 @@ pub enum Role {
 /// and the `round` and `slot` of its label.
 #[derive(Clone, Copy, Debug)]
 pub struct Cue {
+    /// The event that it describes.
     pub sign: Sign,
+    /// Its place in the story.
     pub role: Role,
+    /// The sentence for the event.
     pub says: &'static str,
+    /// The sentence for what the node waits for until then; may be empty.
     pub waits: &'static str,
+    /// The sentence for a repetition; may be empty.
     pub again: &'static str,
+    /// The sentence for what the event implies; may be empty.
     pub means: &'static str,
+    /// Whether a story may leave it out.
     pub is_minor: bool,
+    /// The node that a node has not heard from when its timer expires.
     pub missed: fn(&dyn World, NodeId) -> Option<NodeId>,
 }
 

@@ -1,7 +1,6 @@
 //! What a system adds to the engine: script actions of its own, FIFO channels and diagram marks.
 //!
-//! All fields of [`Spec`] are public, so a new one would break other programs. These options belong
-//! to the [`Protocol`](super::protocol::Protocol) instead, and [`Spec::extensions`] returns them.
+//! These options belong to the [`Protocol`](super::protocol::Protocol), and [`Spec::extensions`] returns them.
 
 use crate::base::problem::Problem;
 use crate::base::setters::setters;
@@ -9,8 +8,8 @@ use crate::base::time::Span;
 use crate::check::assumptions::FaultAssumptions;
 use crate::fault::{Family, Fault};
 use crate::model::illustration::{Illustrate, NodePanel, Stays};
-use crate::model::parameter::{Args, Parameter, ValidationError, interned};
 use crate::model::membership::Membership;
+use crate::model::parameter::{Args, Parameter, ValidationError, interned};
 use crate::model::programmable::Programmable;
 use crate::model::protocol::{Label, NodeId};
 use crate::model::schematic::Schematic;
@@ -35,9 +34,13 @@ type ArgumentCheck = fn(&Args, &Args) -> Result<(), ValidationError>;
 pub const DOT: u8 = 0;
 /// The shape of a response.
 pub const DIAMOND: u8 = 3;
+/// A triangle that points up.
 pub const TRIANGLE_UP: u8 = 2;
+/// A pentagon.
 pub const PENTAGON: u8 = 5;
+/// A star.
 pub const STAR: u8 = 6;
+/// A triangle that points down.
 pub const TRIANGLE_DOWN: u8 = 7;
 /// The shape of a rejection, which no kind has by default.
 pub const CROSS: u8 = u8::MAX;

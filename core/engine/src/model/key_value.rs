@@ -34,7 +34,7 @@ impl Spec {
 
     /// Whether its workload has this setting.
     #[must_use]
-    pub fn workload_has(&self, parameter: &Parameter) -> bool {
+    pub(crate) fn workload_has(&self, parameter: &Parameter) -> bool {
         self.workload.iter().any(|own| own.name == parameter.name)
     }
 }

@@ -7,7 +7,7 @@ use crate::{t, text};
 use std::ops::Range;
 
 /// The most roles that a system may have.
-pub const MAX_ROLES: usize = 6;
+pub(crate) const MAX_ROLES: usize = 6;
 
 /// A role that nodes can have, such as replica or client.
 #[derive(Clone, Copy, Debug)]

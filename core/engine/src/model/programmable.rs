@@ -24,9 +24,9 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 /// The most kinds in a run, [`OTHER`] included: a fault selects kinds by a mask of this many bits.
-pub const MAX_KINDS: usize = 64;
+pub(crate) const MAX_KINDS: usize = 64;
 /// The kind of all further message types.
-pub const OTHER: &str = "other";
+pub(crate) const OTHER: &str = "other";
 /// The most services in a run.
 const MAX_SERVICES: u16 = 4;
 /// The flag among the settings that withholds the services from a program.
@@ -62,15 +62,20 @@ pub struct Programmable {
     pub(crate) without_kinds: fn(&Spec) -> &'static Spec,
     pub(crate) add_kind: fn(&mut &'static Spec, &str) -> u8,
     pub(crate) add_service: fn(&mut &'static str, &str) -> u16,
+    /// Whether the settings claim that the program tolerates crashes.
     pub tolerates_crashes: fn(&Args) -> bool,
+    /// Whether they claim that it tolerates Byzantine nodes.
     pub tolerates_traitors: fn(&Args) -> bool,
     pub(crate) with_default_files: fn(&Scenario, Code) -> Code,
+    /// How long the program may take to converge.
     pub settling_time: fn(&Args) -> Span,
+    /// The bound on a message's delay, if the program may assume that none is lost.
     pub reliable_links: fn(&Scenario) -> Option<Span>,
     applies: fn(&Scenario, &Property) -> bool,
     first_unanswered: fn(&dyn World) -> Option<(Time, String)>,
     account: fn(&dyn World) -> Option<(Time, String)>,
     diagnose: fn(&dyn World, usize) -> Option<Diagnosis>,
+    /// How the story of a program's run is told.
     pub story: Story,
     pub(crate) workload_default: WorkloadDefault,
 }
@@ -244,7 +249,9 @@ impl Scenario {
     #[must_use]
     pub fn without_services(mut self) -> Self {
         if self.spec.is_programmable() {
-            self.settings.0.insert(NO_SERVICES, parameter::Value::Flag(true));
+            self.settings
+                .0
+                .insert(NO_SERVICES, parameter::Value::Flag(true));
         }
         self
     }

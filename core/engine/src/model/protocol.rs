@@ -10,8 +10,8 @@
 
 use crate::base::time::{Span, Time};
 use crate::model::extensions::Extensions;
-use crate::model::parameter::Args;
 use crate::model::membership::Membership;
+use crate::model::parameter::Args;
 use crate::model::sizes::{HEADER, Sizes};
 use crate::model::spec::Spec;
 use crate::model::stage::{Observer, Principal, Staging};

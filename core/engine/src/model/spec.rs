@@ -9,9 +9,9 @@ use crate::base::time::Span;
 use crate::check::property::Property;
 use crate::fault::Behaviour;
 use crate::model::decision::Decision;
-use crate::model::parameter::{self, Args, Parameter, ParameterType, ValidationError, Value};
 use crate::model::membership::{Membership, Role};
 use crate::model::node_view::Cell;
+use crate::model::parameter::{self, Args, Parameter, ParameterType, ValidationError, Value};
 use crate::model::protocol::{About, Kind, Label, NodeId, Protocol, Rule};
 use crate::model::workload;
 use crate::scenario::Scenario;
@@ -131,7 +131,7 @@ pub struct Verb {
 }
 
 /// Plain writes and reads.
-pub const WRITE_AND_READ: &[Verb] = &[
+pub(crate) const WRITE_AND_READ: &[Verb] = &[
     Verb {
         name: "write",
         reads: false,
@@ -179,7 +179,7 @@ pub struct Machine {
 
 /// One core of normal speed.
 #[must_use]
-pub const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
+pub(crate) const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
     Machine {
         cores: 1,
         speed_per_mille: 1000,

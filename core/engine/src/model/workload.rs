@@ -112,7 +112,7 @@ pub const WORK: Parameter = Parameter::setting(
 );
 
 /// The service time of an operation; the mean, if it is exponential.
-pub const WORK_MS: Parameter = Parameter::setting(
+pub(crate) const WORK_MS: Parameter = Parameter::setting(
     "work_ms",
     "Service time",
     "How long a request occupies a machine of normal speed; the mean, if it varies.",
@@ -121,7 +121,7 @@ pub const WORK_MS: Parameter = Parameter::setting(
 );
 
 /// The service time of a slow operation.
-pub const SLOW_MS: Parameter = Parameter::setting(
+pub(crate) const SLOW_MS: Parameter = Parameter::setting(
     "slow_ms",
     "Slow service time",
     "The service time of a slow request, in a bimodal distribution.",
@@ -130,7 +130,7 @@ pub const SLOW_MS: Parameter = Parameter::setting(
 );
 
 /// The share of slow operations.
-pub const SLOW_PER_MILLE: Parameter = Parameter::setting(
+pub(crate) const SLOW_PER_MILLE: Parameter = Parameter::setting(
     "slow_per_mille",
     "Slow requests",
     "The fraction of requests that are slow, in a bimodal distribution.",
@@ -173,9 +173,6 @@ pub const fn has_sizes(workload: &[Parameter]) -> bool {
 
 /// The workload settings of a system whose operations are plain reads and writes.
 pub const PLAIN: &[Parameter] = &[REQUESTS, GAP, READS, ARRIVALS, RATE];
-
-/// The workload settings of a system whose operations have keys.
-pub const KEYED: &[Parameter] = &[REQUESTS, GAP, READS, ARRIVALS, RATE, KEYS, ZIPF];
 
 /// The workload settings of a system whose operations have keys and service times.
 pub const WORKING: &[Parameter] = &[
@@ -411,7 +408,7 @@ impl Workload {
 
     /// The inter-arrival time before a client's request `number`; `None` in a closed loop.
     #[must_use]
-    pub fn inter_arrival_time(&self, client: NodeId, number: u32) -> Option<Span> {
+    pub(crate) fn inter_arrival_time(&self, client: NodeId, number: u32) -> Option<Span> {
         let clients = u64::from(self.clients.max(1));
         // The due time of a client's k-th request, computed from zero to avoid rounding drift.
         let due = |k: u32, rate: u32| u64::from(k) * clients * 1_000_000 / u64::from(rate);

@@ -9,7 +9,7 @@ use crate::network::drop_reason::DropReason;
 
 /// The effect of one script action on a set of links.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LinkRule {
+pub(crate) struct LinkRule {
     /// The index of the script action that added it; the rule ends with that action.
     pub action: u32,
     /// The sender affected; `None` for all.
@@ -26,7 +26,7 @@ pub struct LinkRule {
 
 /// What a link rule does to a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkEffect {
+pub(crate) enum LinkEffect {
     /// Drops it.
     Lose(DropReason),
     /// Fails the link; with `hold`, packets wait until it recovers.
@@ -89,7 +89,7 @@ impl Impairment {
 
 /// How an extra delay is distributed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tail {
+pub(crate) enum Tail {
     /// Uniform, from zero to the spread.
     #[default]
     Uniform,

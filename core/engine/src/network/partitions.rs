@@ -19,7 +19,7 @@ pub struct Partition {
 
 impl Partition {
     /// The most groups that one partition may have.
-    pub const MAX_GROUPS: usize = 64;
+    pub(crate) const MAX_GROUPS: usize = 64;
 
     /// A partition into `groups`, in a run of `nodes` nodes.
     ///

@@ -58,6 +58,7 @@ pub struct Explainer {
 pub struct Backlog {
     waiting: fn(&dyn World) -> Vec<NodeId>,
     is_incomplete: fn(&dyn World) -> bool,
+    /// The groups of nodes whose votes the work needs.
     pub electorates: fn(&dyn World) -> Vec<Electorate>,
 }
 
@@ -79,6 +80,7 @@ impl Backlog {
         }
     }
 
+    /// Whether a run has work left.
     pub fn remains(self, world: &dyn World) -> bool {
         let has_work = || {
             !(self.waiting)(world).is_empty() || (self.is_incomplete)(world) || are_abandoned(world)

@@ -110,6 +110,7 @@ impl Trials {
     }
 }
 
+/// The cost of simulating one event, relative to that of a built-in system.
 pub fn event_cost(scenario: &Scenario) -> u64 {
     if scenario.spec.is_programmable() {
         PROGRAM_COST

@@ -29,7 +29,7 @@ pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
 }
 
 /// Whether the run ended before the nodes had decided.
-pub fn is_undecided(world: &dyn World) -> bool {
+pub(crate) fn is_undecided(world: &dyn World) -> bool {
     let is_cut = world.now() >= world.scenario().until;
     termination(world).is_some_and(|it| !it.holds() || is_cut && !it.checked)
 }

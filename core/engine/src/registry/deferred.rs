@@ -25,19 +25,33 @@ use std::sync::{PoisonError, RwLock};
 /// that is fetched ahead reads. They are read only for the system of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Deferred {
+    /// What the page says of the system as a whole.
     pub overview: Overview,
+    /// The written accounts of its runs.
     pub accounts: &'static [Written],
+    /// The point of each preset.
     pub points: &'static [PresetPoint],
+    /// The experiments that the page offers.
     pub experiments: &'static [Experiment],
+    /// What finds the reasons of its outcomes.
     pub explainer: Option<&'static Explainer>,
+    /// The words for the events of its stories.
     pub cues: &'static [Cue],
+    /// The facts that show a violation.
     pub facts: fn(&Violation<'_>) -> Option<Facts>,
+    /// Its timeouts, and what each waits for.
     pub timeouts: &'static [Timeout],
+    /// The term for each rule.
     pub rule_terms: Table<&'static str>,
+    /// The opening that fits a scenario, if any.
     pub scenario_opening: fn(&Scenario) -> Option<Opening>,
+    /// What each setting needs in order to have an effect.
     pub needs: &'static [Need],
+    /// Adapts a scenario to the field that was edited.
     pub after_edit: fn(&mut Scenario, &str),
+    /// The attacks that a link can name.
     pub attacks: Attacks,
+    /// The rules that the setting `broken` can remove.
     pub removable: &'static [RemovableRule],
 }
 

@@ -31,26 +31,41 @@ pub struct Registry {
     pub built_in: &'static [System],
     /// The names of the listed systems, in menu order.
     pub names: &'static [&'static str],
+    /// The names that are shown in place of identifiers.
     pub display_names: Table<&'static DisplayNames>,
+    /// The run with which each system opens.
     pub openings: Table<Opening>,
+    /// What each system has in common with others.
     pub comparables: Table<Comparable>,
+    /// The family of each system, if it has one.
     pub families: Table<Option<&'static str>>,
+    /// What each system's settings mean across systems.
     pub meanings: Table<Table<Meaning>>,
     /// Whether its messages have sizes.
     pub has_sizes: Table<bool>,
+    /// What finds the reasons of each system's outcomes.
     pub explainers: Table<Option<&'static Explainer>>,
     /// The same without their reasons, so that a page with only a story does not download those.
     pub story_explainers: Table<Explainer>,
+    /// The words for the events of its stories.
     pub cues: Table<&'static [Cue]>,
+    /// The bound on the faults that a scenario tolerates.
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
+    /// The demos of each system.
     pub demos: Table<&'static [Demo]>,
+    /// What tells whether a system has work left.
     pub backlogs: Table<Backlog>,
     /// Empty in the page, which loads the auditor on demand.
     pub accountability: Table<Option<&'static Accountability>>,
+    /// The names of each system's own script actions.
     pub own_actions: Table<&'static [&'static str]>,
+    /// The terms of each system's removable rules.
     pub removable_terms: Table<&'static [&'static str]>,
+    /// The term for each rule.
     pub rule_terms: Table<Table<&'static str>>,
+    /// What each setting needs in order to have an effect.
     pub needs: Table<&'static [Need]>,
+    /// What each Byzantine behaviour needs in order to have an effect.
     pub behaviour_needs: Table<Table<&'static str>>,
 }
 
@@ -88,6 +103,7 @@ pub const fn terms<const COUNT: usize>(rules: &[RemovableRule]) -> [&'static str
     reason = "the compiler cannot check a declaration against another crate"
 )]
 unsafe extern "Rust" {
+    /// The registry, which the crate with the list of systems defines.
     #[link_name = concat!("quorumscope_registry_", env!("CARGO_PKG_VERSION"))]
     pub safe fn registry() -> &'static Registry;
 }

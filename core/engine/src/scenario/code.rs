@@ -80,7 +80,7 @@ impl Code {
     ///
     /// # Errors
     /// Rejects a program that is too large, lacks its main file, or has a path that leaves it.
-    pub fn from_json(value: &Value) -> Result<Self, Problem> {
+    pub(crate) fn from_json(value: &Value) -> Result<Self, Problem> {
         let field = Field::new(value, FIELD);
         let code = match value {
             Value::String(text) => Self::single(text),

@@ -11,35 +11,14 @@ use crate::base::json::{Field, MAX_WHOLE, Object, quoted};
 use crate::base::problem::Problem;
 use crate::base::time::Time;
 use crate::fault::FaultInjection;
-use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::membership::Membership;
+use crate::model::parameter::{Args, Parameter, ParameterType, ValidationError};
 use crate::model::spec::Spec;
 use crate::model::{removable, workload};
 use crate::registry;
 use crate::{t, text};
 use serde_json::Value;
 
-/// Some of [`TOP_LEVEL_FIELDS`], for programs that use this name; its length is part of its type.
-pub const FIELDS: [&str; 18] = [
-    "version",
-    "protocol",
-    "cast",
-    "nodes",
-    "clients",
-    "seed",
-    "quorum",
-    "latency",
-    "fifo",
-    "workload",
-    "settings",
-    "script",
-    "until_ms",
-    "title",
-    "description",
-    "names",
-    "notes",
-    "$schema",
-];
 /// The only setting that is written at the top level, where version 1 put it. It is also read in
 /// `settings`.
 pub(super) const AT_TOP: &str = "quorum";

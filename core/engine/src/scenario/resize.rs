@@ -3,8 +3,8 @@
 use super::Scenario;
 use crate::base::time::Time;
 use crate::fault::{FaultInjection, NodeArgument};
-use crate::model::parameter::{self, ParameterType, Value};
 use crate::model::membership::Membership;
+use crate::model::parameter::{self, ParameterType, Value};
 use crate::model::protocol::NodeId;
 use crate::network::latency::Latency;
 use std::rc::Rc;

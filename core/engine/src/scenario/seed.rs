@@ -5,7 +5,7 @@ use crate::base::problem::Problem;
 use serde_json::Value;
 
 /// The maximum length of a seed given as text, in characters.
-pub const MAX_SEED_CHARACTERS: usize = 200;
+pub(crate) const MAX_SEED_CHARACTERS: usize = 200;
 
 /// The seed that a text stands for. Links and marking rely on it, so it must never change.
 ///

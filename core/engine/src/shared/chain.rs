@@ -48,6 +48,7 @@ impl<T> Default for Chain<T> {
 }
 
 impl<T> Chain<T> {
+    /// One without entries.
     pub const fn new() -> Self {
         Self(None)
     }
@@ -67,14 +68,17 @@ impl<T> Chain<T> {
         self.0.as_ref().map_or(0, |link| link.index)
     }
 
+    /// Whether it has no entries.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
+    /// The last entry, if any.
     pub fn last(&self) -> Option<&T> {
         self.0.as_ref().map(|link| &link.value)
     }
 
+    /// Appends an entry.
     pub fn push(&mut self, value: T) {
         let previous = std::mem::take(self);
         let jump = match &previous.0 {

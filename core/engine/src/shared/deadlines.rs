@@ -22,6 +22,7 @@ impl<K: Ord + Copy> Default for Deadlines<K> {
 }
 
 impl<K: Ord + Copy> Deadlines<K> {
+    /// One without entries.
     pub const fn new() -> Self {
         Self {
             all: Table::new(),
@@ -73,7 +74,7 @@ impl<K: Ord + Copy> Deadlines<K> {
     }
 
     /// Like [`Self::arm`], but the timer never expires for a cancelled deadline.
-    pub fn arm_exactly<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {
+    pub(crate) fn arm_exactly<P: Protocol>(&mut self, now: i64, timer: P::Timer, out: &mut Out<P>) {
         if self.all.first().is_some() && self.awaited().is_none() {
             self.armed = None;
         }

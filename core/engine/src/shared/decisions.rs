@@ -41,6 +41,7 @@ pub struct AgreementChecker {
 }
 
 impl AgreementChecker {
+    /// A checker for decisions with these names, which words a violation by `template`.
     pub const fn new(names: &'static [&'static str], template: &'static str) -> Self {
         let decisions = Vec::new();
         Self {

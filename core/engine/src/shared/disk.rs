@@ -26,6 +26,7 @@ impl<T: Clone> Default for Disk<T> {
 }
 
 impl<T: Clone> Disk<T> {
+    /// One without entries.
     pub fn new() -> Self {
         Self {
             table: Rc::default(),
@@ -34,6 +35,7 @@ impl<T: Clone> Disk<T> {
         }
     }
 
+    /// The entry at this place, if any.
     pub fn get(&self, key: u32) -> Option<T> {
         self.table.get(&key).cloned()
     }

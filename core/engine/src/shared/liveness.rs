@@ -39,11 +39,13 @@ impl Deadline {
         }
     }
 
+    /// Records a change of the faults.
     pub fn changed(&mut self, change: &EnvironmentChange<'_>) {
         (self.last_change, self.is_quiet) = (change.now, change.fault_free);
         self.down = change.down.to_vec();
     }
 
+    /// Records whether the run is over.
     pub const fn observe(&mut self, status: &RunStatus) {
         self.is_over = status.is_over;
     }

@@ -27,6 +27,7 @@ pub struct Connectivity<'a> {
 }
 
 impl<'a> Connectivity<'a> {
+    /// Reads it from a run's present state.
     pub fn of(world: &'a dyn World) -> Self {
         Self { world }
     }

@@ -30,6 +30,7 @@ impl<K: Ord + Copy, T> Default for Table<K, T> {
 }
 
 impl<K: Ord + Copy, T> Table<K, T> {
+    /// One without entries.
     pub const fn new() -> Self {
         Self {
             rows: Vec::new(),
@@ -43,6 +44,7 @@ impl<K: Ord + Copy, T> Table<K, T> {
         self.len
     }
 
+    /// Whether it has no entries.
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -52,10 +54,12 @@ impl<K: Ord + Copy, T> Table<K, T> {
         self.rows.binary_search_by(|row| row.0.cmp(&key))
     }
 
+    /// The entry at this place, if any.
     pub fn get(&self, key: K) -> Option<&T> {
         self.rows[self.find(key).ok()?].1.as_ref()
     }
 
+    /// The entry at this place, to change it.
     pub fn get_mut(&mut self, key: K) -> Option<&mut T> {
         let at = self.find(key).ok()?;
         self.rows[at].1.as_mut()

@@ -118,7 +118,7 @@ impl NoEffectReason {
 /// Script actions that had no effect, by their index in the script.
 pub type NoEffectActions = LiteMap<u32, NoEffectReason>;
 
-/// Further reasons why a script action had no effect; [`NoEffectReason`] is frozen public API.
+/// Further reasons why a script action had no effect, beside those of [`NoEffectReason`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ActionWarning {

@@ -5,8 +5,8 @@
 mod work;
 
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::{Membership, Role};
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out,
     Protocol,

@@ -1,8 +1,8 @@
 //! Tests of machines, clocks, randomness, arrivals and random crashes, on minimal nodes.
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     About, Claim, DiskState, Input, Kind, Label, Message, Moment, NodeContext, NodeDetails, NodeId,
     NodeSummary, Out, Protocol, Resource, To,

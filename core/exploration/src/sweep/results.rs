@@ -6,7 +6,7 @@ use quorumscope_engine::declarations::metric::{Metric, rank_index};
 use quorumscope_engine::t;
 
 /// The most runs of a sweep that is plotted: a median needs all values at once.
-pub const MAX_PLOTTED_RUNS: u64 = 50_000;
+pub(crate) const MAX_PLOTTED_RUNS: u64 = 50_000;
 
 /// The most cells of a sweep that is plotted.
 const MAX_POINTS: u64 = 2_500;

@@ -5,7 +5,7 @@ use quorumscope_engine::t;
 use serde_json::Value;
 
 /// The most values of one field.
-pub const MAX_VALUES: usize = 1000;
+pub(crate) const MAX_VALUES: usize = 1000;
 
 /// The maximum length of a value that is a name.
 const MAX_LETTERS: usize = 60;

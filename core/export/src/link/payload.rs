@@ -18,7 +18,7 @@ const LOST_ENDS: [&str; 6] = ["", "_", "-", "__", "-_", "_-"];
 
 /// Whether a character belongs to base64url.
 #[must_use]
-pub const fn is_code_character(c: char) -> bool {
+pub(crate) const fn is_code_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '-' || c == '_'
 }
 

@@ -3,8 +3,8 @@
 use super::spelling::same;
 use crate::values::{is_list, is_weights};
 use quorumscope_engine::fault::actions;
-use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::MODELS;
 use quorumscope_engine::registry;

@@ -79,12 +79,6 @@ impl<'a> Figure<'a> {
         }
     }
 
-    /// Adapts the chart for a slide: 1280 by 720 pixels, with large type on white.
-    #[must_use]
-    pub const fn for_slide(self) -> Self {
-        self.for_size(Size::Slide)
-    }
-
     /// Adapts the chart for a target size, on white.
     #[must_use]
     pub const fn for_size(self, target: Size) -> Self {

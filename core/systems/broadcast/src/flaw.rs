@@ -4,13 +4,13 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// Duplicates are delivered.
-pub const NO_DEDUP: &str = "no-dedup";
+pub(crate) const NO_DEDUP: &str = "no-dedup";
 /// Every message is delivered on receipt.
-pub const NO_HOLD_BACK: &str = "no-hold-back";
+pub(crate) const NO_HOLD_BACK: &str = "no-hold-back";
 /// A sender delivers its own message immediately.
-pub const OWN_AT_ONCE: &str = "own-at-once";
+pub(crate) const OWN_AT_ONCE: &str = "own-at-once";
 /// Lamport's algorithm sends no acknowledgements.
-pub const NO_ACKS: &str = "no-acks";
+pub(crate) const NO_ACKS: &str = "no-acks";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -37,6 +37,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

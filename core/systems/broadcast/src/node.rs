@@ -8,8 +8,8 @@ use super::{Broadcast, Msg, SPEC, Settings, flaw, rules, stage};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };

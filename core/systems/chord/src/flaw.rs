@@ -4,11 +4,11 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A node never checks whether its predecessor is alive.
-pub const NO_RECTIFY: &str = "no-rectify";
+pub(crate) const NO_RECTIFY: &str = "no-rectify";
 /// A node that joins lists only its first successor.
-pub const SHORT_JOIN: &str = "short-join";
+pub(crate) const SHORT_JOIN: &str = "short-join";
 /// A node adopts its successor's predecessor without querying it.
-pub const ADOPT_UNASKED: &str = "adopt-unasked";
+pub(crate) const ADOPT_UNASKED: &str = "adopt-unasked";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -95,7 +95,7 @@ impl ClockNode {
 /// rounded down. It uses the largest set of clocks within `gamma` of one another; ties go to the
 /// set with the coordinator's clock, then to the lowest (Gusella & Zatti 1989).
 #[must_use]
-pub fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
+pub(crate) fn average(ahead: &[i64], gamma: Option<Span>) -> i64 {
     let counted = inliers(ahead, gamma);
     debug_assert!(!counted.is_empty(), "at least one clock is averaged");
     let sum: i64 = counted.iter().sum();

@@ -29,9 +29,9 @@ mod rules;
 mod spec;
 mod stage;
 
-pub use average::average;
 pub use message::Msg;
-pub use node::{ClockNode, Timer};
+pub(crate) use node::ClockNode;
+pub use node::Timer;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
@@ -45,6 +45,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

@@ -9,8 +9,8 @@ use crate::spec::{Config, Mode, SPEC};
 use crate::{flaw, rules, spec, stage};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     Claim, DiskState, Input, Label, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
@@ -38,7 +38,7 @@ pub enum Timer {
 
 /// A node with a clock.
 #[derive(Clone, Debug)]
-pub struct ClockNode {
+pub(crate) struct ClockNode {
     pub(crate) context: NodeContext,
     /// The correction that is added to the hardware clock, in microseconds.
     pub(crate) offset: i64,

@@ -4,11 +4,11 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A participant in doubt aborts when its timer expires.
-pub const ABORT_IN_DOUBT: &str = "abort-in-doubt";
+pub(crate) const ABORT_IN_DOUBT: &str = "abort-in-doubt";
 /// The coordinator does not log its decision.
-pub const DECISION_UNLOGGED: &str = "decision-unlogged";
+pub(crate) const DECISION_UNLOGGED: &str = "decision-unlogged";
 /// A participant does not log that it is prepared.
-pub const VOTE_UNLOGGED: &str = "vote-unlogged";
+pub(crate) const VOTE_UNLOGGED: &str = "vote-unlogged";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

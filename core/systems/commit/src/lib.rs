@@ -38,6 +38,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     display_names: &display::NAMES,
     opening: stage::OPENING,

@@ -44,7 +44,7 @@ impl Phase {
 
     /// Whether the node has voted yes and does not know the decision.
     #[must_use]
-    pub const fn is_in_doubt(self) -> bool {
+    pub(crate) const fn is_in_doubt(self) -> bool {
         matches!(self, Self::Prepared | Self::Precommitted)
     }
 

@@ -6,8 +6,8 @@ use super::message::{KINDS, Msg, Phase};
 use super::spec::settings;
 use super::{SPEC, Settings, flaw, rules, stage};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, DiskState, Input, Label, Message, Moment, NodeContext, NodeDetails,
     NodeId, NodeSummary, Out, Protocol, Rule, To, Voters, Votes,

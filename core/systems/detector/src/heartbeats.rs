@@ -259,7 +259,7 @@ pub(super) fn phi(silence: f64, arrival_stats: &ArrivalStats) -> f64 {
 /// The silence at which the suspicion level reaches `phi`, given the mean and standard deviation of
 /// inter-arrival times in microseconds (Hayashibara et al. 2004).
 #[must_use]
-pub fn threshold(mean: f64, sigma: f64, phi: u32) -> Span {
+pub(crate) fn threshold(mean: f64, sigma: f64, phi: u32) -> Span {
     let probability = libm::pow(10.0, -f64::from(phi));
     let (mut low, mut high) = (0.0, 40.0);
     for _ in 0..60 {

@@ -32,11 +32,11 @@ mod stage;
 mod story;
 
 pub use gossip::{Gossip, MembershipUpdate};
-pub use heartbeats::threshold;
 use labels::period_label;
 pub use message::Msg;
 use node::Algorithm;
-pub use node::{Monitor, Timer};
+pub(crate) use node::Monitor;
+pub use node::Timer;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
@@ -50,6 +50,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

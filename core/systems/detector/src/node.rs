@@ -6,8 +6,8 @@ use crate::probes::Probes;
 use crate::spec::{Config, Mode, SPEC};
 use crate::{spec, stage};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };
@@ -32,7 +32,7 @@ pub enum Timer {
 
 /// A node that runs a failure detector.
 #[derive(Clone, Debug)]
-pub struct Monitor {
+pub(crate) struct Monitor {
     pub(crate) context: NodeContext,
     /// Whether each node is suspected, indexed by node ID.
     pub(crate) suspects: Vec<bool>,

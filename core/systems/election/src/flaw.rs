@@ -4,13 +4,13 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// In Chang-Roberts, a node also forwards identifiers lower than its own.
-pub const FORWARD_ALL: &str = "forward-all";
+pub(crate) const FORWARD_ALL: &str = "forward-all";
 /// In the ring with a list, a node does not skip a successor that fails to acknowledge.
-pub const NO_SKIP: &str = "no-skip";
+pub(crate) const NO_SKIP: &str = "no-skip";
 /// In the bully algorithm, no node sends `ok`.
-pub const NO_OK: &str = "no-ok";
+pub(crate) const NO_OK: &str = "no-ok";
 /// In the bully algorithm, a node waits for `coordinator` without a timeout.
-pub const WAIT_FOREVER: &str = "wait-forever";
+pub(crate) const WAIT_FOREVER: &str = "wait-forever";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -12,8 +12,8 @@ use crate::{SPEC, rules, stage};
 use duplicates::SeenLaps;
 use litemap::LiteMap;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, Voters,
     counted,

@@ -12,8 +12,8 @@ use crate::rules;
 use crate::stage::illustration::illustrate;
 use quorumscope_engine::fault::Fault;
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
 use quorumscope_engine::{t, text};
 

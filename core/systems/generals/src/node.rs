@@ -11,8 +11,8 @@ use crate::{algorithms, flaw, lies, rules, spec, stage};
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out,
     Protocol, To,

@@ -6,10 +6,10 @@ use std::fmt;
 /// Bits per general ID.
 const BITS: u32 = 6;
 /// The maximum length of a path.
-pub const MAX_NAMES: usize = 10;
+pub(crate) const MAX_NAMES: usize = 10;
 
 /// The maximum number of generals.
-pub const MAX_GENERALS: u16 = 40;
+pub(crate) const MAX_GENERALS: u16 = 40;
 
 /// A relay path, packed into one integer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,8 +8,8 @@ use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Label, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };

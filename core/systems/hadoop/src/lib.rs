@@ -17,7 +17,7 @@ mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
-pub mod ledger;
+pub(crate) mod ledger;
 pub mod message;
 mod namenode;
 pub mod names;
@@ -48,6 +48,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

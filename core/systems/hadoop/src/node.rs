@@ -7,8 +7,8 @@ use crate::namenode::NameNode;
 use crate::spec::{SPEC, Settings};
 use crate::{spec, stage};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Facts, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };

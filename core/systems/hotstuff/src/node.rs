@@ -9,8 +9,8 @@ use quorumscope_bft::client::{Client, Replicated};
 use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
     Rule,

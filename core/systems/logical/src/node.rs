@@ -5,8 +5,8 @@ use crate::message::{Msg, Vector, format_vector};
 use crate::spec::{SPEC, Settings};
 use crate::{flaw, spec, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     Cell, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol, ScriptedEvent,
     To, counted,

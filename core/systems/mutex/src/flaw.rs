@@ -4,13 +4,13 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// In Lamport's algorithm, a node enters as soon as it is first in its own queue.
-pub const NO_WAIT: &str = "no-wait";
+pub(crate) const NO_WAIT: &str = "no-wait";
 /// In Ricart-Agrawala, two nodes with equal timestamps both reply.
 pub const NO_TIE_BREAK: &str = "no-tie-break";
 /// In Maekawa's algorithm, a voter never asks for its vote back.
-pub const NO_INQUIRE: &str = "no-inquire";
+pub(crate) const NO_INQUIRE: &str = "no-inquire";
 /// The storage accepts a write with any fencing token.
-pub const NO_FENCING: &str = "no-fencing";
+pub(crate) const NO_FENCING: &str = "no-fencing";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -13,8 +13,8 @@ use crate::spec::{ENTERED, EXITED, EXTENSIONS, FORGOT, REQUESTED};
 use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };

@@ -4,11 +4,11 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A miner only extends its tip, and never changes to another branch.
-pub const NEVER_SWITCH: &str = "never-switch";
+pub(crate) const NEVER_SWITCH: &str = "never-switch";
 /// A miner never sends `get-block`.
-pub const NO_FETCH: &str = "no-fetch";
+pub(crate) const NO_FETCH: &str = "no-fetch";
 /// Any new block becomes the tip, however low it is.
-pub const NEWEST_WINS: &str = "newest-wins";
+pub(crate) const NEWEST_WINS: &str = "newest-wins";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -13,8 +13,10 @@ use crate::stage::illustration::illustrate;
 use crate::{message, rules};
 use quorumscope_engine::fault::{Behaviour, Fault};
 use quorumscope_engine::model::extensions::{ACTION, Extensions};
-use quorumscope_engine::model::parameter::{Args, DefaultValue, NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::{
+    Args, DefaultValue, NodeFilter, Parameter, ParameterType,
+};
 use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
 use quorumscope_engine::{t, text};
 

@@ -35,6 +35,7 @@ pub use stage::console::{LogLine, ProgramError, console, errors, full_console};
 
 /// The user's program has no rule that the setting `broken` could remove.
 pub mod flaw {
+    /// A user's program has no rule to remove.
     pub const REMOVABLE: &[quorumscope_engine::model::removable::RemovableRule] = &[];
 }
 
@@ -45,6 +46,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

@@ -10,8 +10,8 @@ use crate::stage;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };

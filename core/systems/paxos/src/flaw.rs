@@ -4,19 +4,19 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// A proposer ignores the values that promises report.
-pub const OWN_VALUE: &str = "own-value";
+pub(crate) const OWN_VALUE: &str = "own-value";
 /// A proposer adopts the value of the lowest ballot reported.
-pub const LOWEST_BALLOT: &str = "lowest-ballot";
+pub(crate) const LOWEST_BALLOT: &str = "lowest-ballot";
 /// An acceptor accepts a ballot below its promise.
-pub const ACCEPT_ALWAYS: &str = "accept-always";
+pub(crate) const ACCEPT_ALWAYS: &str = "accept-always";
 /// Accepting a ballot does not raise the promise.
-pub const NO_RAISE: &str = "no-raise";
+pub(crate) const NO_RAISE: &str = "no-raise";
 /// Accepted values are not on disk.
-pub const FORGET_ACCEPTED: &str = "forget-accepted";
+pub(crate) const FORGET_ACCEPTED: &str = "forget-accepted";
 /// The promise is not on disk.
-pub const FORGET_PROMISE: &str = "forget-promise";
+pub(crate) const FORGET_PROMISE: &str = "forget-promise";
 /// An accepted value's ballot is not on disk; after a restart, the promised ballot is used instead.
-pub const FORGET_BALLOT: &str = "forget-ballot";
+pub(crate) const FORGET_BALLOT: &str = "forget-ballot";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

@@ -7,8 +7,8 @@ use super::spec::settings;
 use super::spec::{ACCEPTORS, EXTENSIONS, PROPOSERS};
 use super::{Msg, SPEC, Settings, stage};
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeContext, NodeDetails, NodeId, NodeSummary, Out, Protocol, counted,
 };

@@ -2,8 +2,8 @@
 
 use super::spec::ACCEPTORS;
 use quorumscope_engine::declarations::overview::Bound;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::t;
 
 /// How many of the acceptors each phase needs.

@@ -113,6 +113,7 @@ pub const SYSTEM: System = System {
     charts: &[&HISTORY, &COST],
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

@@ -1,6 +1,6 @@
 //! The election history that servers record for charts and metrics.
 //!
-//! The engine stores an [`Annotation`], which cannot gain variants. Only this module knows how an
+//! The engine stores an [`Annotation`], which is common to all systems. Only this module knows how an
 //! [`ElectionEvent`] is encoded as one.
 
 use crate::rules;

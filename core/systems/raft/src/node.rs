@@ -7,8 +7,8 @@ use crate::spec::{SPEC, Settings};
 use crate::{server, spec, stage};
 use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };

@@ -9,8 +9,8 @@ use crate::spec::{SPEC, Settings};
 use crate::{spec, stage};
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Op, Out, Protocol,
 };

@@ -4,9 +4,9 @@ use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, RemovableRule};
 
 /// No channel state is recorded.
-pub const NO_CHANNEL_STATE: &str = "no-channel-state";
+pub(crate) const NO_CHANNEL_STATE: &str = "no-channel-state";
 /// A node sends its markers 20 ms after recording its state, instead of at once.
-pub const LATE_MARKER: &str = "late-marker";
+pub(crate) const LATE_MARKER: &str = "late-marker";
 
 /// The bugs with their descriptions.
 pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;

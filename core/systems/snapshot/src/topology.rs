@@ -1,7 +1,7 @@
 //! The directed graph of channels.
 
-use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 

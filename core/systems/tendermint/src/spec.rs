@@ -12,8 +12,8 @@ use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_F
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
 use quorumscope_engine::text;
 

@@ -28,7 +28,7 @@ mod stage;
 
 pub use message::Msg;
 use node::Tally;
-pub use node::Voter;
+pub(crate) use node::Voter;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
@@ -41,6 +41,7 @@ pub const SYSTEM: System = System {
     ..System::bare(SPEC)
 };
 
+/// What only viewers need.
 pub const EXTRAS: Extras = Extras {
     needs: needs::ALL,
     display_names: &display::NAMES,

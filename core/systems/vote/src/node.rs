@@ -6,8 +6,8 @@ use crate::spec::{SPEC, Settings};
 use crate::{flaw, rules, spec, stage};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
     AuthenticatedSender, Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary,
     Out, Protocol, Voters, counted,
@@ -36,7 +36,7 @@ impl Tally {
 
 /// A voter.
 #[derive(Clone, Debug)]
-pub struct Voter {
+pub(crate) struct Voter {
     pub(crate) context: NodeContext,
     /// The current round, from 1 on; `u32::MAX` once it has stopped.
     pub(crate) round: u32,

@@ -1,16 +1,16 @@
 //! Sentences, cards and charts call a named node by its name, exactly as it was given.
 
 use super::beginning;
-use quorumscope_engine::declarations::chart::{Pick, Source};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{Pick, Source};
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::language::{catalogue, load_catalogue};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_systems::charts_of;
-use quorumscope_engine::t;
 use quorumscope_tests::sample;
 use quorumscope_tests::{read, systems};
 use serde_json::json;

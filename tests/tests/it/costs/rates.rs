@@ -2,8 +2,8 @@
 
 use super::linked;
 use quorumscope_engine::declarations::metric::issued_requests;
-use quorumscope_explain::outcome::timeouts::scaled;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::timeouts::scaled;
 use quorumscope_systems::declared;
 use quorumscope_tests::{broken, run};
 

@@ -1,9 +1,9 @@
 //! Liars bound safety, and all who do not answer bound progress.
 
-use quorumscope_explain::outcome;
-use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome;
 use quorumscope_systems::bound_map::traitor_bound;
 use quorumscope_tests::{read, report_on, run, systems};
 use serde_json::{Value, json};

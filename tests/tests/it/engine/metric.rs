@@ -1,8 +1,8 @@
 //! Tests of the common metrics.
 
-use quorumscope_engine::declarations::metric::*;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::*;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_engine::world::open;

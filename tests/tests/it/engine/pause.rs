@@ -1,7 +1,7 @@
 //! Timers follow their node's clock, and a paused node takes no step, in every system.
 
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind};

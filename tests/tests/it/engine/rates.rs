@@ -1,8 +1,8 @@
 //! Tests of the chart of request rates.
 
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{Shape, Source};
 use quorumscope_engine::declarations::common_charts::RATES;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
 

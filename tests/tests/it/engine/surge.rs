@@ -1,7 +1,7 @@
 //! A load spike changes the arrival rate from its start to its end, in every system with requests.
 
-use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};

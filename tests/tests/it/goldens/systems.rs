@@ -1,13 +1,13 @@
 //! What users are told about each preset, in one file for each system.
 
 use super::file::difference;
-use quorumscope_explain::outcome;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, Subject};
+use quorumscope_explain::outcome;
 use quorumscope_export as export;
+use quorumscope_export::critical_path::{Paths, Segment, SegmentKind, Subject};
 use quorumscope_systems as systems;
 use quorumscope_tests::broken;
 use quorumscope_tests::channels::recorded;

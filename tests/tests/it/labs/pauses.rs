@@ -1,9 +1,9 @@
 //! A search pauses a user's program, but that of a lab only if its lesson asks.
 
 use super::attempt;
-use quorumscope_exploration::search::Search;
 use quorumscope_course::lesson::{Evaluation, Lesson, Verdict};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::search::Search;
 use std::rc::Rc;
 
 const LESSON: &str = include_str!("../../../../course/lab-echo.md");

@@ -4,8 +4,8 @@ use super::quorums::is_replaced_while_up;
 use super::run::Run;
 use super::statement::{Law, Place, Statement, law};
 use super::stories::lags;
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::{DropReason, EventKind};
 

@@ -4,10 +4,10 @@ use super::quorums::{has_its_sizes, quorum};
 use super::run::Run;
 use super::statement::{Law, Statement, law};
 use crate::outcomes::oracle::Trace;
-use quorumscope_explain::outcome::figure::{Figure, VoteTable};
 use quorumscope_engine::model::protocol::{About, Claim, NodeId};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::trace::EventKind;
+use quorumscope_explain::outcome::figure::{Figure, VoteTable};
 use std::collections::BTreeSet;
 
 pub(super) const VOTES: &[Law] = &[

@@ -2,8 +2,8 @@
 
 use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
 

@@ -3,15 +3,15 @@
 
 use super::run::Run;
 use super::statement::{Place, Statement};
-use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_explain::outcome::Cause;
 use quorumscope_engine::analysis::load;
-use quorumscope_explain::outcome;
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::outcome;
+use quorumscope_explain::outcome::Cause;
 
 pub(super) fn has(statement: &Statement<'_>) -> bool {
     let Statement {

@@ -3,12 +3,12 @@
 use super::run::Run;
 use super::statement::{Law, Statement, law};
 use crate::outcomes::replays::without;
-use quorumscope_explain::outcome::{self, Cause, timeouts};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, EventKind};
+use quorumscope_explain::outcome::{self, Cause, timeouts};
 use quorumscope_systems::declared;
 use quorumscope_testkit::read;
 

@@ -6,8 +6,8 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link;
-use quorumscope_systems::{self as systems, attack, declared};
 use quorumscope_model::edit::setup::opening_run;
+use quorumscope_systems::{self as systems, attack, declared};
 use serde_json::{Value, json};
 
 /// Links, each with further script actions.

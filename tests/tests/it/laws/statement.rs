@@ -3,12 +3,12 @@
 use super::run::Run;
 use super::templates::Fields;
 use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_explain::outcome::Outcome;
-use quorumscope_explain::outcome::story::Beat;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::trace::event_log::RequestRecord;
+use quorumscope_explain::outcome::Outcome;
+use quorumscope_explain::outcome::story::Beat;
 use std::ops::Range;
 
 /// A test of what some templates infer.

@@ -6,12 +6,12 @@
 use super::quorums::steps_down;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
-use quorumscope_engine::declarations::cue::Sign;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_explain::outcome::story;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::cue::Sign;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::story;
 use std::collections::BTreeSet;
 use std::ops::Range;
 

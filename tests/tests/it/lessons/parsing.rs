@@ -2,7 +2,9 @@
 
 use super::{step, task, text};
 use quorumscope_course::curriculum::Bundle;
-use quorumscope_course::lesson::{Figures, Lesson, MAX_BYTES, Node, Prose, TEMPLATE, Tag, Task, translated};
+use quorumscope_course::lesson::{
+    Figures, Lesson, MAX_BYTES, Node, Prose, TEMPLATE, Tag, Task, translated,
+};
 use quorumscope_engine::text::language::{Translator, catalogue, load_catalogue};
 
 pub(super) fn plain(text: &Prose) -> String {

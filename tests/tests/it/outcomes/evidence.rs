@@ -1,7 +1,7 @@
 //! A reason claims only what the run and comparable replays show.
 
-use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_export::link;
 use quorumscope_systems as systems;
 use quorumscope_testkit::{read, run};

@@ -1,9 +1,9 @@
 //! A reason tells the mechanism, with the right nodes, causes and units.
 
 use super::evidence::{at, check};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::{self, story};
-use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::link;
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};

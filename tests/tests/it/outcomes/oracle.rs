@@ -2,12 +2,12 @@
 //!
 //! It checks the kind, the figure, and the counts that the laws of sentences only bound.
 
-use quorumscope_explain::outcome::figure::{Figure, Presence, Roll, Timeline, VoteTable};
-use quorumscope_explain::outcome::{Outcome, OutcomeKind, violation};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::trace::{DropReason, Event, EventKind, Transit};
 use quorumscope_engine::world::{World, issued_requests, open};
+use quorumscope_explain::outcome::figure::{Figure, Presence, Roll, Timeline, VoteTable};
+use quorumscope_explain::outcome::{Outcome, OutcomeKind, violation};
 use std::collections::{BTreeMap, BTreeSet};
 
 type Checked = Result<(), String>;

@@ -5,13 +5,13 @@
 
 use super::with_latency;
 use crate::goldens::file::difference;
-use quorumscope_explain::outcome::{self, Cause, Outcome, OutcomeKind};
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome::{self, Cause, Outcome, OutcomeKind};
 use quorumscope_systems::{self as systems, attack, declared};
 use quorumscope_testkit::{read, run};
 use serde_json::json;

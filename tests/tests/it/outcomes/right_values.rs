@@ -1,9 +1,9 @@
 //! Verdicts, causes and metrics of runs whose right values are known.
 
 use super::evidence::at;
-use quorumscope_explain::outcome::{self, Cause, OutcomeKind};
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::{self, Cause, OutcomeKind};
 use quorumscope_export::link;
 use quorumscope_export::report::report;
 use quorumscope_systems as systems;

@@ -1,8 +1,8 @@
 //! A file takes the words of a link, and reports all its mistakes at once.
 
 use super::{assert_rejected, read};
-use quorumscope_exploration::sweep::written;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_exploration::sweep::written;
 use quorumscope_export::link::{query_of, read_query};
 use quorumscope_export::source;
 use quorumscope_systems as systems;

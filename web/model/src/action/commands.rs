@@ -11,9 +11,9 @@ use crate::view::View;
 use crate::visibility::Fact;
 use quorumscope_course::library;
 use quorumscope_engine::audit::is_offered;
+use quorumscope_engine::text;
 use quorumscope_systems::bound_map::traitor_bound;
 use quorumscope_systems::declared::has_cases;
-use quorumscope_engine::text;
 use serde_json::json;
 use std::rc::Rc;
 
@@ -118,7 +118,7 @@ pub fn sections(view: &View) -> Vec<Command> {
 }
 
 /// The side panels that the foot of the overview leads to.
-pub fn panel_list(view: &View) -> Vec<Command> {
+pub(crate) fn panel_list(view: &View) -> Vec<Command> {
     available(vec![
         Command {
             title: text!("All settings"),

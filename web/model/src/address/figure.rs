@@ -1,15 +1,15 @@
 //! The parameter `figure`: a run as one picture, one sentence and at most three controls.
 
 use crate::edit::setup::{Field, ScriptField, limits};
-use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::Presentation;
 use quorumscope_engine::t;
+use quorumscope_systems::Presentation;
 
 /// The most settings and buttons of a figure.
-pub const MAX_SETTINGS: usize = 3;
+pub(crate) const MAX_SETTINGS: usize = 3;
 /// The most characters of an author's sentence.
 pub const MAX_CAPTION: usize = 200;
 

@@ -11,9 +11,9 @@ use crate::playback::SPEEDS;
 use crate::study::ROUTE;
 use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
 use quorumscope_engine::base::time::{Time, format_float};
+use quorumscope_engine::t;
 use quorumscope_export::exercise;
 use quorumscope_export::link::is_parameter;
-use quorumscope_engine::t;
 
 /// The maximum duration of a run.
 const MAX_SECONDS: f64 = 1e6;

@@ -6,14 +6,14 @@ use super::with_query;
 use crate::edit::variation::Variation;
 use crate::scene::svg::themed::inert;
 use crate::ui::BottomPanel;
+use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::declarations::point::{Picture, PresetPoint};
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
 use quorumscope_export::escape;
 use quorumscope_export::link::query_of;
 use quorumscope_systems::{charts_of, point_of};
-use quorumscope_engine::{t, text};
 use serde_json::Value;
 
 /// The options of an embedded frame.
@@ -369,7 +369,7 @@ pub fn format_link(
 
 /// A picture inside a link, in Markdown.
 #[must_use]
-pub fn linked_picture(text: &str, picture: &str, link: &str) -> String {
+pub(crate) fn linked_picture(text: &str, picture: &str, link: &str) -> String {
     let (picture, link) = (markdown_address(picture), markdown_address(link));
     format!("[![{}]({picture})]({link})", markdown_text(text))
 }

@@ -42,7 +42,7 @@ pub fn applicable(target: Option<Target>, scenario: &Scenario) -> Vec<Applicable
 
 /// One fault, with the selection as its target.
 #[must_use]
-pub fn for_target(
+pub(crate) fn for_target(
     fault: &'static Fault,
     target: Option<Target>,
     scenario: &Scenario,

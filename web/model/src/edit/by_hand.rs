@@ -6,20 +6,22 @@
 use super::faults::{NodeFault, slowdown};
 use super::setup::traitors::behaviour_for;
 use super::setup::{Field, byzantine_nodes};
-use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_engine::analysis::requests::{is_steady, unissued};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{Family, FaultInjection, actions, names};
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::workload::{ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE};
+use quorumscope_engine::model::workload::{
+    ARRIVALS, PER_CLIENT, RATE, READS, REQUESTS as WORKLOAD_SIZE,
+};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::leading;
-use quorumscope_engine::t;
 use serde_json::{Value, json};
 
 /// How many requests follow a fault: one that suffers, and two that show the cluster afterwards.
@@ -211,7 +213,7 @@ fn treason(node: NodeId, scenario: &Scenario) -> Option<Offer> {
 
 /// Whether an action begins or ends a failure of nodes or links, and so has a story.
 #[must_use]
-pub fn has_story(action: &FaultInjection) -> bool {
+pub(crate) fn has_story(action: &FaultInjection) -> bool {
     // A single message is in flight now, and at no other time.
     let is_on_message = action.fault.targets_message();
     (action.fault.family != Family::Control || action.fault.name == names::HEAL) && !is_on_message
@@ -220,7 +222,7 @@ pub fn has_story(action: &FaultInjection) -> bool {
 /// The entry with its node named by its role, if that survives a change of the settings better than
 /// a number does: the leader, or the crashed leader that it restarts.
 #[must_use]
-pub fn by_role(entry: &Value, world: &dyn World) -> Value {
+pub(crate) fn by_role(entry: &Value, world: &dyn World) -> Value {
     let mut entry = entry.clone();
     // The other end of a link has only a number.
     let is_link = entry.get("to").or(entry.get("peer")).is_some();
@@ -267,7 +269,7 @@ fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
 /// The indices of the author's temporary faults that have begun, but have had no effect so far. To
 /// a visitor they are still to come.
 #[must_use]
-pub fn yet_to_act(world: &dyn World) -> Vec<usize> {
+pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
     let begun = world.begun_actions().into_iter();
     let idle = begun.filter(|begun| {
         let action = begun.action;
@@ -279,7 +281,7 @@ pub fn yet_to_act(world: &dyn World) -> Vec<usize> {
 
 /// Drops the faults and repairs that have not begun by an instant, and those at the `idle` indices,
 /// with the notes that may tell of them. Returns whether there were any.
-pub fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
+pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
     let mut changed = scenario.clone();
     for index in idle {
         changed.script[*index].at = now + Span(1);
@@ -322,7 +324,7 @@ fn asking_clients(world: &dyn World) -> Vec<NodeId> {
 
 /// The requests to add, so that the clients go on after a fault at the present instant.
 #[must_use]
-pub fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
+pub(crate) fn further_requests(world: &dyn World, at: Time) -> Vec<FaultInjection> {
     let missing = missing_requests(world, at);
     further_load(world, at, missing)
         .unwrap_or_else(|| requests(world, at, missing, Spacing::Together))
@@ -438,7 +440,7 @@ pub(crate) fn next_instant(now: Time) -> Time {
 /// The time limit that leaves a fault at an instant its whole story. It rises in large steps, since
 /// each rise replays the run.
 #[must_use]
-pub fn time_limit(scenario: &Scenario, at: Time) -> Time {
+pub(crate) fn time_limit(scenario: &Scenario, at: Time) -> Time {
     let usual = Scenario::of(scenario.spec).until.since(Time::ZERO);
     let aftermath = scenario
         .latency
@@ -454,7 +456,7 @@ pub fn time_limit(scenario: &Scenario, at: Time) -> Time {
 
 /// The time limit that a small run needs for its work, so that no limit decides what a fault did.
 #[must_use]
-pub fn needed_limit(scenario: &Scenario) -> Time {
+pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
     /// A press of a button pays for the replay.
     const MAX_STEPS: u64 = 20_000;
     let is_quick = !scenario.spec.is_programmable();
@@ -471,7 +473,7 @@ pub fn needed_limit(scenario: &Scenario) -> Time {
 /// `now`. It is just before their first answer to a message, or else the start. The world must have
 /// been simulated ahead.
 #[must_use]
-pub fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
+pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
     let (scenario, log) = (world.scenario(), world.event_log());
     let is_sent = |it: &&Event| {
         matches!(it.kind, EventKind::Sent { .. }) && (nodes.is_empty() || nodes.contains(&it.node))

@@ -10,8 +10,8 @@ use crate::edit::number::parse_lenient;
 use crate::ui::Target;
 use quorumscope_engine::base::time::{MAX_MS, Time, max_ms_of};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
@@ -110,7 +110,7 @@ pub fn initial_draft(
 }
 
 /// Fills the fields that match the target and keeps the others.
-pub fn apply_target(
+pub(crate) fn apply_target(
     fault: &'static Fault,
     draft: &mut Draft,
     target: Target,
@@ -397,13 +397,7 @@ mod tests {
             },
         );
         assert_eq!(draft.get("groups"), "R0, R1, R2 | R3, R4");
-        let entry = entry(
-            fault,
-            &draft,
-            quorumscope_systems::first(),
-            Time::ZERO,
-        )
-        .unwrap();
+        let entry = entry(fault, &draft, quorumscope_systems::first(), Time::ZERO).unwrap();
         let names = serde_json::json!([["R0", "R1", "R2"], ["R3", "R4"]]);
         assert_eq!(entry["groups"], names);
         let mixed = submit("partition", &[("groups", "0 r1 | replica 2;C4")]).unwrap();

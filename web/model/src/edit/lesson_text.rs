@@ -11,12 +11,12 @@ pub use outline::{LineKind, Outline, Section};
 pub use skeleton::StepKind;
 
 use outline::Block;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
 use quorumscope_export::yaml;
-use quorumscope_engine::t;
 use std::ops::Range;
 
 /// One replacement in a text, so that one undo reverts it. Offsets count bytes.

@@ -5,14 +5,14 @@ use super::experiments::fitting;
 use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
 use super::sliders::with_limit;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
+use quorumscope_engine::scenario::{Scenario, action_from_value};
+use quorumscope_engine::t;
 use quorumscope_explain::outcome::timeouts::{fitting_factor, scaled};
 use quorumscope_explain::outcome::trials::{Trials, longer};
 use quorumscope_explain::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within, time_limit};
-use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_systems::{self as systems, attack, declared};
-use quorumscope_engine::t;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -7,8 +7,8 @@ use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::removable::{self, RemovableRule, SETTING};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::{Commentary, Scenario};
-use quorumscope_systems::removable_rules;
 use quorumscope_engine::t;
+use quorumscope_systems::removable_rules;
 
 /// A rule of a system, by its name.
 #[must_use]
@@ -35,7 +35,7 @@ pub fn title(spec: &Spec, name: &str) -> String {
 
 /// The translated label of any setting's value, that of a removed rule included.
 #[must_use]
-pub fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
+pub(crate) fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
     match setting {
         SETTING => title(spec, value),
         _ => spec.choice_label(setting, value),

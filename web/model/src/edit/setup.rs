@@ -14,18 +14,20 @@ pub(crate) mod transfer;
 
 pub use behaviour_category::behaviour_menu;
 pub use choices::can_run;
-pub use fields::{Field, reconciled};
+pub use fields::Field;
+pub(crate) use fields::reconciled;
 pub use loss::{is_loss, loss, with_loss};
-pub use message_signature::add_message_signature;
+pub(crate) use message_signature::add_message_signature;
 pub use quorumscope_engine::network::latency::scale as latency;
 pub use quorumscope_systems::attack::with_traitors;
 pub use script_field::ScriptField;
-pub use size::{ScriptLoss, script_losses, with_count, with_nodes};
+pub(crate) use size::script_losses;
+pub use size::{ScriptLoss, with_count, with_nodes};
 pub use traitors::with_traitor_toggled;
 
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
@@ -72,7 +74,7 @@ pub fn check(scenario: &Scenario) -> Result<(), Problem> {
 ///
 /// # Errors
 /// Returns the scenario parser's error for an invalid entry.
-pub fn parse_actions(
+pub(crate) fn parse_actions(
     entries: &[serde_json::Value],
     scenario: &Scenario,
 ) -> Result<Vec<FaultInjection>, Problem> {
@@ -114,7 +116,7 @@ pub fn with_action_at(scenario: &Scenario, index: usize, at: Time) -> Scenario {
 
 /// The behaviour of the first Byzantine server, or else the system's default.
 #[must_use]
-pub fn current_behaviour(scenario: &Scenario) -> &'static str {
+pub(crate) fn current_behaviour(scenario: &Scenario) -> &'static str {
     let found = byzantine_nodes(scenario).first().map(|found| found.1);
     let default = leading(scenario.spec).first().copied();
     found.or(default).unwrap_or_default()

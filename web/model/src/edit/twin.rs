@@ -4,10 +4,10 @@ use super::setup::check;
 use super::variation::{Variation, apply_variation, setting_of, title};
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_export::link::{differences, find_in, missing_systems, query_of, read_over};
 use quorumscope_systems::comparison::{short_title, title_alone};
 use quorumscope_systems::{self as systems, Absent, presets, presets_of};
-use quorumscope_engine::t;
 
 /// How the second run of a figure comes from the first.
 #[derive(Clone, Debug)]

@@ -7,10 +7,10 @@ use quorumscope_engine::base::json::{self, Field, Object};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::{t, text};
 use quorumscope_export::link;
 use quorumscope_export::{self as export, Stretch};
 use quorumscope_systems::Absent;
-use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 
 /// The `context` field of native messages.
@@ -73,7 +73,7 @@ pub(super) const LOAD: &str = "loadScenario";
 type ParamsParser = fn(&Object<'_>) -> Result<Call, Problem>;
 
 /// Each method's name, parameter names and parameter parser.
-pub const METHODS: [(&str, &[&str], ParamsParser); 13] = [
+pub(crate) const METHODS: [(&str, &[&str], ParamsParser); 13] = [
     (LOAD, &["scenario", "link"], parse_load),
     ("getScenario", &[], |_| Ok(Call::GetScenario)),
     ("getState", &[], |_| Ok(Call::GetState)),
@@ -90,7 +90,7 @@ pub const METHODS: [(&str, &[&str], ParamsParser); 13] = [
         Ok(Call::GetMetrics(parse_time_range(params)?))
     }),
     ("exportTrace", &["format", "from_ms", "to_ms"], |params| {
-        let lists = [&export::NAMES, export::LOGICAL_NAMES, export::CLIENT_NAMES];
+        let lists = [export::NAMES, export::LOGICAL_NAMES, export::CLIENT_NAMES];
         let all = || lists.into_iter().flatten().copied();
         let named = |field: Field<'_>| field.name(text!("format"), all());
         let name = params.or("format", "events-jsonl", named)?;
@@ -125,7 +125,7 @@ pub fn read(message: &Value) -> HostMessage {
 /// Rejects a native message that could not be parsed, for example because it is too long or too
 /// deeply nested.
 #[must_use]
-pub fn reject_unparsed(text: &str, problem: Problem) -> Option<HostMessage> {
+pub(crate) fn reject_unparsed(text: &str, problem: Problem) -> Option<HostMessage> {
     if !text.contains("\"context\":\"quorumscope\"") {
         return None;
     }

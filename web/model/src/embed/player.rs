@@ -12,7 +12,7 @@ const VERSION: &str = "0.0.11";
 const MAX_SECONDS: f64 = 1e6;
 
 /// The supported methods.
-pub const METHODS: [&str; 10] = [
+pub(crate) const METHODS: [&str; 10] = [
     "play",
     "pause",
     "getPaused",
@@ -26,7 +26,7 @@ pub const METHODS: [&str; 10] = [
 ];
 
 /// The supported events.
-pub const EVENTS: [&str; 7] = [
+pub(crate) const EVENTS: [&str; 7] = [
     "ready",
     "play",
     "pause",

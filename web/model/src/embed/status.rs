@@ -2,8 +2,8 @@
 
 use crate::run::present::Actor;
 use crate::view::View;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::analysis::verdict::verdicts;
+use quorumscope_engine::base::time::Time;
 use serde_json::{Value, json};
 
 /// The state of the run.

@@ -79,7 +79,7 @@ fn every_method_parses() {
         call("getMetrics", &json!({ "to_ms": 100 })),
         Ok(Call::GetMetrics(_))
     ));
-    for format in quorumscope_export::NAMES {
+    for &format in quorumscope_export::NAMES {
         let call = call("exportTrace", &json!({ "format": format })).unwrap();
         assert!(matches!(call, Call::Export(expected, _) if expected == format));
     }

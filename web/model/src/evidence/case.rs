@@ -1,12 +1,12 @@
 //! A case of the game, with its runs executed.
 
-use quorumscope_explain::outcome::finished;
 use quorumscope_engine::audit::{self, Audit, Servers, Statement};
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::world::World;
-use quorumscope_systems::cases::{self, Ruling};
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::finished;
+use quorumscope_systems::cases::{self, Ruling};
 use std::rc::Rc;
 
 /// A case, by its system and number.

@@ -1,7 +1,7 @@
 //! The statements in the logs as tables, with a row for each log and a column for each signer.
 
-use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::audit::{Audit, Receipt, Servers, Statement};
+use quorumscope_engine::declarations::log_format::LogFormat;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_systems::declared::log_format;

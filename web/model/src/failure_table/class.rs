@@ -4,8 +4,8 @@ use super::hearing::Run;
 use super::plan::{Plan, delay, round_up};
 use super::verdict::Cell;
 use crate::edit::faults::NodeFault;
-use quorumscope_engine::base::time::Span;
 use quorumscope_engine::analysis::no_effect;
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, WITHHOLD};
 use quorumscope_engine::fault::{Behaviour, FaultInjection, classes};
 use quorumscope_engine::model::stage::duration;
@@ -13,8 +13,8 @@ use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::world::World;
-use quorumscope_systems::attack::leading;
 use quorumscope_engine::{t, text};
+use quorumscope_systems::attack::leading;
 use serde_json::{Value, json};
 
 /// The shares of a node's messages that are corrupted, in thousandths, until one is hit.

@@ -4,8 +4,8 @@ use super::{Line, Row, Table};
 use crate::geometry::{Rect, at, rect};
 use crate::scene::measure::wrap;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
-use quorumscope_export::{Size, text_cell};
 use quorumscope_engine::t;
+use quorumscope_export::{Size, text_cell};
 
 /// The size of the figure's text, and the height of a line.
 const TYPE: f32 = 12.0;

@@ -3,7 +3,6 @@
 use super::hearing::{self, Run};
 use super::{Class, Question};
 use crate::edit::variation::apply_variation;
-use quorumscope_explain::outcome::story::{self, Ending, Part};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
@@ -11,6 +10,7 @@ use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome::story::{self, Ending, Part};
 use quorumscope_systems::Presentation;
 use quorumscope_systems::attack::with_traitors;
 use quorumscope_systems::comparison::leading;

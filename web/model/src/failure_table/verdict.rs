@@ -3,17 +3,17 @@
 use super::Class;
 use super::hearing::until;
 use crate::scene::look::Look;
-use quorumscope_explain::outcome::story::{self, Beat, Ending, Part, Story};
-use quorumscope_explain::outcome::{Baseline, Grade, Judgement, OutcomeKind};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::{Violation, obstacle};
 use quorumscope_engine::analysis::staleness;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_engine::t;
+use quorumscope_explain::outcome::story::{self, Beat, Ending, Part, Story};
+use quorumscope_explain::outcome::{Baseline, Grade, Judgement, OutcomeKind};
 
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]

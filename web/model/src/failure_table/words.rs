@@ -3,15 +3,15 @@
 use super::hearing::MAX_EVENTS;
 use super::{Row, Table};
 use crate::edit::variation::{self, Variation};
-use quorumscope_explain::outcome::{Grade, OutcomeKind};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::brief;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::template::capital;
-use quorumscope_systems::comparison::short_title;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
+use quorumscope_explain::outcome::{Grade, OutcomeKind};
+use quorumscope_systems::comparison::short_title;
 
 /// Of more faults that are left out, only so many are named.
 const MAX_NAMED: usize = 3;

@@ -6,9 +6,9 @@ use quorumscope_course::lesson::{Accusation, Evaluation, Step, Task};
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::list;
 use quorumscope_engine::trace::event_log::NoEffectActions;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The accused, or that one cannot tell.

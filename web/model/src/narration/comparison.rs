@@ -34,7 +34,7 @@ pub struct Difference {
 
 /// Compares the outcomes in a sentence; `title` names the newer run.
 #[must_use]
-pub fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) -> String {
+pub(crate) fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) -> String {
     let [older, newer] = runs.map(|compared| outcome(compared.event_log, until));
     let all = |outcome: &Outcome| outcome.requests == outcome.answered;
     match (older.latency, newer.latency) {

@@ -3,17 +3,17 @@
 use super::account;
 use super::narrator::{Line, Tone};
 use crate::run::present::Present;
+use quorumscope_course::lesson;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::{Violation, trade_off};
-use quorumscope_course::lesson;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::{Quorums, Schematic};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
-use quorumscope_systems::Presentation;
 use quorumscope_engine::{t, text};
+use quorumscope_systems::Presentation;
 
 const REQUESTS: &str = text!(
     "{answered} of {all:# request|# requests} completed[, {degraded} got a fallback][, {failed} failed][, and \
@@ -32,7 +32,7 @@ pub fn conclusion(world: &dyn World) -> Line {
 
 /// What the run has achieved, in its system's words, and the gravest property that it violates.
 #[must_use]
-pub fn inferred_conclusion(world: &dyn World) -> Line {
+pub(crate) fn inferred_conclusion(world: &dyn World) -> Line {
     let presentation = Presentation::of(world.scenario());
     let outcome = match world.visuals().conclusion() {
         Some(own) => with_absent(world, own),

@@ -5,9 +5,9 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::{Kind, NodeId};
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::{capital, list};
 use quorumscope_export::critical_path::{CriticalPath, Segment, SegmentKind, Subject};
-use quorumscope_engine::t;
 
 /// A longer list of nodes ends in a count.
 const MAX_NAMED: usize = 4;

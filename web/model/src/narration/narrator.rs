@@ -26,8 +26,8 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Rendered, say};
 use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Recipients, Transit};
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
+use quorumscope_systems as systems;
 
 /// The visual style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,7 +105,7 @@ const WITNESSES: &str = text!("{Witness}.");
 impl<'a> Narrator<'a> {
     /// Attaches an event log.
     #[must_use]
-    pub const fn with_log<'b>(self, event_log: &'b EventLog) -> Narrator<'b>
+    pub(crate) const fn with_log<'b>(self, event_log: &'b EventLog) -> Narrator<'b>
     where
         Self: 'b,
     {
@@ -438,7 +438,7 @@ impl<'a> Narrator<'a> {
 
     /// Whether a level narrates an event. Checked first, because most events are not narrated.
     #[must_use]
-    pub fn is_narrated(&self, event: &Event, level: Level) -> bool {
+    pub(crate) fn is_narrated(&self, event: &Event, level: Level) -> bool {
         // A Byzantine node's progress reports are unreliable, so omit them from the summary level.
         let is_stage_claim = matches!(event.kind, EventKind::Claimed(Claim::Reached { .. }));
         let min_level = match &event.kind {

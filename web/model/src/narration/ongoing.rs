@@ -4,13 +4,13 @@ use crate::run::present::Present;
 use crate::text::ms;
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{EventKind, event_index};
 use quorumscope_systems as systems;
-use quorumscope_engine::t;
 
 /// A caption about the normal-case message type that has the most messages in flight.
-pub fn in_flight(present: &Present) -> Option<String> {
+pub(crate) fn in_flight(present: &Present) -> Option<String> {
     let kinds = present.kinds.iter().zip(&present.in_flight_by_kind);
     let normal_path =
         kinds.filter(|(kind, count)| **count > 0 && present.spec.normal_path.contains(&kind.name));
@@ -23,7 +23,7 @@ pub fn in_flight(present: &Present) -> Option<String> {
 }
 
 /// The timeout that causes the next message, if one does.
-pub fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
+pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
     const DEPTH: usize = 200;
     let (spec, future) = (
         present.spec,

@@ -1,10 +1,10 @@
 //! Prompts for a manually controlled Byzantine node.
 
-use quorumscope_exploration::adversary::SearchOutcome;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::Awaited;
 use quorumscope_engine::{t, text};
+use quorumscope_exploration::adversary::SearchOutcome;
 
 /// The prompt's template; it names the message's slot, if any.
 const QUESTION: &str = text!(

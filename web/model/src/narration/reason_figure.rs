@@ -7,11 +7,11 @@ use crate::run::names::Names;
 use crate::scene::look::Look;
 use crate::scene::measure;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::t;
 use quorumscope_explain::outcome::Outcome;
 use quorumscope_explain::outcome::figure::Figure;
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_export::Size;
-use quorumscope_engine::t;
 
 const MARGIN: f32 = 14.0;
 /// The font size of all but the title, and the height of its lines.

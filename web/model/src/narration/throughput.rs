@@ -2,16 +2,18 @@
 //! size from which one system is ahead.
 
 use crate::edit::setup::latency;
-use quorumscope_engine::declarations::chart::{Axis, Curve, Curves, Key, Look, Plot, Shape, Stroke};
-use quorumscope_engine::declarations::metric::{THROUGHPUT, Unit};
-use quorumscope_exploration::sweep::{Results, Status, Sweep};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::{
+    Axis, Curve, Curves, Key, Look, Plot, Shape, Stroke,
+};
+use quorumscope_engine::declarations::metric::{THROUGHPUT, Unit};
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::language::{decimal, numeral};
-use quorumscope_systems::comparison::short_title;
 use quorumscope_engine::{t, text};
+use quorumscope_exploration::sweep::{Results, Status, Sweep};
+use quorumscope_systems::comparison::short_title;
 use serde_json::json;
 
 /// The numbers of servers, each 3f + 1. The work of a run grows with n², so few are large.

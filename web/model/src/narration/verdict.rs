@@ -2,15 +2,15 @@
 //! hold.
 
 use crate::run::present::Present;
-use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
-use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::model::extensions::Focus;
 use quorumscope_engine::text::times::rounded;
-use quorumscope_systems::declared::explains_outcomes;
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
+use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
+use quorumscope_systems as systems;
+use quorumscope_systems::declared::explains_outcomes;
 
 /// What is known of a run besides its present state, and may be shown.
 #[derive(Clone, Copy, Debug, Default)]

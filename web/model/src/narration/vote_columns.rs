@@ -1,10 +1,10 @@
 //! The columns of a table of votes. In a large cluster, voters who acted alike share one.
 
 use crate::run::sorting::insertion_sort_by_key;
-use quorumscope_explain::outcome::figure::VoteTable;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::figure::VoteTable;
 
 /// Voters with the same votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,11 +80,11 @@ pub fn columns(table: &VoteTable, max: usize) -> Vec<Column> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::figure::Figure;
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::scenario::Scenario;
     use quorumscope_engine::world::open;
+    use quorumscope_explain::outcome;
+    use quorumscope_explain::outcome::figure::Figure;
     use quorumscope_systems::attack::{leading, with_servers, with_traitors};
 
     #[test]

@@ -54,7 +54,7 @@ pub struct Wait {
 
 /// How time passes under a caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tempo {
+pub(crate) enum Tempo {
     /// At the normal speed, or faster on a long way to a rest.
     #[default]
     Step,

@@ -12,7 +12,7 @@ const REMAINDER_MS: f64 = 100.0;
 
 /// How playback gets to the deciding event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Approach {
+pub(crate) enum Approach {
     /// Nobody has asked for it, so playback stops there only if it is a violation.
     Unasked,
     /// Playback plays up to it.

@@ -15,12 +15,14 @@ use quorumscope_engine::analysis::situation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::illustration::{Illustration, Placement};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals};
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Flow, Headline, Hue, MessageLabel, Principal, Row, Text, Tone, Visuals,
+};
 use quorumscope_engine::network::LinkFaultKind;
 use quorumscope_engine::network::latency::{Latency, Regions};
+use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_systems::Presentation;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// If the stage would need more cards than this, nodes are drawn as dots instead.
@@ -66,7 +68,7 @@ impl ActiveNodes {
 
     /// The same nodes, in the view of this one.
     #[must_use]
-    pub const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
+    pub(crate) const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
         Self { viewpoint, ..self }
     }
 }
@@ -264,7 +266,7 @@ impl Board {
     /// The conflict, for the global view or a single node's. The latter gets it only if the looks
     /// of values reveal nothing, and must use no more than those.
     #[must_use]
-    pub fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
+    pub(crate) fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
         self.conflict.as_ref().filter(|it| it.is_fixed || !is_local)
     }
 

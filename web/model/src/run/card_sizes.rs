@@ -5,7 +5,7 @@ use quorumscope_engine::model::stage::Arrangement;
 
 /// The preferred size of a card.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SizeRequest {
+pub(crate) struct SizeRequest {
     pub(crate) width: f32,
     /// Its possible heights, ascending.
     pub(crate) heights: Vec<f32>,

@@ -34,7 +34,7 @@ pub(crate) fn of_message(
 /// The colour of each message in flight. Those that the stage leaves out are grey, which saves
 /// looking up their values.
 #[must_use]
-pub fn of_flights(
+pub(crate) fn of_flights(
     run: (&Scenario, &EventLog),
     conflict: Option<&Conflict>,
     present: &Present,

@@ -17,10 +17,10 @@ use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Hue, NodeDecision, Row, Text, Values};
+use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::world::World;
-use quorumscope_engine::t;
 use statements::{Statement, Topic, topic_of};
 
 /// A Byzantine node's card has room for this many different values.
@@ -373,14 +373,19 @@ impl Conflict {
 
     /// The look of a message, if it states a value.
     #[must_use]
-    pub fn look_of(&self, log: &EventLog, values: &Values, transit: &Transit) -> Option<Look> {
+    pub(crate) fn look_of(
+        &self,
+        log: &EventLog,
+        values: &Values,
+        transit: &Transit,
+    ) -> Option<Look> {
         let value = (values.stated)(log, transit.kind, transit.label)?;
         self.has_values().then(|| self.look(value))
     }
 
     /// The look of the conflicting value with this name, in its full or its short form.
     #[must_use]
-    pub fn look_named(&self, name: &str) -> Option<Look> {
+    pub(crate) fn look_named(&self, name: &str) -> Option<Look> {
         let mut all = self.pairs.iter().filter(|_| !name.is_empty());
         let found = all.find(|(_, it)| it.full == name || it.short == name)?;
         Some(self.look(found.0))

@@ -4,7 +4,7 @@ use crate::run::present::{Actor, Flash, FlashKind, Present};
 use quorumscope_engine::scenario::{Commentary, Scenario};
 use quorumscope_engine::trace::event_log::NoEffectActions;
 use quorumscope_engine::world::NodeStatus;
-pub use quorumscope_export::exercise::reveals_fault;
+pub(crate) use quorumscope_export::exercise::reveals_fault;
 
 /// How far a run hides its faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl Concealment {
 
 /// The current state without fault marks and property verdicts.
 #[must_use]
-pub fn with_faults_hidden(present: Present) -> Present {
+pub(crate) fn with_faults_hidden(present: Present) -> Present {
     let actors = present.actors.into_iter().map(unmarked).collect();
     let mut flights = present.flights;
     for flight in &mut flights {
@@ -66,7 +66,7 @@ fn unmarked(actor: Actor) -> Actor {
 
 /// The status of a node without faults.
 #[must_use]
-pub fn healthy_status() -> NodeStatus {
+pub(crate) fn healthy_status() -> NodeStatus {
     NodeStatus {
         up: true,
         honest: true,
@@ -77,7 +77,7 @@ pub fn healthy_status() -> NodeStatus {
 
 /// A scenario without its script, and without the commentary that may explain it.
 #[must_use]
-pub fn unscripted(mut scenario: Scenario) -> Scenario {
+pub(crate) fn unscripted(mut scenario: Scenario) -> Scenario {
     scenario.commentary = Commentary::default();
     Scenario {
         script: Vec::new(),

@@ -118,7 +118,7 @@ impl Focus {
     /// Whether `transit` is the selected message (to any recipient), uses the selected link, or
     /// concerns the selected node and sequence number.
     #[must_use]
-    pub fn is_related(&self, transit: &Transit) -> bool {
+    pub(crate) fn is_related(&self, transit: &Transit) -> bool {
         if let Some(selected) = self.transit {
             return selected.message == transit.message;
         }
@@ -134,7 +134,7 @@ impl Focus {
 
     /// Whether a node is an endpoint of the selected message or link.
     #[must_use]
-    pub fn has_endpoint(&self, node: NodeId) -> bool {
+    pub(crate) fn has_endpoint(&self, node: NodeId) -> bool {
         let ends = self.transit.map(|transit| (transit.from, transit.to));
         ends.or(self.link)
             .is_some_and(|(from, to)| from == node || to == node)

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 /// The intercepted messages that await the user's choice, because no script action dictates them.
 #[must_use]
-pub fn pending(world: &dyn World) -> Vec<Awaited> {
+pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
     let mut awaited = world.awaited();
     let script = &world.scenario().script;
     let resolves = |action: &FaultInjection, held: &Awaited| {

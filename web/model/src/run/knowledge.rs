@@ -25,7 +25,7 @@ pub struct LastReceived {
 
 /// The last message that `receiver` has received from each other node.
 #[must_use]
-pub fn last_received(
+pub(crate) fn last_received(
     world: &dyn World,
     present: &Present,
     receiver: NodeId,
@@ -62,7 +62,7 @@ pub fn last_received(
 
 /// A bitmask of the message kinds that a node has sent or received so far.
 #[must_use]
-pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
+pub(crate) fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 {
     let end = event_index(&event_log.events, present.events);
     let past = event_log.events[..end].iter().rev().take(SCAN_LIMIT);
     let kinds = past
@@ -79,7 +79,7 @@ pub fn kinds_seen(event_log: &EventLog, present: &Present, node: NodeId) -> u64 
 ///
 /// Only an outside observer sees losses, script actions and violations.
 #[must_use]
-pub fn can_observe(event: &Event, node: NodeId) -> bool {
+pub(crate) fn can_observe(event: &Event, node: NodeId) -> bool {
     let seen = !matches!(
         event.kind,
         EventKind::Dropped(..)

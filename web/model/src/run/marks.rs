@@ -14,9 +14,9 @@ use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
-use quorumscope_engine::text;
 use std::ops::Range;
 
 /// The maximum number of ticks drawn.
@@ -71,7 +71,7 @@ impl TickKind {
 }
 
 /// When a property was violated, and at which node, if at one.
-pub type ViolationMark = (Time, Option<NodeId>);
+pub(crate) type ViolationMark = (Time, Option<NodeId>);
 
 /// The least message delay by which idle time is measured.
 const MIN_DELAY: Span = Span::from_ms(1);
@@ -183,7 +183,7 @@ impl Marks {
     }
 
     /// Computes the logical timestamps of new events, or drops all if they are off.
-    pub fn update_timestamps(&mut self, nodes: usize, on: bool) {
+    pub(crate) fn update_timestamps(&mut self, nodes: usize, on: bool) {
         let Some(run) = self.run.as_ref().filter(|_| on) else {
             self.timestamps = None;
             return;
@@ -331,7 +331,7 @@ pub fn sample<T>(list: &[T], range: Range<usize>, max: usize) -> impl Iterator<I
 /// The sampling step that leaves at most `max` of `count`. It is a power of two, so that the sample
 /// is stable under zooming.
 #[must_use]
-pub fn stride(count: usize, max: usize) -> usize {
+pub(crate) fn stride(count: usize, max: usize) -> usize {
     count.div_ceil(max.max(1)).max(1).next_power_of_two()
 }
 

@@ -23,8 +23,8 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Arrangement, Card, Headline, Row, Text};
 use quorumscope_engine::network::latency::{Latency, Regions};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::template::capital;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
 
 /// The names of the nodes of one stage.
 #[derive(Clone, Copy, Debug)]

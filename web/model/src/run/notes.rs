@@ -39,7 +39,7 @@ pub enum Move {
 
 /// Follows the run and chooses the note to show.
 #[derive(Clone, Debug, Default)]
-pub struct NoteCursor {
+pub(crate) struct NoteCursor {
     shown: Option<Time>,
     /// The remaining reading time of the shown note, in wall time.
     reading_ms: f64,
@@ -51,30 +51,36 @@ pub struct NoteCursor {
 impl NoteCursor {
     /// The moment of the note that is shown.
     #[must_use]
-    pub const fn shown(&self) -> Option<Time> {
+    pub(crate) const fn shown(&self) -> Option<Time> {
         self.shown
     }
 
     /// The milliseconds of wall time that must pass before the shown note may be replaced.
     #[must_use]
-    pub const fn reading_ms(&self) -> f64 {
+    pub(crate) const fn reading_ms(&self) -> f64 {
         self.reading_ms
     }
 
     /// Counts wall time towards reading the note.
-    pub fn read_for(&mut self, ms: f64) {
+    pub(crate) fn read_for(&mut self, ms: f64) {
         self.reading_ms = (self.reading_ms - ms).max(0.0);
     }
 
     /// Records a seek or step. A note reached this way never pauses playback.
-    pub fn on_move(&mut self, how: Move) {
+    pub(crate) fn on_move(&mut self, how: Move) {
         (self.shown, self.reading_ms, self.moved) = (None, 0.0, Some(how));
     }
 
     /// Advances the cursor to `now`; returns whether playback should pause.
     ///
     /// A note stays for `linger` of simulated time, and until there was time to read it.
-    pub fn update(&mut self, notes: &[Note], now: Time, linger: Span, playing: bool) -> bool {
+    pub(crate) fn update(
+        &mut self,
+        notes: &[Note],
+        now: Time,
+        linger: Span,
+        playing: bool,
+    ) -> bool {
         let previous = std::mem::replace(&mut self.previous, now);
         let moved = self.moved.take();
         let before = self.shown.filter(|_| now >= previous);

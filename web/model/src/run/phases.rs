@@ -25,8 +25,8 @@ mod waves;
 mod work;
 
 use crate::run::present::Present;
-use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase, Voting};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase, Voting};
 use quorumscope_engine::model::protocol::{Kind, Label};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::trace::{Event, EventId, EventKind};

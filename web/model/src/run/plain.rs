@@ -7,19 +7,19 @@ use super::names::Names;
 use super::present::{Actor, Present, RunReader};
 use super::session::Session;
 use crate::study::Shared;
-use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::declarations::overview::VoteCount;
 use quorumscope_course::lesson::Detail;
+use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::overview::VoteCount;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
 use quorumscope_engine::model::stage::{Arrangement, Hue};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_systems as systems;
-use quorumscope_engine::t;
 
 /// The first decision is looked for among this many events.
 const MAX_EVENTS: usize = 5_000;

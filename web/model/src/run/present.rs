@@ -10,17 +10,17 @@ use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Kind, NodeDetails, NodeId, NodeSummary, Votes};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::Impairment;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::stats::Stats;
 use quorumscope_engine::trace::{DropReason, Transit};
 use quorumscope_engine::world::{Awaited, InFlight, NodeStatus, World};
-use quorumscope_engine::t;
 use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
 
 /// Above this number, messages in flight are not sorted.
-pub const DENSE_THRESHOLD: usize = 260;
+pub(crate) const DENSE_THRESHOLD: usize = 260;
 /// Above this number of nodes, the threshold for dense traffic is lower.
 const LARGE_CLUSTER: usize = 24;
 
@@ -37,7 +37,7 @@ pub(crate) fn is_drawn(transit: &Transit, stride: usize) -> bool {
 
 /// The base-2 logarithm of the sampling stride for `count` messages.
 #[must_use]
-pub fn sampling_shift(count: usize) -> u32 {
+pub(crate) fn sampling_shift(count: usize) -> u32 {
     stride(count, MAX_FLIGHTS).trailing_zeros()
 }
 
@@ -186,13 +186,13 @@ impl Present {
 
     /// How many of [`Self::flights`] each message on the observer's stage stands for.
     #[must_use]
-    pub fn drawing_stride(&self) -> usize {
+    pub(crate) fn drawing_stride(&self) -> usize {
         stride(self.flights.len(), MAX_DRAWN)
     }
 
     /// Whether too many messages are in flight to follow what happens to each.
     #[must_use]
-    pub fn is_dense(&self) -> bool {
+    pub(crate) fn is_dense(&self) -> bool {
         let (nodes, flights) = (self.actors.len(), self.flights.len());
         flights > DENSE_THRESHOLD || nodes > LARGE_CLUSTER && flights > 2 * nodes
     }
@@ -233,7 +233,7 @@ impl Present {
     ///
     /// If many nodes lag by one slot, they are merely about to execute it.
     #[must_use]
-    pub fn stragglers(&self) -> Vec<(NodeId, u64)> {
+    pub(crate) fn stragglers(&self) -> Vec<(NodeId, u64)> {
         let lags = self.lags();
         let behind = lags.iter().filter(|lag| **lag > 0).count();
         let min_lag = if behind * 10 <= lags.len() { 1 } else { 2 };
@@ -256,7 +256,7 @@ impl Present {
 
     /// The number of requests issued and of responses accepted.
     #[must_use]
-    pub fn request_and_response_counts(&self) -> (u64, u64) {
+    pub(crate) fn request_and_response_counts(&self) -> (u64, u64) {
         let clients = self.actors.iter().filter(|actor| actor.client);
         let clients = clients.take(self.membership.clients().into());
         clients.fold((0, 0), |(requests, responses), actor| {

@@ -115,7 +115,7 @@ impl Repeats {
     /// When the final steady state of repeats begins, if the indexed run ends in one. A run that
     /// has nothing but repeats has none.
     #[must_use]
-    pub fn steady_from(&self) -> Option<Time> {
+    pub(crate) fn steady_from(&self) -> Option<Time> {
         let (last, _) = self.repeated.last()?;
         let (progress, since) = self.last_progress;
         (*last > progress && since > Time::ZERO && self.awaits_clock != Some(true)).then_some(since)

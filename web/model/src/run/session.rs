@@ -185,7 +185,7 @@ impl Session {
 
     /// Until when both this branch and the previous one have been simulated.
     #[must_use]
-    pub fn common_horizon(&self) -> Time {
+    pub(crate) fn common_horizon(&self) -> Time {
         self.other_branch().map_or(Time::ZERO, |previous| {
             previous
                 .simulated_until()
@@ -195,7 +195,7 @@ impl Session {
 
     /// When this branch and the previous one diverge.
     #[must_use]
-    pub fn diverged_at(&self) -> Time {
+    pub(crate) fn diverged_at(&self) -> Time {
         let Some(previous) = self.other_branch() else {
             return Time::ZERO;
         };
@@ -216,7 +216,7 @@ impl Session {
 
     /// Whether undo and redo are available.
     #[must_use]
-    pub fn can_undo_redo(&self) -> (bool, bool) {
+    pub(crate) fn can_undo_redo(&self) -> (bool, bool) {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
@@ -266,14 +266,14 @@ impl Session {
     }
 
     /// Lets the clock run until an instant even after the last event, so that a note there is reached.
-    pub fn set_min_end(&mut self, until: Time) {
+    pub(crate) fn set_min_end(&mut self, until: Time) {
         self.version += u64::from(self.min_end != until);
         self.min_end = until;
     }
 
     /// The earliest time at which the run may end.
     #[must_use]
-    pub const fn min_end(&self) -> Time {
+    pub(crate) const fn min_end(&self) -> Time {
         self.min_end
     }
 
@@ -285,7 +285,7 @@ impl Session {
 
     /// Whether any message is in flight and not held indefinitely.
     #[must_use]
-    pub fn has_moving_messages(&self) -> bool {
+    pub(crate) fn has_moving_messages(&self) -> bool {
         let mut has_moving_messages = false;
         let world = self.branch.world.borrow();
         world.in_flight(&mut |flight| has_moving_messages |= flight.arrives_at < Time::NEVER);
@@ -317,7 +317,7 @@ impl Session {
 
     /// Whether the run stopped at the memory limit.
     #[must_use]
-    pub fn is_out_of_memory(&self) -> bool {
+    pub(crate) fn is_out_of_memory(&self) -> bool {
         self.branch.out_of_memory
     }
 
@@ -376,7 +376,7 @@ impl Session {
     }
 
     /// Drops the event log and the undo history, to free memory.
-    pub fn free_memory(&mut self) {
+    pub(crate) fn free_memory(&mut self) {
         self.version += 1;
         self.undo.clear();
         self.redo.clear();
@@ -385,7 +385,7 @@ impl Session {
 
     /// Whether no more memory can be freed.
     #[must_use]
-    pub fn is_low_memory(&self) -> bool {
+    pub(crate) fn is_low_memory(&self) -> bool {
         self.branch.low_memory
     }
 
@@ -479,7 +479,7 @@ impl Session {
     }
 
     /// Marks the run as unrelated to the previous one, so that they are not compared.
-    pub fn mark_unrelated(&mut self) {
+    pub(crate) fn mark_unrelated(&mut self) {
         self.branch.unrelated = true;
     }
 
@@ -493,7 +493,7 @@ impl Session {
     /// Replaces the last change's scenario, so that both edits are one undo step.
     ///
     /// The undo step is dropped if the edits cancel out.
-    pub fn amend(&mut self, scenario: &Scenario) {
+    pub(crate) fn amend(&mut self, scenario: &Scenario) {
         self.version += 1;
         self.pending_move = None;
         self.target = Time::ZERO;

@@ -16,7 +16,7 @@ struct Entry<T> {
 
 /// Snapshots in time order.
 #[derive(Debug)]
-pub struct SnapshotCache<T> {
+pub(crate) struct SnapshotCache<T> {
     entries: Vec<Entry<T>>,
     spacing: u64,
     cap: usize,
@@ -25,7 +25,7 @@ pub struct SnapshotCache<T> {
 impl<T> SnapshotCache<T> {
     /// A cache with a snapshot every `spacing` events, in at most `cap` bytes.
     #[must_use]
-    pub fn new(spacing: u64, cap: usize) -> Self {
+    pub(crate) fn new(spacing: u64, cap: usize) -> Self {
         Self {
             entries: Vec::new(),
             spacing: spacing.max(1),
@@ -35,25 +35,19 @@ impl<T> SnapshotCache<T> {
 
     /// Whether a snapshot is due at this event count.
     #[must_use]
-    pub fn is_due(&self, events: u64) -> bool {
+    pub(crate) fn is_due(&self, events: u64) -> bool {
         self.entries
             .last()
             .is_none_or(|last| events >= last.events + self.spacing)
     }
 
-    /// The number of events between snapshots.
-    #[must_use]
-    pub fn spacing(&self) -> u64 {
-        self.spacing
-    }
-
     /// Raises the spacing to at least this.
-    pub fn widen(&mut self, spacing: u64) {
+    pub(crate) fn widen(&mut self, spacing: u64) {
         self.spacing = self.spacing.max(spacing);
     }
 
     /// Appends a snapshot.
-    pub fn push(&mut self, events: u64, at: Time, bytes: usize, snapshot: T) {
+    pub(crate) fn push(&mut self, events: u64, at: Time, bytes: usize, snapshot: T) {
         self.entries.push(Entry {
             events,
             at,
@@ -64,7 +58,7 @@ impl<T> SnapshotCache<T> {
     }
 
     /// Drops snapshots until they fit into `bytes`.
-    pub fn thin_to(&mut self, bytes: usize) {
+    pub(crate) fn thin_to(&mut self, bytes: usize) {
         while self.entries.len() > 2 && self.bytes() > bytes {
             self.thin();
         }
@@ -81,18 +75,18 @@ impl<T> SnapshotCache<T> {
 
     /// The total size of the snapshots, in bytes.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.entries.iter().map(|entry| entry.bytes).sum()
     }
 
     /// The last snapshot at or before `at`, with its event count.
-    pub fn by_time(&self, at: Time) -> Option<(u64, &T)> {
+    pub(crate) fn by_time(&self, at: Time) -> Option<(u64, &T)> {
         let after = self.entries.partition_point(|entry| entry.at <= at);
         Self::entry(self.entries.get(after.checked_sub(1)?)?)
     }
 
     /// The last snapshot with at most `events` events.
-    pub fn by_events(&self, events: u64) -> Option<(u64, &T)> {
+    pub(crate) fn by_events(&self, events: u64) -> Option<(u64, &T)> {
         let after = self.entries.partition_point(|entry| entry.events <= events);
         Self::entry(self.entries.get(after.checked_sub(1)?)?)
     }
@@ -103,7 +97,7 @@ impl<T> SnapshotCache<T> {
 
     /// A copy without the later snapshots.
     #[must_use]
-    pub fn until(&self, events: u64) -> Self
+    pub(crate) fn until(&self, events: u64) -> Self
     where
         T: Clone,
     {
@@ -112,18 +106,6 @@ impl<T> SnapshotCache<T> {
             entries: self.entries[..past].to_vec(),
             ..*self
         }
-    }
-
-    /// The number of snapshots.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.entries.len()
-    }
-
-    /// Whether the cache is empty.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
     }
 }
 
@@ -144,7 +126,11 @@ mod tests {
     #[test]
     fn memory_stays_under_the_cap_and_the_start_stays() {
         let cache = filled(100_000, 20_000);
-        assert!(cache.len() <= 20 && cache.len() >= 10, "{}", cache.len());
+        assert!(
+            cache.entries.len() <= 20 && cache.entries.len() >= 10,
+            "{}",
+            cache.entries.len()
+        );
         assert_eq!(cache.by_events(0), Some((0, &0)));
     }
 
@@ -153,7 +139,7 @@ mod tests {
         let cache = filled(5_000, 20_000);
         for event in 0..5_000 {
             let (from, _) = cache.by_events(event).unwrap();
-            assert!(from <= event && event - from <= cache.spacing(), "{event}");
+            assert!(from <= event && event - from <= cache.spacing, "{event}");
             let (from, _) = cache.by_time(Time(event * 100)).unwrap();
             assert!(from <= event);
         }

@@ -14,7 +14,7 @@ pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) 
 }
 
 /// A list of any length in the order of `key`. The sort is stable.
-pub fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
+pub(crate) fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
     let order = sorted::by((0..list.len()).collect(), &|index| [key(&list[index]), 0]);
     let mut items = Vec::from_iter(list.into_iter().map(Some));
     Vec::from_iter(order.into_iter().filter_map(|index| items[index].take()))

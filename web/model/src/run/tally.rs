@@ -12,14 +12,14 @@ use super::present::Present;
 use super::sorting::insertion_sort_by_key;
 use super::votes::named;
 use index::{Key, MAX_OPEN, Slot};
-use quorumscope_engine::declarations::overview::{Subject, VoteCount, Voting};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::{Subject, VoteCount, Voting};
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
+use quorumscope_systems as systems;
 use std::rc::Rc;
 
 /// The votes for one value.

@@ -45,7 +45,7 @@ impl Trail {
 
     /// The interval in which a run diverges, if it does.
     #[must_use]
-    pub fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
+    pub(crate) fn divergence(&self, events: &[Event]) -> Option<(Time, Time)> {
         // A run with evicted events cannot be compared.
         Self::of(events)?;
         let here = Self::with_segments_of(events, self.events);

@@ -64,7 +64,7 @@ pub struct Atlas {
 impl Atlas {
     /// The index of the region whose nodes, pin or name are nearest to a point, if any are near.
     #[must_use]
-    pub fn region_at(&self, point: Point) -> Option<usize> {
+    pub(crate) fn region_at(&self, point: Point) -> Option<usize> {
         let (point, mut nearest) = (Rect::from_center(point, (0.0, 0.0)), (REACH, None));
         for site in &self.sites {
             let name = site.name.unwrap_or(site.bounds);
@@ -206,7 +206,7 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
 
 /// The regions that decide the layout of a run, if any do.
 #[must_use]
-pub fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
+pub(crate) fn shown_regions(present: &Present) -> Option<&std::rc::Rc<Regions>> {
     let is_chosen = picture::choice(&present.board) == Some(Choice::Map);
     let is_shown = is_chosen && picture::of(present).is_some();
     present.board.regions.as_ref().filter(|_| is_shown)

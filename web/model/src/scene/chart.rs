@@ -12,7 +12,7 @@ mod map;
 mod matrix;
 mod tree;
 
-pub use compared::with_common_bins;
+pub(crate) use compared::with_common_bins;
 pub use frame::Frame;
 pub use map::is_world_map;
 
@@ -24,8 +24,8 @@ use crate::ui::Target;
 use quorumscope_engine::declarations::chart::{Head, Key, Look, Plot, Shape, step};
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::stage::Hue;
-use quorumscope_engine::text::language::numeral;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
 
 /// The line height of text.
 const LINE: f32 = 12.0;

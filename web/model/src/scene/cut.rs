@@ -41,7 +41,7 @@ pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
 
 /// The partition action for these sides.
 #[must_use]
-pub fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
+pub(crate) fn partition_action(sides: &[Vec<u16>; 2]) -> Value {
     let groups = sides.iter().map(|side| Value::from(side.clone())).collect();
     let mut entry = Map::new();
     entry.insert("do".into(), "partition".into());

@@ -10,8 +10,8 @@ use super::svg::{FONT, FONT_FIT};
 use super::{Align, Ink, Scene, svg};
 use crate::geometry::at;
 use crate::run::present::Present;
-use quorumscope_export::{Size, escape};
 use quorumscope_engine::t;
+use quorumscope_export::{Size, escape};
 use std::fmt::Write;
 
 /// The height of the caption of a stage.
@@ -58,7 +58,7 @@ pub const fn colour(ink: Ink) -> &'static str {
 /// The width and the greatest height of a figure in the units of a scene, whose smallest type then
 /// has the least size of the target.
 #[must_use]
-pub fn room(size: Size) -> (f32, f32) {
+pub(crate) fn room(size: Size) -> (f32, f32) {
     let ((width, height), unit) = (size.pixels(), size.least_type() as f32 / SMALL);
     (
         (width as f32 / unit).floor(),

@@ -28,7 +28,8 @@ mod tiers;
 
 pub use cache::LayoutCache;
 pub(super) use cards::GROWTH;
-pub use cards::{Partner, SizeRequest};
+pub use cards::Partner;
+pub(crate) use cards::SizeRequest;
 pub use dots::{shape, zoom};
 
 use super::atlas::Atlas;
@@ -204,7 +205,7 @@ impl Layout {
 
     /// How far it is from a point to the nearest edge of the stage.
     #[must_use]
-    pub fn edge_distance(&self, point: Point) -> f32 {
+    pub(crate) fn edge_distance(&self, point: Point) -> f32 {
         let (w, h) = self.size;
         point.x.min(w - point.x).min(point.y).min(h - point.y)
     }

@@ -29,7 +29,7 @@ impl Look {
 
     /// That of a cell, which says whether the system survived. Its icon is a character.
     #[must_use]
-    pub const fn in_table(grade: Grade) -> Self {
+    pub(crate) const fn in_table(grade: Grade) -> Self {
         let (icon, class, ink) = match grade {
             Grade::Good => ("✓", "good", Ink::Good),
             Grade::Doubtful | Grade::Unchecked => ("!", "doubtful", Ink::Warn),

@@ -36,7 +36,7 @@ pub fn width(text: &str, size: f32, bold: bool) -> f32 {
 
 /// A name in at most `room` pixels; `None` if too little of it would be left.
 #[must_use]
-pub fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
+pub(crate) fn abridged(name: &str, (size, bold): (f32, bool), room: f32) -> Option<String> {
     const MIN_CHARS: usize = 3;
     // No letter is narrower than a quarter of the size, and a word may have thousands.
     let most = (4.0 * room / size) as usize;
@@ -74,7 +74,7 @@ pub fn bounds(at: Point, text: &str, (size, bold): (f32, bool), align: Align) ->
 impl Mark {
     /// The bounding box, if this mark is text.
     #[must_use]
-    pub fn text_bounds(&self) -> Option<Rect> {
+    pub(crate) fn text_bounds(&self) -> Option<Rect> {
         match self {
             Self::Text {
                 at,

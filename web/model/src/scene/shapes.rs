@@ -10,7 +10,7 @@ use quorumscope_engine::model::spec::Spec;
 use std::f32::consts::TAU;
 
 /// How many different shapes there are.
-pub const SHAPES: usize = 8;
+pub(crate) const SHAPES: usize = 8;
 /// How many different colours there are for kinds.
 pub const COLOURS: usize = 8;
 
@@ -69,7 +69,7 @@ pub fn letter_size(kind: u8) -> f32 {
 
 /// A polygon with its first corner up, turned by `turn` of a full turn.
 #[must_use]
-pub fn polygon(corners: usize, turn: f32, radius: f32) -> Vec<(f32, f32)> {
+pub(crate) fn polygon(corners: usize, turn: f32, radius: f32) -> Vec<(f32, f32)> {
     (0..corners)
         .map(|corner| on_circle(corner as f32 / corners as f32 + turn, radius))
         .collect()
@@ -97,7 +97,7 @@ pub fn star(points: usize, outer: f32, inner: f32) -> Vec<(f32, f32)> {
 
 /// The point at an angle, in turns clockwise from the top.
 #[must_use]
-pub fn on_circle(turn: f32, radius: f32) -> (f32, f32) {
+pub(crate) fn on_circle(turn: f32, radius: f32) -> (f32, f32) {
     let (sin, cos) = sin_cos(turn * TAU);
     (radius * sin, -radius * cos)
 }

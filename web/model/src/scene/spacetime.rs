@@ -47,15 +47,15 @@ use crate::visibility::{Fact, Visibility};
 pub use fit::Extent;
 use labels::{LINE, Labels};
 pub(super) use markers::marker_style;
+use quorumscope_course::lesson::Exhibit;
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::analysis::space_time;
-use quorumscope_course::lesson::Exhibit;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::event_log::EventLog;
 use sketch::Sketch;
 use timestamps::Detail;
 
@@ -82,7 +82,7 @@ pub struct Window {
 
 impl Window {
     /// The playhead's position in a following window, as a fraction of its width.
-    pub const PLAYHEAD: f64 = 0.72;
+    pub(crate) const PLAYHEAD: f64 = 0.72;
 
     /// A window of `span` microseconds from time 0 that follows the playhead.
     #[must_use]
@@ -118,7 +118,7 @@ impl Window {
 
     /// Zooms by a factor around a fraction of its width.
     #[must_use]
-    pub fn zoomed(self, factor: f64, around: f64) -> Self {
+    pub(crate) fn zoomed(self, factor: f64, around: f64) -> Self {
         let span = (self.span * factor).clamp(SPAN_LIMITS.0, SPAN_LIMITS.1);
         let from = (self.from + (self.span - span) * around).max(0.0);
         Self {
@@ -131,7 +131,7 @@ impl Window {
 
     /// Pans by a fraction of the width, and stops following.
     #[must_use]
-    pub fn panned(self, fraction: f64) -> Self {
+    pub(crate) fn panned(self, fraction: f64) -> Self {
         Self {
             from: (self.from + self.span * fraction).max(0.0),
             follow: false,

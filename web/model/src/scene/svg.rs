@@ -1,6 +1,6 @@
 //! Exports a scene as a standalone SVG file.
 
-pub mod themed;
+pub(crate) mod themed;
 
 use super::measure::width;
 use super::{Align, Ink, Mark, Scene, Seg};
@@ -82,7 +82,7 @@ pub fn side_by_side(documents: &[String], (w, h): (f32, f32)) -> String {
 
 /// Writes one mark for a file. Slide programs ignore `dominant-baseline`, `dy`, `paint-order` and
 /// weights by number, so the baseline is computed, and a halo is an element of its own.
-pub fn draw_portably(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
+pub(crate) fn draw_portably(out: &mut String, mark: &Mark, colour: &dyn Fn(Ink) -> String) {
     let Mark::Text {
         at,
         text,

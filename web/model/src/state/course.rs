@@ -26,9 +26,9 @@ use quorumscope_course::progress::Progress;
 use quorumscope_course::{labs, prebuilt};
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_export::link::query_of;
 use quorumscope_export::source::SourceError;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// Where the built-in lessons and the saved progress come from. What must be downloaded first is

@@ -24,8 +24,8 @@ use crate::visibility::Fact;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::polyfills;
 use quorumscope_engine::t;
+use quorumscope_systems::polyfills;
 use serde_json::Value;
 use std::rc::Rc;
 

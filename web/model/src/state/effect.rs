@@ -46,7 +46,7 @@ impl State {
     }
 
     /// Loads the missing part of a system, then dispatches `then`.
-    pub fn load_then(&mut self, absent: Absent, then: Action) {
+    pub(crate) fn load_then(&mut self, absent: Absent, then: Action) {
         self.emit(Effect::LoadSystem(absent, then));
     }
 

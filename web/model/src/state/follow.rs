@@ -16,8 +16,8 @@ use crate::playback::{Approach, Command, Pause, Rest};
 use crate::ui::RestPoint;
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_systems::Presentation;
 
 /// What playback is to follow.

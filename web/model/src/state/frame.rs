@@ -149,7 +149,7 @@ impl State {
     }
 
     /// Whether the page is a figure of two runs.
-    pub const fn has_twin(&self) -> bool {
+    pub(crate) const fn has_twin(&self) -> bool {
         self.track.features.twin.is_shown()
     }
 

@@ -37,10 +37,10 @@ use crate::run::phases::Progress;
 use crate::run::spotlight::Spotlight;
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::account::Account;
-use quorumscope_explain::outcome::slices::pause;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::pause;
 use std::rc::Rc;
 
 /// The wall time of one frame, in milliseconds.

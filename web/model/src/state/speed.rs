@@ -6,8 +6,8 @@ use super::startup::{default_speed, exact_speed};
 use crate::edit::setup::{has_opening_speed, opening_run};
 use crate::playback::Command;
 use crate::scene::spacetime::{Extent, Window};
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::scenario::Scenario;
 
 /// A run looks at most this many times slower or faster. Beyond that, speed and axis follow it.

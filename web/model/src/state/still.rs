@@ -9,9 +9,9 @@ use crate::address::link_view::LinkView;
 use crate::address::options::Options;
 use crate::ui::Theme;
 use crate::view::View;
-use quorumscope_explain::outcome::slices::{finish, pause};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::pause;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -54,12 +54,7 @@ impl Environment for Headless {
 }
 
 /// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.
-#[must_use]
-pub fn view_at(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
-    finish(view_in_slices(scenario, shown, hides_faults))
-}
-
-/// [`view_at`], in [slices](quorumscope_explain::outcome::slices).
+/// It works in [slices](quorumscope_explain::outcome::slices).
 pub async fn view_in_slices(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Rc<View> {
     let options = Options {
         hides_faults,

@@ -15,8 +15,8 @@ use crate::run::session::Session;
 
 use crate::state::speed::Baseline;
 use crate::ui::Target;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;

@@ -4,7 +4,7 @@ use super::work::{Work, may_merge};
 use quorumscope_course::progress::Progress;
 
 /// The maximum length of a free-text answer, in characters.
-pub const MAX_ANSWER_CHARS: usize = 4000;
+pub(crate) const MAX_ANSWER_CHARS: usize = 4000;
 
 /// Two versions of an answer as one text that contains both.
 pub fn joined(first: &str, second: &str) -> String {

@@ -4,16 +4,16 @@ use super::View;
 use crate::edit::variation::Variation;
 use crate::ui::{BottomPanel, Panel};
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Note;
+use quorumscope_engine::t;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::{paired_with, short_title, title_alone};
 use quorumscope_systems::presets;
-use quorumscope_engine::t;
 
 impl View {
     /// The preset whose title and viewing hint open the overview, in place of the system's own.

@@ -9,16 +9,16 @@ use crate::narration::narrator::{Line, Tone};
 use crate::narration::ongoing;
 use crate::run::phases::Progress;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_explain::outcome::OutcomeKind;
-use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::workload::REQUESTS;
+use quorumscope_engine::t;
 use quorumscope_engine::text::times::{rounded, with_rounded_times};
+use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_systems::LISTED;
 use quorumscope_systems::comparison::short_title;
-use quorumscope_engine::t;
 
 /// The text below the stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

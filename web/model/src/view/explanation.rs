@@ -9,15 +9,15 @@ use crate::scene::look::Look;
 use crate::scene::phase_bar::PhaseBar;
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
-use quorumscope_explain::outcome::{self, Outcome, OutcomeKind};
-use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
-use quorumscope_engine::check::condition::Struck;
 use quorumscope_engine::analysis::verdict::stall_so_far;
+use quorumscope_engine::check::condition::Struck;
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::{self, Outcome, OutcomeKind};
 use quorumscope_systems as systems;
 use quorumscope_systems::Presentation;
 use quorumscope_systems::declared::explains_outcomes;
@@ -75,7 +75,7 @@ fn live_bound(world: &dyn World) -> Option<Bound> {
 impl View {
     /// Whether the system has reasons with pictures of its own.
     #[must_use]
-    pub fn has_own_reasons(&self) -> bool {
+    pub(crate) fn has_own_reasons(&self) -> bool {
         explains_outcomes(self.scenario.spec.name)
     }
 
@@ -204,7 +204,7 @@ impl View {
 
     /// Whether the reason's panel appears without being asked for. Above sliders, the caption has the reason.
     #[must_use]
-    pub fn volunteers_reason(&self) -> bool {
+    pub(crate) fn volunteers_reason(&self) -> bool {
         let ui = &self.ui;
         ui.bottom.reason == ReasonMode::Automatic
             && ui.place.study.is_none()

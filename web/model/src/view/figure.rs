@@ -4,8 +4,8 @@ use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
 use crate::run::conflict::Callouts;
 use crate::run::spotlight::Spotlight;
-use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;
 
@@ -149,7 +149,7 @@ impl FigureView {
 
     /// What that is about, if it belongs to the run on the stage.
     #[must_use]
-    pub fn spotlight(&self) -> Option<&Spotlight> {
+    pub(crate) fn spotlight(&self) -> Option<&Spotlight> {
         let of_point = &self.current()?.spotlight;
         Some(self.lead_step().map_or(of_point, |step| &step.spotlight))
     }

@@ -16,11 +16,11 @@ use crate::ui::{
     Theme,
 };
 use crate::visibility::{Fact, Visibility};
-use quorumscope_engine::declarations::chart::Pick;
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_course::glossary::Term;
 use quorumscope_course::lesson::{Exhibit, Screen};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::Pick;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
@@ -174,7 +174,7 @@ impl Ui {
 
     /// Whether the diagram has logical timestamps; by default, in systems with scripted events.
     #[must_use]
-    pub fn shows_timestamps(&self, spec: &Spec) -> bool {
+    pub(crate) fn shows_timestamps(&self, spec: &Spec) -> bool {
         self.bottom.timestamps.unwrap_or(spec.uses.events)
     }
 

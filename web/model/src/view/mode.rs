@@ -77,7 +77,7 @@ impl Mode {
 
     /// Whether a node can be broken on the stage. In a frame, that comes with the settings.
     #[must_use]
-    pub const fn offers_faults(&self) -> bool {
+    pub(crate) const fn offers_faults(&self) -> bool {
         !self.locked && (!self.is_embedded() || self.has_sliders())
     }
 
@@ -90,7 +90,7 @@ impl Mode {
     /// Whether playback tells the stories of faults, and rests on their outcome. A figure has one
     /// instant and one sentence instead.
     #[must_use]
-    pub const fn follows_faults(&self) -> bool {
+    pub(crate) const fn follows_faults(&self) -> bool {
         !self.is_figure()
     }
 }

@@ -18,16 +18,16 @@ use crate::text::capital;
 use crate::view::View;
 use crate::visibility::Fact;
 use change::{Cause, Change};
-use quorumscope_explain::outcome::slices::Sliced;
-use quorumscope_explain::outcome::violation;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::stage::{self, duration};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::world::World;
-use quorumscope_systems::Presentation;
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_explain::outcome::violation;
+use quorumscope_systems::Presentation;
 use std::rc::Rc;
 
 /// Remembers the run to compare with: the last one that rested, or the one before the slider began

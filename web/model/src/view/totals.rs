@@ -9,8 +9,8 @@ use crate::text::ms;
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::world::World;
 use quorumscope_engine::t;
+use quorumscope_engine::world::World;
 
 /// A run's verdict.
 #[must_use]

@@ -7,7 +7,9 @@ use crate::browser::icons::icon;
 use crate::widgets::icon_button;
 use crate::widgets::lesson::prose::{Images, phrase, prose, step_title};
 use quorumscope_course::curriculum::{Curriculum, Entry};
-use quorumscope_course::lesson::{Choice, Exhibit, Figures, Lesson, Outcome, Prose, Run, Step, Task, Tolerance, Verdict};
+use quorumscope_course::lesson::{
+    Choice, Exhibit, Figures, Lesson, Outcome, Prose, Run, Step, Task, Tolerance, Verdict,
+};
 use quorumscope_engine::t;
 use quorumscope_model::edit::lesson_text::{Outline, Section};
 use quorumscope_model::narration::answer::accused_text;

@@ -1,9 +1,9 @@
 //! The signs that stand for outcomes on the map, and their legend.
 
 use super::survey::Survey;
+use quorumscope_engine::t;
 use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_systems::bound_map::{Cell, Measurement};
-use quorumscope_engine::t;
 use yew::prelude::*;
 
 /// A group of outcomes that share a sign and a colour.

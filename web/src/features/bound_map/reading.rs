@@ -2,9 +2,9 @@
 
 use super::mark::Mark;
 use super::survey::Survey;
-use quorumscope_systems::bound_map::{Attempt, Cell, Measurement};
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_systems as systems;
+use quorumscope_systems::bound_map::{Attempt, Cell, Measurement};
 use yew::prelude::*;
 
 /// A cell's place, and on which side of the bound that is.

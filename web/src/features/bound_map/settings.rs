@@ -6,9 +6,9 @@ use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
 use crate::widgets::{ChoiceProps, PageContext};
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
-use quorumscope_systems::declared::{Meaning, means, named};
 use quorumscope_engine::t;
 use quorumscope_model::edit::setup::latency;
+use quorumscope_systems::declared::{Meaning, means, named};
 use yew::prelude::*;
 
 /// The fields of the settings that move the bound. They edit the scenario on the stage.

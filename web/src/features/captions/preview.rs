@@ -3,8 +3,8 @@
 use crate::widgets::PageContext;
 use crate::widgets::timeline::instant;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::EventKind;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;

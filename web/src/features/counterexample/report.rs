@@ -3,8 +3,8 @@
 use crate::widgets::PageContext;
 use crate::widgets::counterexample::searching::{Report, Stage};
 use crate::widgets::counterexample::story;
-use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
 use quorumscope_model::edit::rules;
 use yew::prelude::*;
 

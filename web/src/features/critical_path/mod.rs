@@ -4,9 +4,9 @@ mod regions;
 
 use crate::features::{Feature, Slot};
 use crate::widgets::{PageContext, icon_button};
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_export::critical_path::{CriticalPath, SegmentKind, Subject};
-use quorumscope_engine::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::narration::critical_path::{PathWords, duration, kind_title};
 use quorumscope_model::state::Controller;

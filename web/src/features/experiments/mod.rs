@@ -6,13 +6,13 @@ use crate::widgets::PageContext;
 use crate::widgets::fields::forecast::size_warning;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::network::latency::Latency;
-use quorumscope_systems::declared::has_cases;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, History, Navigation, UiAction, commands};
 use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::{latency, with_traitors};
 use quorumscope_model::edit::variation::Variation;
 use quorumscope_model::ui::{BottomPanel, Panel};
+use quorumscope_systems::declared::has_cases;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::browser::offline::{self, Activity};
 use crate::browser::window::with_cause;
-use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
 use yew::prelude::*;
 
 /// The button with the state of the cache; nothing where the page has no offline cache.

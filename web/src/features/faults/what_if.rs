@@ -1,8 +1,8 @@
 //! The effect of the last change: the run without it and with it, side by side.
 
 use crate::widgets::PageContext;
-use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::comparison::Difference;
 use quorumscope_model::ui::Target;

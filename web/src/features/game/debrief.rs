@@ -4,12 +4,12 @@ use super::Answer;
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use quorumscope_engine::audit::Servers;
-use quorumscope_systems::cases::Ruling;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction};
 use quorumscope_model::evidence::case::{File, Run};
 use quorumscope_model::evidence::names;
 use quorumscope_model::ui::PageRegion;
+use quorumscope_systems::cases::Ruling;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,13 +10,13 @@ use crate::widgets::dialog::{dismissed, focus_when_ready, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::audit::Servers;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_systems::cases::{self, Ruling};
-use quorumscope_systems::comparison::short_title;
-use quorumscope_systems::declared;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::evidence::case::{File, Key};
 use quorumscope_model::ui::{Dialog, MAX_CASE};
+use quorumscope_systems::cases::{self, Ruling};
+use quorumscope_systems::comparison::short_title;
+use quorumscope_systems::declared;
 use yew::prelude::*;
 
 /// The names of the levels.

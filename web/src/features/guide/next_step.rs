@@ -3,12 +3,12 @@
 use crate::widgets::{PageContext, collapsible, glossed};
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::fault::behaviours::PUPPET;
-use quorumscope_systems::presets;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::experiments::fitting;
 use quorumscope_model::edit::setup::with_traitors;
 use quorumscope_model::ui::{PageRegion, Part};
+use quorumscope_systems::presets;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -9,10 +9,10 @@ use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, glossed};
 use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 pub(super) struct Entry;

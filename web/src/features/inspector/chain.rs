@@ -1,9 +1,9 @@
 //! The causal chain of an event, as clickable steps.
 
 use crate::widgets::PageContext;
+use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::EventId;
-use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::Line;
 use quorumscope_model::ui::{Level, Target};

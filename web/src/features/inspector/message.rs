@@ -7,7 +7,6 @@ use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{DropReason, EventId};
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::cells::Terms;
@@ -16,6 +15,7 @@ use quorumscope_model::run::message_details::MessageDetails;
 use quorumscope_model::text::ms;
 use quorumscope_model::ui::Target;
 use quorumscope_model::visibility::Fact;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 /// The selected message, unless the viewpoint node has not seen it.

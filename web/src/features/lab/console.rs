@@ -3,9 +3,9 @@
 use super::{clipped, pause_at};
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_systems::own::{self, LogLine};
 use quorumscope_engine::t;
 use quorumscope_model::text::ms;
+use quorumscope_systems::own::{self, LogLine};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};
 use yew::prelude::*;

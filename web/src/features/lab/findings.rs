@@ -7,11 +7,11 @@ use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::programmable::{Diagnosis, diagnose};
-use quorumscope_systems as systems;
-use quorumscope_systems::own::ProgramError;
 use quorumscope_engine::t;
 use quorumscope_model::text::ms;
 use quorumscope_model::visibility::Fact;
+use quorumscope_systems as systems;
+use quorumscope_systems::own::ProgramError;
 use yew::prelude::*;
 
 pub(super) fn error(

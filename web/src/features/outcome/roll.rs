@@ -1,8 +1,8 @@
 //! The voters in a row, those that answer first, with a line where a quorum is complete.
 
+use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_explain::outcome::figure::{Presence, Roll};
-use quorumscope_engine::{t, text};
 use quorumscope_model::view::View;
 use yew::prelude::*;
 

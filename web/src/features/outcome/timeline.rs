@@ -1,9 +1,9 @@
 //! Intervals of time, with a line at the deadline that they overrun.
 
-use quorumscope_explain::outcome::figure::{Bar, Timeline};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::figure::{Bar, Timeline};
 use yew::prelude::*;
 
 pub(super) fn timeline(timeline: &Timeline) -> Html {

@@ -1,7 +1,7 @@
 //! A table of votes, with a frame around the voters on whom the reason turns.
 
-use quorumscope_explain::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::figure::{VoteRow, VoteTable};
 use quorumscope_model::narration::vote_columns::{Column, columns};
 use quorumscope_model::view::View;
 use yew::prelude::*;

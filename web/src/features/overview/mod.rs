@@ -14,12 +14,12 @@ use crate::widgets::stepper::list;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::schematic::Job;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::Presentation;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::edit::setup::{Field, byzantine_nodes, latency};
 use quorumscope_model::ui::Panel;
+use quorumscope_systems as systems;
+use quorumscope_systems::Presentation;
 use what_changed::WhatChanged;
 use yew::prelude::*;
 

@@ -10,13 +10,13 @@ use quorumscope_course::glossary::{TOPICS, Term};
 use quorumscope_course::search::sentence::{self, Hit};
 use quorumscope_course::search::{Entry, Match};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::action::commands::Command;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::address::example::Example;
 use quorumscope_model::study::{CourseAction, Section, Shared};
 use quorumscope_model::ui::{BottomPanel, PageRegion, Panel};
+use quorumscope_systems as systems;
 use std::rc::Rc;
 use yew::prelude::*;
 

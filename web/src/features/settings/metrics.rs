@@ -2,10 +2,10 @@
 
 use crate::widgets::PageContext;
 use quorumscope_engine::declarations::metric::{Metric, THROUGHPUT, throughput_caveat};
-use quorumscope_engine::text::language::numeral;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
 use quorumscope_model::visibility::Fact;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 /// A row for each metric: its name, what it means, its value at this instant.

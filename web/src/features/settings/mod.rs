@@ -12,11 +12,11 @@ use crate::widgets::fields::parameters::{self, ParameterGroup};
 use crate::widgets::fields::{byzantine, count, forecast, links, loss_field};
 use crate::widgets::{Choice, NumberField, PageContext, collapsible};
 use quorumscope_engine::model::removable;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::ui::Panel;
+use quorumscope_systems as systems;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,15 +1,15 @@
 //! The quorum intersection figure, which explains the quorum size.
 
 use crate::widgets::{PageContext, collapsible};
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::quorum::Quorums;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::narration::tolerance::is_byzantine_tolerant;
 use quorumscope_model::scene::shapes::{star, svg_points};
 use quorumscope_model::ui::PageRegion;
+use quorumscope_systems as systems;
 use std::rc::Rc;
 use yew::prelude::*;
 

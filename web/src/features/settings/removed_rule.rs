@@ -5,11 +5,11 @@ use crate::widgets::rules::{challenge, description, offers_challenges};
 use crate::widgets::{PageContext, wrapping};
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::model::removable::{self, NONE, SETTING};
-use quorumscope_systems::removable_rules;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::rules;
 use quorumscope_model::visibility::Fact;
+use quorumscope_systems::removable_rules;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::overlap::overlap;
 use crate::browser::icons::icon;
 use crate::widgets::{PageContext, with_tooltip};
+use quorumscope_engine::analysis::verdict::{Status, Verdict, verdicts};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, PropertyStatus};
-use quorumscope_engine::analysis::verdict::{Status, Verdict, verdicts};
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::Field;

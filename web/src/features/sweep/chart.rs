@@ -2,8 +2,8 @@
 //! run.
 
 use super::{Shown, cell_name, table};
-use quorumscope_export::sweep::{Drawing, Figure, shown as with_unit};
 use quorumscope_engine::t;
+use quorumscope_export::sweep::{Drawing, Figure, shown as with_unit};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -4,10 +4,10 @@ use crate::browser::{parts, tasks, window};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::audit;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::Dialog;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 #[component]

@@ -2,14 +2,14 @@
 
 use super::{Plan, Props};
 use crate::widgets::Choice;
-use quorumscope_exploration::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::workload;
-use quorumscope_export::sweep::MAX_LINES;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_exploration::sweep::{DEFAULT_SEEDS, SweepField, VIOLATIONS, fields, written};
+use quorumscope_export::sweep::MAX_LINES;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::ui::SweepRequest;
+use quorumscope_systems as systems;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

@@ -2,8 +2,8 @@
 
 use crate::browser::pool::Pool;
 use crate::browser::window::deadline;
-use quorumscope_exploration::sweep::{Results, Row};
 use quorumscope_engine::t;
+use quorumscope_exploration::sweep::{Results, Row};
 use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

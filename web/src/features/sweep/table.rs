@@ -1,10 +1,10 @@
 //! The points of a sweep as a table, with buttons that open their runs.
 
 use super::Shown;
-use quorumscope_exploration::sweep::{Point, VIOLATIONS, written};
-use quorumscope_engine::text::language::numeral;
-use quorumscope_export::sweep::shown as with_unit;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
+use quorumscope_exploration::sweep::{Point, VIOLATIONS, written};
+use quorumscope_export::sweep::shown as with_unit;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use super::chart::use_size;
 use super::job::use_job;
-use quorumscope_exploration::sweep::Results;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_exploration::sweep::Results;
 use quorumscope_model::narration::throughput::{Conditions, SIZES, Series, conclusion, plot};
 use quorumscope_model::scene::{Ink, chart, svg};
 use quorumscope_model::view::View;

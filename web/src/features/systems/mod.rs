@@ -6,10 +6,10 @@ use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
 use quorumscope_engine::declarations::overview::Topic;
-use quorumscope_systems::{LISTED, Listed, declared};
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::ui::Dialog;
+use quorumscope_systems::{LISTED, Listed, declared};
 use std::rc::Rc;
 use yew::prelude::*;
 

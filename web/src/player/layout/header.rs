@@ -6,12 +6,12 @@ use crate::browser::language::current;
 use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
 use crate::widgets::topic;
-use quorumscope_systems::Presentation;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction, commands};
 use quorumscope_model::study::{CourseAction, Section};
 use quorumscope_model::ui::{Dialog, LANGUAGES, PageRegion};
 use quorumscope_model::view::View;
+use quorumscope_systems::Presentation;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

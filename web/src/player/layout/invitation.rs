@@ -4,9 +4,9 @@
 use super::primer;
 use crate::features::offers_tour;
 use crate::widgets::PageContext;
-use quorumscope_systems::LISTED;
 use quorumscope_engine::{t, text};
 use quorumscope_model::action::{Change, commands};
+use quorumscope_systems::LISTED;
 use yew::prelude::*;
 
 /// The invitation beside or above the first system's run, on a visit by the bare address.

@@ -6,13 +6,13 @@ use crate::browser::theme;
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
 use quorumscope_model::run::present::Present;
 use quorumscope_model::scene::layout::Layout;
 use quorumscope_model::scene::legend::{Key, Kinds, Strip};
 use quorumscope_model::ui::{BottomPanel, Part};
 use quorumscope_model::view::View;
+use quorumscope_systems as systems;
 use web_sys::Element;
 use yew::prelude::*;
 

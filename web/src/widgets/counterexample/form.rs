@@ -1,11 +1,11 @@
 //! The form of a search: the property, the fault model and the time limit.
 
 use crate::widgets::Choice;
-use quorumscope_exploration::search::{FaultClass, FaultModel, Search};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::template::list;
-use quorumscope_systems::removable_rules;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::list;
+use quorumscope_exploration::search::{FaultClass, FaultModel, Search};
+use quorumscope_systems::removable_rules;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -6,8 +6,11 @@ use crate::browser::pool::{Pool, Staffing};
 use crate::browser::tasks::pause;
 use crate::browser::window::deadline;
 use js_sys::Date;
-use quorumscope_exploration::search::{Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document, shrink_task};
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_exploration::search::{
+    Counterexample, Coverage, Explaining, Finding, SHRINK_KIND, Search, Shrunk, shrink_document,
+    shrink_task,
+};
 use quorumscope_systems::removable_rules;
 use std::cell::Cell;
 use std::rc::Rc;

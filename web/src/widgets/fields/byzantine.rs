@@ -5,11 +5,11 @@ use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext}
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::attack::occasion;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::setup::{behaviour_menu, byzantine_nodes, with_traitor_toggled};
 use quorumscope_model::edit::sliders::Move;
+use quorumscope_systems::attack::occasion;
 use std::rc::Rc;
 use yew::prelude::*;
 

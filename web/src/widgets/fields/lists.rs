@@ -6,10 +6,10 @@ use crate::widgets::committed::Committed;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::declared::{self, Meaning};
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::with_nodes;
+use quorumscope_systems::declared::{self, Meaning};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -4,20 +4,20 @@ use super::parameters::{Control, ParameterGroup, control};
 use super::{byzantine, count, links, loss_field, moving, ms};
 use crate::widgets::stepper::{Stepper, list};
 use crate::widgets::{NumberProps, PageContext};
-use quorumscope_explain::outcome::timeouts::headroom;
-use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::base::json;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::language::numeral;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_engine::text::language::numeral;
+use quorumscope_explain::outcome::timeouts::headroom;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::setup::limits::MAX_LATENCY_MS;
 use quorumscope_model::edit::setup::{Field, ScriptField, byzantine_nodes, latency};
 use quorumscope_model::edit::sliders::Move;
+use quorumscope_systems as systems;
 use yew::prelude::*;
 
 /// The end of the slider of a number in the script, if the figure gives it no range.

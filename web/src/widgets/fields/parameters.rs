@@ -5,7 +5,9 @@ use super::{edit, lists, ms, plot};
 use crate::widgets::typed_text::TypedText;
 use crate::widgets::{Choice, ChoiceProps, NumberField, NumberProps, PageContext};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::parameter::{self, Args, NodeFilter, Parameter, ParameterType, Value};
+use quorumscope_engine::model::parameter::{
+    self, Args, NodeFilter, Parameter, ParameterType, Value,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::workload::{self, ARRIVALS, RATE};

@@ -10,7 +10,7 @@ use quorumscope_engine::t;
 use std::collections::BTreeMap;
 
 /// The maximum number of students in a class list.
-pub const MAX_STUDENTS: usize = 5_000;
+pub(crate) const MAX_STUDENTS: usize = 5_000;
 
 /// The students of a class.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

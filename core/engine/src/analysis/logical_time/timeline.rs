@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// What an event does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
+    /// An event without a message.
     Local,
     /// Sends one message to these nodes.
     Send(Vec<NodeId>),
@@ -26,13 +27,19 @@ pub enum Action {
 pub struct NodeEvent {
     /// The record of the trace that starts it: an action, a timer or a delivery.
     pub trigger: EventId,
+    /// When it happens.
     pub at: Time,
+    /// Where it happens.
     pub node: NodeId,
+    /// What the node does.
     pub action: Action,
+    /// The name that the script gave it.
     pub name: Option<&'static str>,
     /// The name of the message that it sends or receives; no two messages share one.
     pub message: String,
+    /// Its Lamport timestamp.
     pub lamport: u32,
+    /// Its vector clock.
     pub vector: Vec<usize>,
     scripted: Option<ScriptedEvent>,
 }

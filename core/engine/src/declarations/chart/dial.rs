@@ -14,16 +14,6 @@ pub struct Dial {
 }
 
 impl Dial {
-    /// The deflection of the hand for `ms`, in turns. The scale is logarithmic, so that 5 ms and 5 s
-    /// both show on it, and is the same in every run, on cards and in charts.
-    #[must_use]
-    pub fn logarithmic_turn(ms: f64) -> f64 {
-        const UNIT_MS: f64 = 5.0;
-        const TURN: f64 = 17.0;
-        let turns = libm::log(1.0 + ms.abs() / UNIT_MS) / TURN;
-        turns.min(0.47).copysign(ms)
-    }
-
     /// The deflection of the hand for `value`, in turns: half a turn at `max`, and never more.
     #[must_use]
     pub fn turn(value: f64, max: f64) -> f64 {

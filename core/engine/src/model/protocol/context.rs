@@ -132,12 +132,6 @@ impl<S> NodeContext<S> {
         )
     }
 
-    /// Whether the size of a message costs time.
-    #[must_use]
-    pub const fn has_limited_bandwidth(&self) -> bool {
-        self.membership.bandwidth > 0
-    }
-
     /// This node's ID.
     #[must_use]
     pub const fn id(&self) -> NodeId {

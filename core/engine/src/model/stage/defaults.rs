@@ -10,7 +10,7 @@ use serde_json::Value;
 impl dyn World {
     /// A node's facts as a JSON object, with `_` for the spaces in their names.
     #[must_use]
-    pub fn default_state(&self, node: NodeId) -> Value {
+    pub(crate) fn default_state(&self, node: NodeId) -> Value {
         let field = |(name, fact): (&str, String)| {
             let number = fact.parse::<i64>().map(Value::from);
             let value = number.unwrap_or(Value::String(fact));

@@ -4,8 +4,8 @@ use super::effect_sink::Pending;
 use super::{Bodies, Body, Nodes, StepInput, TwinId};
 use crate::base::copy_on_write::make_mut;
 use crate::base::time::{Span, Time};
-use crate::model::parameter::Args;
 use crate::model::omission::Probe;
+use crate::model::parameter::Args;
 use crate::model::protocol::{
     AuthenticatedSender, DiskState, Effect, Facts, Input, Message, NodeContext, NodeDetails,
     NodeId, NodeSummary, Out, Protocol, To,

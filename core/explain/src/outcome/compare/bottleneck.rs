@@ -96,7 +96,12 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     }
     let before = throughput(world)?;
     let mut wider = scenario.clone();
-    let mut set = |name, value| wider.workload.0.insert(name, parameter::Value::Number(value));
+    let mut set = |name, value| {
+        wider
+            .workload
+            .0
+            .insert(name, parameter::Value::Number(value))
+    };
     set(CONCURRENCY.name, 2 * concurrency);
     set(REQUESTS.name, 2 * requests);
     // An open loop gains no more than it offers, so it is asked whether its queues are gone.

@@ -4,10 +4,10 @@ use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload;
 use quorumscope_engine::{t, text};

@@ -4,10 +4,10 @@ use crate::circle::{Circle, Id, Peer};
 use crate::flaw;
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::timeouts::fitting;

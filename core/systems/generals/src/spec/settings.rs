@@ -5,10 +5,10 @@ use super::super::path::MAX_NAMES;
 use super::super::{Setup, message};
 use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::tolerance;
 use quorumscope_engine::{t, text};
@@ -29,7 +29,7 @@ pub enum Algorithm {
 impl Algorithm {
     /// The rounds per phase; each tolerated traitor adds a phase.
     #[must_use]
-    pub const fn rounds_per_phase(self) -> u32 {
+    pub(crate) const fn rounds_per_phase(self) -> u32 {
         match self {
             Self::Om | Self::Sm => 1,
             Self::King3 => 3,
@@ -53,7 +53,7 @@ impl Algorithm {
 
     /// The factor k in the bound n > km, without signatures.
     #[must_use]
-    pub const fn generals_per_traitor(self) -> u32 {
+    pub(crate) const fn generals_per_traitor(self) -> u32 {
         match self {
             Self::King2 => 4,
             _ => 3,
@@ -94,7 +94,7 @@ pub struct Settings<O = message::Order> {
 impl<O: Copy + From<message::Order>> Settings<O> {
     /// A general's order as commander, or his initial value.
     #[must_use]
-    pub fn order_of(&self, node: NodeId) -> O {
+    pub(crate) fn order_of(&self, node: NodeId) -> O {
         match &self.initial_attackers {
             None => self.order,
             Some(attack) if attack.contains(&node) => message::Order::Attack.into(),

@@ -5,10 +5,10 @@ use super::super::{DATANODES, STANDBYS, content};
 use crate::namenode::journal::JOURNALS;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::workload;
 use quorumscope_engine::{t, text};

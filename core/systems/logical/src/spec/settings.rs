@@ -1,10 +1,10 @@
 //! The settings of logical clocks: how many events the nodes generate, and how often.
 
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
-use quorumscope_engine::model::membership::Membership;
 
 /// The settings of one run.
 #[derive(Clone, Debug)]

@@ -3,8 +3,8 @@
 use crate::{flaw, voting_sets};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};

@@ -3,10 +3,10 @@
 use crate::flaw;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

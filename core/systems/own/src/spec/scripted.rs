@@ -60,7 +60,11 @@ pub(super) fn workload_default(
     match name {
         "probes" if Workload::of(scenario).has_reads() => {
             let only_reads = is_up_to(8) || !is_up_to(12) && is_fully_scripted(scenario);
-            Some(parameter::Value::Name(if only_reads { "reads" } else { "all" }))
+            Some(parameter::Value::Name(if only_reads {
+                "reads"
+            } else {
+                "all"
+            }))
         }
         REUSE_VALUES if is_up_to(12) => Some(parameter::Value::Flag(!values(scenario).is_empty())),
         _ => None,

@@ -6,10 +6,10 @@ use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::REPLY_QUORUM;
 use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 

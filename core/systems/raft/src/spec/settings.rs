@@ -3,10 +3,10 @@
 use crate::server::members::Configuration;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
@@ -64,13 +64,13 @@ pub struct Settings {
 impl Settings {
     /// The longest interval between a leader's checks for due heartbeats and retransmissions.
     #[must_use]
-    pub fn tick_interval(&self) -> Span {
+    pub(crate) fn tick_interval(&self) -> Span {
         self.heartbeat.min(self.rpc_timeout)
     }
 
     /// A server's election timeout, if it is not randomized.
     #[must_use]
-    pub fn fixed_timeout_of(&self, node: NodeId) -> Option<Span> {
+    pub(crate) fn fixed_timeout_of(&self, node: NodeId) -> Option<Span> {
         self.fixed_timeouts.get(node.index()).copied()
     }
 
@@ -82,7 +82,7 @@ impl Settings {
 
     /// A server's initial term; by default, the highest in any log.
     #[must_use]
-    pub fn term_of(&self, node: NodeId) -> u32 {
+    pub(crate) fn term_of(&self, node: NodeId) -> u32 {
         let highest = || {
             let last = self.logs.iter().filter_map(|log| log.last());
             last.copied().max().unwrap_or(0)
@@ -95,7 +95,7 @@ impl Settings {
 
     /// A server's initial `votedFor`.
     #[must_use]
-    pub fn vote_of(&self, node: NodeId) -> Option<NodeId> {
+    pub(crate) fn vote_of(&self, node: NodeId) -> Option<NodeId> {
         self.votes.get(node.index()).copied().flatten()
     }
 }

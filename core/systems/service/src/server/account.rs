@@ -1,8 +1,8 @@
 //! A server's application state: a balance, and the table of calls that it has executed [21, 22].
 
 use litemap::LiteMap;
-use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{Args, ValidationError};
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Op};
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::t;

@@ -5,10 +5,10 @@ use super::super::server::{Procedure, Storage};
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 

@@ -3,10 +3,10 @@
 use crate::flaw;
 use crate::topology::{self, Topology};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::t;
 
 pub(crate) const MAX_MONEY: i64 = 1_000_000_000;

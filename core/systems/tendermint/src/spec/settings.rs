@@ -4,8 +4,8 @@ use crate::flaw;
 use quorumscope_engine::audit;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 
 /// The settings of one run.
 #[derive(Clone, Copy, Debug)]

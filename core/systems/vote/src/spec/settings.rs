@@ -1,9 +1,9 @@
 //! The settings of the FLP vote: their definitions and their parsed values.
 
+use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 
 /// The settings of one run.

@@ -6,9 +6,9 @@ use crate::edit::by_hand::{
 };
 use crate::edit::lasting::insisting;
 use crate::run::session::Session;
-use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_time_left};
 use quorumscope_engine::analysis::requests::is_steady;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_time_left};
 use quorumscope_engine::fault::{FaultInjection, NodeReference, names};
 use quorumscope_engine::model::parameter::{NodeFilter, Value};
 use quorumscope_engine::scenario::Scenario;

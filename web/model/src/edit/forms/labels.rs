@@ -106,7 +106,7 @@ pub fn label(parameter: &Parameter) -> String {
 
 /// Scenario units per percent, for fields entered as percentages.
 #[must_use]
-pub fn units_per_percent(parameter: &Parameter) -> Option<i64> {
+pub(crate) fn units_per_percent(parameter: &Parameter) -> Option<i64> {
     match parameter.name {
         "per_mille" => Some(10),
         "ppm" => Some(10_000),
@@ -213,7 +213,7 @@ pub fn prefix(spec: &Spec) -> String {
 
 /// The error message for an empty required field.
 #[must_use]
-pub fn required_message(parameter: &Parameter, spec: &Spec) -> String {
+pub(crate) fn required_message(parameter: &Parameter, spec: &Spec) -> String {
     match (parameter.value_type, parameter.name) {
         (_, "message") => t!("Choose a message that is in flight.").into(),
         (ParameterType::Node(NodeFilter::Corruptible), _) => {

@@ -206,13 +206,7 @@ mod tests {
         assert!(shown(&draft));
         draft.set("keeps", "nothing".into());
         assert!(!shown(&draft));
-        let entry = entry(
-            fault,
-            &draft,
-            quorumscope_systems::first(),
-            Time::ZERO,
-        )
-        .unwrap();
+        let entry = entry(fault, &draft, quorumscope_systems::first(), Time::ZERO).unwrap();
         assert_eq!(entry.get("lost_writes"), None);
     }
 }

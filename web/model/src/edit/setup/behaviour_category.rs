@@ -5,8 +5,8 @@ use quorumscope_engine::fault::{Behaviour, Scope};
 use quorumscope_engine::model::parameter::{Args, NodeFilter};
 use quorumscope_engine::network::{ByzantineAct, ByzantinePlan};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::attack::leading;
 use quorumscope_engine::t;
+use quorumscope_systems::attack::leading;
 
 /// The behaviours of servers in menu order, each with its heading. The leading ones have none.
 #[must_use]

@@ -2,15 +2,15 @@
 
 use super::ScriptField;
 use quorumscope_engine::declarations::demo::{self, Slider};
-use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::ignored::has_effect;
+use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::{Scenario, costs, resize, top_level};
+use quorumscope_engine::t;
 use quorumscope_systems::declared::Meaning;
 use quorumscope_systems::{Presentation, declared, overview};
-use quorumscope_engine::t;
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -238,7 +238,7 @@ fn has_field(spec: &Spec, parameter: &Parameter) -> bool {
 ///
 /// If the scenario is still invalid, returns it unchanged so that validation rejects it.
 #[must_use]
-pub fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
+pub(crate) fn reconciled(scenario: Scenario, edited: &str) -> Scenario {
     let spec = scenario.spec;
     let mut next = scenario.clone();
     declared::after_edit(spec.name)(&mut next, edited);

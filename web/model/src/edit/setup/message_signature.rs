@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// Records the message's sender, kind and label in the action, so that it still matches if an
 /// earlier edit changes its id.
-pub fn add_message_signature(
+pub(crate) fn add_message_signature(
     action: &mut Value,
     transits: impl IntoIterator<Item = Transit>,
     kinds: &[Kind],

@@ -9,7 +9,7 @@ pub use quorumscope_systems::attack::{with_count, with_servers as with_nodes};
 
 /// The actions that resizing would remove or reduce. An attack that is set up again loses none.
 #[must_use]
-pub fn script_losses(scenario: &Scenario, membership: Membership) -> Vec<ScriptLoss> {
+pub(crate) fn script_losses(scenario: &Scenario, membership: Membership) -> Vec<ScriptLoss> {
     let mut lost = resized(scenario, membership, &[]).1;
     if !lost.is_empty() && occasion(scenario).is_some() {
         let attack = scenario.script.len() - with_traitors(scenario, 0, "").script.len();

@@ -2,10 +2,10 @@
 //! the result.
 
 use crate::edit::setup::{check, opening_run};
-use quorumscope_explain::outcome::slices::Sliced;
-use quorumscope_explain::outcome::time_limit::doubled;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::Sliced;
+use quorumscope_explain::outcome::time_limit::doubled;
 use std::rc::Rc;
 
 /// A time limit, and what tells whether somebody chose it.

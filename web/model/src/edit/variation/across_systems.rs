@@ -2,8 +2,8 @@
 
 use super::{Variation, VariedScenario, apply_variation};
 use crate::run::session::Session;
-use quorumscope_engine::declarations::comparable::Comparable;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::comparable::Comparable;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;

@@ -14,7 +14,7 @@ impl Narrator<'_> {
 
     /// Why an action had no effect, if it had none.
     #[must_use]
-    pub fn no_effect_reason(&self, index: u32) -> Option<String> {
+    pub(crate) fn no_effect_reason(&self, index: u32) -> Option<String> {
         let unresolved = || {
             let warning = self.event_log?.warnings.get(&index)?;
             (*warning != ActionWarning::NoMessage).then(|| warning.why())

@@ -4,10 +4,10 @@ use super::steps::{Caption, LULL, Topic};
 use super::{Line, Tone};
 use crate::playback::Tempo;
 use crate::run::present::Present;
-use quorumscope_explain::outcome::story::{Beat, Part, Story};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::story::{Beat, Part, Story};
+use quorumscope_systems as systems;
 
 /// The class of a beat's topic.
 const BEAT: &str = "beat:";

@@ -8,15 +8,15 @@ use crate::run::phases::Stretch;
 use crate::run::votes::{Ballots, cast, stated};
 use crate::ui::Level;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::fault::{self, Family, first_clause, names};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::{Fields, Rendered, list, say};
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_engine::world::World;
-use quorumscope_systems as systems;
 use quorumscope_engine::{t, text};
+use quorumscope_systems as systems;
 use std::ops::Range;
 
 /// The class of a topic that is a kind of message.

@@ -15,13 +15,13 @@ const STALE_HOPS: u64 = 10;
 
 /// How far the newest event may be ahead of the caption.
 #[must_use]
-pub fn stale_after(narrator: &Narrator<'_>) -> Span {
+pub(crate) fn stale_after(narrator: &Narrator<'_>) -> Span {
     stale_span(narrator.scenario.latency.sampled_mean())
 }
 
 /// The staleness threshold for a given mean message latency.
 #[must_use]
-pub fn stale_span(latency: Span) -> Span {
+pub(crate) fn stale_span(latency: Span) -> Span {
     Span(STALE.0.max(STALE_HOPS * latency.0))
 }
 
@@ -71,7 +71,7 @@ impl Violation {
 
 /// Each property's first violation so far, in time order.
 #[must_use]
-pub fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
+pub(crate) fn violations(narrator: &Narrator<'_>) -> Vec<Violation> {
     let all = narrator.properties.iter().enumerate();
     let mut found: Vec<Violation> = all
         .filter_map(|(index, property)| {
@@ -102,7 +102,7 @@ fn first_violation(narrator: &Narrator<'_>, index: u8, property: &PropertyStatus
 
 /// The earliest of the most severe violations.
 #[must_use]
-pub fn most_severe(violated: &[Violation]) -> Option<&Violation> {
+pub(crate) fn most_severe(violated: &[Violation]) -> Option<&Violation> {
     violated
         .iter()
         .rev()

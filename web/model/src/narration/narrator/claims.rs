@@ -5,8 +5,8 @@ use super::{LineParts, Narrator, Tone};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{About, Claim, Label, Op};
 use quorumscope_engine::model::spec::Sentences;
-use quorumscope_engine::text::template::{Fields, Rendered, say};
 use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, Rendered, say};
 use std::cmp::Ordering;
 
 const RETURNS: &str = text!("The read returns {result}.");

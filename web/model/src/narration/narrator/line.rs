@@ -2,12 +2,12 @@
 
 use super::{Member, Tone};
 use crate::run::names::Names;
-use quorumscope_explain::outcome::story::Part;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::Arg;
 use quorumscope_engine::trace::EventId;
-use quorumscope_engine::t;
+use quorumscope_explain::outcome::story::Part;
 
 /// The narration of one event, or of a group of similar ones.
 #[derive(Clone, Debug, PartialEq, Eq)]

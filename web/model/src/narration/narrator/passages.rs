@@ -6,11 +6,11 @@ use super::steps::Caption;
 use super::{Line, Tone, beats};
 use crate::playback::Tempo;
 use crate::run::present::Present;
-use quorumscope_engine::declarations::account::WrittenStep;
-use quorumscope_explain::outcome::story::{self, Beat, Ending, Story};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::WrittenStep;
 use quorumscope_engine::trace::Event;
 use quorumscope_engine::world::World;
+use quorumscope_explain::outcome::story::{self, Beat, Ending, Story};
 
 /// The class of a passage's topic.
 pub(crate) const PASSAGE: &str = "passage:";

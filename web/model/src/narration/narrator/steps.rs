@@ -10,11 +10,11 @@ use crate::run::phases::{Phases, Stretch};
 use crate::run::present::Present;
 use crate::ui::Level;
 use crate::visibility::{Fact, Visibility};
-use quorumscope_explain::outcome::story::Story;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_engine::world::World;
-use quorumscope_engine::t;
+use quorumscope_explain::outcome::story::Story;
 use std::ops::Range;
 
 /// What the captions of a repeated step have in common: two names and a number.

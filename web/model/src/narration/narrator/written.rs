@@ -5,9 +5,9 @@ use super::steps::Caption;
 use super::{Line, Tone, beats};
 use crate::playback::Tempo;
 use crate::run::present::Present;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, Step};
 use quorumscope_explain::outcome::story::{Beat, Part, Story};
-use quorumscope_engine::base::time::{Span, Time};
 use std::ops::Range;
 
 /// The name in the topic of such a caption.

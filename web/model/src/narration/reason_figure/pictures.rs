@@ -5,11 +5,11 @@ use super::{LINE, Sheet, TEXT, wrap};
 use crate::geometry::{Rect, at, rect};
 use crate::scene::measure::{abridged, width};
 use crate::scene::{Align, Ink};
-use quorumscope_explain::outcome::figure::{Presence, Roll, Timeline, VoteTable};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::figure::{Presence, Roll, Timeline, VoteTable};
 
 /// The most voters with a column each.
 const MAX_COLUMNS: usize = 5;

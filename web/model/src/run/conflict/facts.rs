@@ -5,12 +5,12 @@ pub(crate) mod tests;
 
 use super::{Conflict, Fact, Look};
 use crate::run::present::{FlashKind, Present};
-use quorumscope_engine::declarations::facts::Violation;
 use quorumscope_engine::check::property::{ClaimFilter, Witness};
+use quorumscope_engine::declarations::facts::Violation;
 use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_systems::declared;
-use quorumscope_engine::t;
 
 /// Whether a witness says that two nodes have different values.
 fn is_disagreement(witness: &Witness) -> bool {

@@ -6,8 +6,8 @@
 use super::{Identity, Names, grammar};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
-use quorumscope_engine::text::template::{capital, list};
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::{capital, list};
 
 /// Stands for a field, to find the words of a translated template around it.
 const HOLE: &str = "\u{1}";

@@ -11,8 +11,8 @@
 //! messages and those between traitors join no wave, since they are no progress.
 
 use super::{Phases, Stretch};
-use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
 use quorumscope_engine::trace::event_log::EventLog;

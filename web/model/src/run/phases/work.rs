@@ -3,8 +3,8 @@
 
 use super::{PhaseState, Progress};
 use crate::run::present::Present;
-use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 
 struct Start {

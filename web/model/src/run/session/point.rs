@@ -1,9 +1,9 @@
 //! Replays a run to the point that corresponds to an instant of another run.
 
-use quorumscope_explain::outcome::trials::Trials;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests, open};
+use quorumscope_explain::outcome::trials::Trials;
 
 /// How far both runs are measured.
 #[derive(Clone, Copy, PartialEq)]

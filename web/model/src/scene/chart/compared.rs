@@ -56,7 +56,7 @@ impl Axes {
 /// Merges a histogram's bins to a common multiple of both bin widths, so that heights are
 /// comparable; `None` if no merging is needed.
 #[must_use]
-pub fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
+pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
     let (own, theirs) = (bin_micros(plot)?, bin_micros(other)?);
     // Widths are 1, 2 or 5 times a power of ten.
     let wider = own.max(theirs);
@@ -102,8 +102,8 @@ fn bin_micros(plot: &Plot) -> Option<u64> {
 mod tests {
     use super::*;
     use crate::scene::{Mark, chart};
-    use quorumscope_engine::declarations::common_charts::latencies;
     use quorumscope_engine::base::time::Time;
+    use quorumscope_engine::declarations::common_charts::latencies;
     use quorumscope_engine::scenario::Scenario;
     use quorumscope_engine::world::open;
 

@@ -4,9 +4,9 @@ use super::{Frame, block, fill_area, label_block, legend, rectangle, row_labels,
 use crate::geometry::at;
 use crate::scene::measure::SMALL;
 use crate::scene::{Ink, Scene};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{Lanes, Look, Piece};
 use quorumscope_engine::declarations::metric::Unit;
-use quorumscope_engine::base::time::Time;
 use std::cmp::Reverse;
 
 /// Keeps short intervals visible.

@@ -3,12 +3,14 @@
 use super::*;
 use crate::scene::Mark;
 use crate::scene::stage::legibility::{text_problems, texts};
-use quorumscope_engine::declarations::chart::sweep::Sweep;
-use quorumscope_exploration::chart::Sweeping;
-use quorumscope_engine::declarations::chart::{Axis, Bars, Chart, Curve, Curves, Head, Lanes, Pick, Piece, Source, Stroke};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::sweep::Sweep;
+use quorumscope_engine::declarations::chart::{
+    Axis, Bars, Chart, Curve, Curves, Head, Lanes, Pick, Piece, Source, Stroke,
+};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems as systems;
 
 /// A sweep's plot, with more runs the further the world has advanced.

@@ -9,7 +9,9 @@ use crate::scene::card::Status;
 use crate::scene::layout::{Layout, NodePlace};
 use crate::scene::legend::{Entry, SIZE, entry, layout_of};
 use crate::scene::stage_view::StageView;
-use quorumscope_engine::model::illustration::{Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock};
+use quorumscope_engine::model::illustration::{
+    Arrow, Branch, Disc, Illustration, Panel, Placement, Route, Shape, TreeBlock,
+};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Hue, Tone};
 use quorumscope_engine::{t, text};

@@ -9,7 +9,8 @@ use super::super::lane::Lane;
 use super::{COMPACT, CardPlace, Layout, NodePlace, ring, tiers};
 use crate::geometry::{Point, Rect};
 use crate::run::board::Board;
-pub use crate::run::card_sizes::{Partner, SizeRequest};
+pub use crate::run::card_sizes::Partner;
+pub(crate) use crate::run::card_sizes::SizeRequest;
 use crate::run::staging::Staging;
 use quorumscope_engine::model::stage::{Arrangement, Card, Flow, Group, Slot};
 
@@ -29,7 +30,7 @@ impl SizeRequest {
     /// The size request of each card. A layout stays valid while these and the arrangement are
     /// unchanged.
     #[must_use]
-    pub fn of(board: &Board) -> Vec<Self> {
+    pub(crate) fn of(board: &Board) -> Vec<Self> {
         let cards = board.arrangement.slots().zip(&board.cards);
         let request = |((slot, card), rows): ((&Slot, &Card), &usize)| Self {
             width: slot.width.into(),

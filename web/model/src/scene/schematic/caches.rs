@@ -17,7 +17,9 @@ use plan::{MIN_ROW, ORIGIN, Plan, home_rows, readers};
 use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::{Caches, Read};
-use quorumscope_engine::model::stage::{Arrangement, Cell, Fill, Flow, Hue, Row, Text, Tone, duration};
+use quorumscope_engine::model::stage::{
+    Arrangement, Cell, Fill, Flow, Hue, Row, Text, Tone, duration,
+};
 use quorumscope_engine::t;
 
 /// The height of the line of a reader's last reads, and the width of each.

@@ -20,8 +20,8 @@ use crate::ui::Target;
 use quorumscope_engine::model::extensions::{CROSS, DIAMOND};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Hue, MessageLabel, Text};
-use quorumscope_engine::world::InFlight;
 use quorumscope_engine::t;
+use quorumscope_engine::world::InFlight;
 
 /// The height of a line of text.
 pub(super) const LINE: f32 = 14.0;

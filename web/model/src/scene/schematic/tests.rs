@@ -12,8 +12,8 @@ use crate::scene::stage::legibility::{
 };
 use crate::scene::{Ink, Mark, Seg};
 use crate::ui::Target;
-use quorumscope_engine::declarations::demo;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::demo;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::TaskState;
 use quorumscope_engine::model::stage::Hue;

@@ -8,8 +8,8 @@ use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::measure::{bounds, width};
 use crate::scene::shapes::{self, style};
 use quorumscope_engine::base::time::Time;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_systems as systems;
 
 /// With more visible phases than this, none is drawn: they would be indistinguishable.
 const MAX_BANDS: usize = 90;

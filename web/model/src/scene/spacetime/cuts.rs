@@ -5,8 +5,8 @@ use super::sketch::Sketch;
 use crate::geometry::at;
 use crate::scene::{Ink, Scene, Seg};
 use quorumscope_engine::analysis::cuts::{Crossing, Cuts};
-use quorumscope_engine::trace::event_index;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::event_index;
 
 /// The number of events searched on each side of the window. Larger windows show no cuts.
 const SEARCH_RANGE: usize = 4_000;

@@ -7,8 +7,8 @@ use crate::geometry::{Rect, at};
 use crate::run::time_scale::TimeScale;
 use crate::scene::measure::width;
 use crate::scene::{Ink, Scene};
-use quorumscope_engine::analysis::space_time;
 use quorumscope_course::lesson::Exhibit;
+use quorumscope_engine::analysis::space_time;
 use quorumscope_engine::base::time::Time;
 
 /// The opacity factor of messages that are not highlighted.

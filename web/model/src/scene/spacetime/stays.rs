@@ -4,8 +4,8 @@ use super::sketch::Sketch;
 use crate::geometry::rect;
 use crate::scene::{Ink, Scene};
 use quorumscope_engine::analysis::stays::{Stay, find};
-use quorumscope_engine::trace::event_index;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::event_index;
 
 /// The number of events searched before the window. Larger windows show no stays.
 const SEARCH_RANGE: usize = 20_000;

@@ -6,11 +6,13 @@ use crate::geometry::{Point, Rect, at};
 use crate::scene::measure::width;
 use crate::scene::{Align, Ink, Mark, Scene};
 use quorumscope_engine::analysis::causality::cone;
-use quorumscope_engine::analysis::logical_time::{LamportTimestamp, LogicalTime, format_vector, name_of};
+use quorumscope_engine::analysis::logical_time::{
+    LamportTimestamp, LogicalTime, format_vector, name_of,
+};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::trace::{EventKind, Recipients};
 use quorumscope_engine::t;
+use quorumscope_engine::trace::{EventKind, Recipients};
 
 /// The maximum number of timestamps drawn.
 const MAX_TIMESTAMPS: usize = 160;

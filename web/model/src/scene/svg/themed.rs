@@ -24,7 +24,7 @@ const LEAST_SCALE: f32 = 0.84;
 
 /// The colour of an ink in a theme of the page.
 #[must_use]
-pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
+pub(crate) const fn colour(ink: Ink, theme: Theme) -> &'static str {
     match (ink, theme) {
         (Ink::Paper, Theme::Light) => "#f4f2ec",
         (_, Theme::Light) => figure::colour(ink),
@@ -54,7 +54,7 @@ pub const fn colour(ink: Ink, theme: Theme) -> &'static str {
 /// A text for HTML or SVG that no later step reads as markup: neither Markdown, nor a template
 /// engine, nor a renderer of formulas. It has one line.
 #[must_use]
-pub fn inert(text: &str) -> String {
+pub(crate) fn inert(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in quorumscope_export::escape(text).chars() {
         if "*_`[]{}\\$|~".contains(letter) {
@@ -68,7 +68,7 @@ pub fn inert(text: &str) -> String {
 
 /// A picture as it is drawn for one width.
 #[derive(Clone)]
-pub struct Drawing {
+pub(crate) struct Drawing {
     /// That width.
     pub width: f32,
     /// The height that the image has at that width.
@@ -80,7 +80,7 @@ pub struct Drawing {
 /// The `data:` URL of an image, for an attribute in double quotes. The widest drawing comes first.
 /// Without a `theme`, the image follows the reader's.
 #[must_use]
-pub fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
+pub(crate) fn image_url(drawings: &[Drawing], theme: Option<Theme>) -> String {
     let mut sheet = Sheet::default();
     let mut body = sheet.background();
     let mut switches = String::new();

@@ -14,12 +14,12 @@ use crate::state::follow::{Cue, follow};
 use crate::state::speed;
 use crate::text::ms;
 use crate::ui::Notice;
-use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
-use quorumscope_systems::Presentation;
 use quorumscope_engine::t;
+use quorumscope_systems::Presentation;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -13,8 +13,8 @@ use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::Presentation;
 use quorumscope_engine::t;
+use quorumscope_systems::Presentation;
 use std::mem::discriminant;
 
 /// How many dropped script actions a notice names.

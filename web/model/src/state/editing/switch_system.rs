@@ -14,11 +14,11 @@ use crate::state::{State, settings};
 use crate::ui::{Notice, Panel};
 use crate::view::interface::{BottomState, Selection};
 use crate::visibility::Fact;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::base::time::Time;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_systems as systems;
 use std::rc::Rc;
 
 /// Plays a system once it is loaded: its opening run, which within a family takes the settings

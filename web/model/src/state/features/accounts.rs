@@ -10,8 +10,8 @@ use crate::run::session::point::Recording;
 use crate::state::{State, settings};
 use crate::ui::Part;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::account::{Account, Written};
 use quorumscope_engine::check::property::PropertyStatus;
+use quorumscope_engine::declarations::account::{Account, Written};
 use quorumscope_engine::world::World;
 use quorumscope_systems::{Presentation, overview};
 

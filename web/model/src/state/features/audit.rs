@@ -8,8 +8,8 @@ use crate::state::workspace;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
 use quorumscope_engine::audit::{self, MAX_SERVERS};
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_systems as systems;
 
 /// Opens and closes the audit.
 pub struct Auditing;

@@ -12,13 +12,13 @@ use crate::scene::chart::with_common_bins;
 use crate::state::{Controller, Signal, State};
 use crate::ui::BottomPanel;
 use crate::visibility::Fact;
+use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::chart::sweep::Sweep;
-use quorumscope_exploration::chart::Sweeping;
 use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
 use quorumscope_engine::declarations::common_charts::{COST, LATENCIES};
 use quorumscope_engine::declarations::comparable::family;
 use quorumscope_engine::declarations::demo::curve;
-use quorumscope_engine::base::time::Span;
+use quorumscope_exploration::chart::Sweeping;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 

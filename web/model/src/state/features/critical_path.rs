@@ -6,12 +6,12 @@ use crate::state::{Controller, Signal, State};
 use crate::ui::{BottomPanel, Target};
 use crate::view::critical_path::{PathPanel, Response};
 use crate::visibility::Fact;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_export::critical_path::{CriticalPath, Paths};
-use quorumscope_engine::t;
 use std::rc::Rc;
 use std::task::Poll;
 

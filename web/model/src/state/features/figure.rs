@@ -17,10 +17,10 @@ use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice};
 use crate::view::figure::{Button, FigureView, TellingInstant};
 use film::Film;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
 use std::rc::Rc;
 use std::task::Poll;
 

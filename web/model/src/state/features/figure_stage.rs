@@ -11,8 +11,8 @@ use crate::run::session::Session;
 use crate::run::staging::{Largest, Staging};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::attack::with_count;
 use quorumscope_engine::t;
+use quorumscope_systems::attack::with_count;
 use std::rc::Rc;
 
 /// Up to this many nodes, a figure has room for the cards, which count their own votes.

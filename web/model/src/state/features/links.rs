@@ -20,10 +20,10 @@ use crate::visibility::Fact;
 use quorumscope_engine::analysis::forecast::Forecast;
 use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_export::link::{find_in, is_parameter, missing_systems, query_of, warnings};
 use quorumscope_systems::{self as systems, presets};
-use quorumscope_engine::t;
 use std::cell::RefCell;
 use std::rc::Rc;
 

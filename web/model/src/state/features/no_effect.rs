@@ -2,8 +2,8 @@
 
 use crate::state::State;
 use crate::visibility::Fact;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::sentence;
 use quorumscope_engine::t;
 use std::rc::Rc;

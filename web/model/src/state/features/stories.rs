@@ -3,11 +3,11 @@
 use crate::state::narration::notes;
 use crate::state::{Controller, Signal, State, settings};
 use crate::visibility::Fact;
-use quorumscope_explain::outcome::slices::{Sliced, advance};
-use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
 use std::rc::Rc;
 use std::task::Poll;
 

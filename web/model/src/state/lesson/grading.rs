@@ -12,13 +12,15 @@ use crate::state::course::attempts;
 use crate::state::course::edited;
 use crate::study::{Answer, Phase, Shared, Study};
 use crate::ui::{Panel, Target};
-use quorumscope_course::lesson::{Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint};
+use quorumscope_course::lesson::{
+    Accusation, Evaluation, Outcome, Step, Task, Verdict, fingerprint,
+};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::{EventId, EventKind};
 use quorumscope_export::link::{ENGINE, LinkExtras, decode, encode};
-use quorumscope_engine::t;
 use serde_json::json;
 use std::rc::Rc;
 
@@ -213,7 +215,7 @@ pub fn answer(state: &mut State, answer: Answer) {
 }
 
 /// Submits a typed number. Invalid input does not count as an attempt.
-pub fn enter_number(state: &mut State, typed: &Rc<str>) {
+pub(crate) fn enter_number(state: &mut State, typed: &Rc<str>) {
     let Some((step, _)) = current_step(state) else {
         return;
     };
@@ -252,7 +254,7 @@ fn show_saved_answer(state: &mut State, step: &Step, answer: Answer) {
 }
 
 /// Submits an accusation.
-pub fn accuse(state: &mut State, written: &Rc<str>) {
+pub(crate) fn accuse(state: &mut State, written: &Rc<str>) {
     state.update_study(|study| {
         if study.phase == Phase::Open {
             study.runs.typed = Rc::clone(written);
@@ -382,7 +384,7 @@ fn record_solution(state: &mut State, step: &Rc<Step>, attempt: &Outcome, stars:
 }
 
 /// Starts the test runs for the learner's settings.
-pub fn test_setup(state: &mut State) {
+pub(crate) fn test_setup(state: &mut State) {
     let Some((step, _)) = current_step(state).filter(|(_, it)| is_evaluated(it)) else {
         return;
     };
@@ -430,7 +432,7 @@ fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
 }
 
 /// Grades the selected event as the learner's answer.
-pub fn submit_event(state: &mut State) {
+pub(crate) fn submit_event(state: &mut State) {
     let Some((step, study)) = current_step(state).filter(|(_, it)| !it.runs.changed) else {
         return;
     };

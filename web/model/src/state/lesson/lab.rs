@@ -98,7 +98,7 @@ pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
 }
 
 /// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
-pub fn stop_lab_tests(state: &mut State) {
+pub(crate) fn stop_lab_tests(state: &mut State) {
     let study = state.ui.place.study.as_mut();
     if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
         state.lesson.evaluation = None;

@@ -18,8 +18,8 @@ use crate::visibility::Fact;
 use quorumscope_course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_systems::comparison::short_title;
 use quorumscope_engine::t;
+use quorumscope_systems::comparison::short_title;
 use std::rc::Rc;
 
 /// The milliseconds that a step's runs may take before it is first shown.

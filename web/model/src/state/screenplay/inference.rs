@@ -14,19 +14,19 @@ use crate::state::features::stories;
 use crate::state::follow::{self, Cue};
 use crate::text::quantity;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::metric::Metric;
-use quorumscope_explain::outcome::figure::Figure;
-use quorumscope_explain::outcome::story::{Beat, Ending, Part, Story};
-use quorumscope_explain::outcome::{Outcome, OutcomeKind};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome::figure::Figure;
+use quorumscope_explain::outcome::story::{Beat, Ending, Part, Story};
+use quorumscope_explain::outcome::{Outcome, OutcomeKind};
 use quorumscope_systems::Presentation;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// In a run with at most this many requests, what one of them gives up by design is the point.

@@ -14,17 +14,17 @@ use crate::state::features::captions::narrator;
 use crate::state::features::stories;
 use crate::ui::Level;
 use crate::view::figure::LeadStep;
-use quorumscope_engine::declarations::account::{Account, Step};
-use quorumscope_explain::outcome::slices::pause;
-use quorumscope_explain::outcome::story::Part;
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::{Account, Step};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_explain::outcome::slices::pause;
+use quorumscope_explain::outcome::story::Part;
 use quorumscope_systems::Presentation;
-use quorumscope_engine::t;
 use std::ops::Range;
 
 /// The most steps before the point, unless an author has written more.

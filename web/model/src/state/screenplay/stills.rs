@@ -12,14 +12,14 @@ use crate::state::features::captions::narrator;
 use crate::state::features::stories;
 use crate::ui::Level;
 use crate::visibility::Fact;
-use quorumscope_engine::declarations::account::Step;
-use quorumscope_explain::outcome::story::{Ending, Part, Story};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Step;
 use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::trace::{Event, EventKind};
-use quorumscope_systems::{Presentation, overview};
 use quorumscope_engine::t;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_explain::outcome::story::{Ending, Part, Story};
+use quorumscope_systems::{Presentation, overview};
 
 /// The least and the greatest number of stills. An author's notes may add more.
 const STILLS: (usize, usize) = (3, 6);

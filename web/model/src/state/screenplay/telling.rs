@@ -15,15 +15,15 @@ use crate::state::features::stories;
 use crate::state::follow::{self, Cue};
 use crate::ui::Part as Region;
 use crate::view::figure::TellingInstant;
-use quorumscope_engine::declarations::account::Account;
-use quorumscope_explain::outcome::story::{Beat, Part, Story};
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::times::with_rounded_times;
+use quorumscope_explain::outcome::story::{Beat, Part, Story};
 use quorumscope_systems::Presentation;
 use quorumscope_systems::comparison::title_alone;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The most characters of a sentence with its subject. Beyond that, the result stands alone.

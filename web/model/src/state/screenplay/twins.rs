@@ -9,13 +9,13 @@ use crate::run::session::point::{self, Point};
 use crate::run::sorting::sorted_by_key;
 use crate::run::spotlight::Spotlight;
 use crate::view::figure::{LeadStep, TellingInstant, TwinSide};
-use quorumscope_engine::declarations::account::{Account, Side, Step, Twins};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Side, Step, Twins};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::world::World;
 use quorumscope_systems::accounts;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// What tells the runs apart in an inferred sentence.

@@ -5,9 +5,9 @@ use crate::narration::account;
 use crate::run::session::point::{self, Point};
 use crate::state::features::links::preset_of;
 use crate::visibility::Fact;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::declarations::point::PresetPoint;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{Presentation, point_of};
 

@@ -20,9 +20,9 @@ use crate::state::still::Headless;
 use crate::state::{State, update};
 use crate::ui::{BottomPanel, Part};
 use crate::view::figure::{FigureView, TellingInstant};
+use quorumscope_engine::t;
 use quorumscope_explain::outcome::slices::pause;
 use quorumscope_systems::comparison::title_alone;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The widths that it is drawn for: a column of text, and a phone.

@@ -7,11 +7,11 @@ use crate::edit::experiments::fitting;
 use crate::narration::conclusion::{conclusion, inferred_conclusion};
 use crate::run::session::point::recorded;
 use crate::state::screenplay::{Screenplay, TellingInstant};
+use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::demo;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::{LISTED, accounts, presets, presets_of};
 use serde_json::{Value, json};
 

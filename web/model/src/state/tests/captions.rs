@@ -17,8 +17,8 @@ use crate::run::phases::Progress;
 use crate::state::features::accounts;
 use crate::visibility::Fact;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 50.0;
 /// A story ends after this many frames, or where playback stops.

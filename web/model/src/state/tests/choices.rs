@@ -18,7 +18,9 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
         };
         let values = match parameter.value_type {
             ParameterType::Flag => [false, true].map(parameter::Value::Flag).into(),
-            ParameterType::Choice(names) => names.iter().copied().map(parameter::Value::Name).collect(),
+            ParameterType::Choice(names) => {
+                names.iter().copied().map(parameter::Value::Name).collect()
+            }
             _ => Vec::new(),
         };
         for value in values {
@@ -26,7 +28,9 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
             let what = format!("{name} = {value:?}");
             match field {
                 Field::System(_) => next.settings = spec.with(&run.settings, name, Some(value)),
-                _ => next.workload = parameter::with(spec.workload, &run.workload, name, Some(value)),
+                _ => {
+                    next.workload = parameter::with(spec.workload, &run.workload, name, Some(value))
+                }
             }
             if can_run(next.clone(), name) {
                 all.push((

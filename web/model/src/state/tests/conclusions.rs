@@ -7,13 +7,13 @@ use crate::narration::account;
 use crate::narration::conclusion::inferred_conclusion;
 use crate::narration::narrator::Tone;
 use crate::ui::{StepDirection, StepUnit};
-use quorumscope_explain::outcome::Grade;
-use quorumscope_engine::analysis::requests::unissued;
 use quorumscope_course::lesson::Query;
+use quorumscope_engine::analysis::requests::unissued;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::outcome::Grade;
 use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 

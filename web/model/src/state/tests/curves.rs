@@ -7,10 +7,10 @@ use crate::action::{Change, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::state::Signal;
+use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::chart::{Curves, Shape};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::experiment::Plan;
-use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::model::parameter;
 use quorumscope_systems::presets;
 

@@ -3,10 +3,10 @@
 use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
-use quorumscope_engine::declarations::demo;
-use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
 use quorumscope_engine::world::{World, open};
 use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_systems::{self as systems, presets};

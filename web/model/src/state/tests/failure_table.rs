@@ -6,12 +6,12 @@ use crate::edit::setup::opening_run;
 use crate::edit::variation::Variation;
 use crate::failure_table::{Class, Question, Table};
 use crate::ui::BottomPanel;
-use quorumscope_explain::outcome::Grade;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
+use quorumscope_explain::outcome::Grade;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 

@@ -9,11 +9,11 @@ use crate::action::Change;
 use crate::address::figure::{button_name, buttons};
 use crate::edit::setup::Field;
 use crate::state::snippet::Snippet;
-use quorumscope_engine::declarations::experiment::Plan;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_course::search::primer;
+use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::link::{LinkExtras, encode};
 use quorumscope_systems::{LISTED, presets};
 

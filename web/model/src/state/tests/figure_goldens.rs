@@ -7,8 +7,8 @@ use crate::action::Change;
 use crate::edit::experiments::fitting;
 use crate::state::screenplay::TellingInstant;
 use quorumscope_engine::declarations::demo::Demo;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::{Presentation, presets, presets_of};
 
 fn line(name: &str, instant: &TellingInstant) -> String {

@@ -4,10 +4,10 @@ use super::figure::{instant, open};
 use crate::address;
 use crate::address::link_view::LinkView;
 use crate::state::screenplay::{Screenplay, Shot, TellingInstant};
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_explain::outcome::story::{self, Beat};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::story::{self, Beat};
 use quorumscope_testkit::sample;
 
 fn preset(name: &str) -> Scenario {

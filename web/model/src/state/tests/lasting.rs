@@ -8,10 +8,10 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
-use quorumscope_explain::outcome::Grade;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::outcome::Grade;
 use quorumscope_systems::comparison::leading;
 use quorumscope_systems::{self as systems, Presentation, presets};
 

@@ -4,8 +4,8 @@ use super::*;
 use crate::action::{Edit, Navigation};
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::Move;
-use quorumscope_explain::outcome::OutcomeKind::{self, *};
 use quorumscope_engine::base::time::Span;
+use quorumscope_explain::outcome::OutcomeKind::{self, *};
 use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 60.0;

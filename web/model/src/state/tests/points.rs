@@ -3,12 +3,12 @@
 use crate::narration::conclusion::conclusion;
 use crate::state::screenplay::TellingInstant;
 use crate::state::snippet::Snippet;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_engine::declarations::point::{PresetPoint, Statement};
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::point::{PresetPoint, Statement};
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::{LISTED, Presentation, accounts, points, presets, presets_of};
 
 /// A figure on a phone has room for three lines.

@@ -6,10 +6,10 @@ use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
 use crate::playback::Command;
-use quorumscope_engine::declarations::demo::{self, Demo};
-use quorumscope_explain::outcome::Grade;
 use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::outcome::Grade;
 use quorumscope_systems::{self as systems, presets};
 
 /// A page that jumps to each rest, and plays a run at a share of its length.

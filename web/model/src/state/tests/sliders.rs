@@ -10,11 +10,11 @@ use crate::edit::stops;
 use crate::edit::typed_link::TypedLink;
 use crate::run::session::beginning;
 use crate::state::settings;
-use quorumscope_explain::outcome::slices::finish;
-use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{self, ParameterType};
 use quorumscope_engine::model::workload;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::{self, OutcomeKind};
 use quorumscope_export::{link, source};
 use quorumscope_systems as systems;
 use quorumscope_testkit::sample;
@@ -258,7 +258,9 @@ fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> 
     let (spec, name) = (run.spec, field.name(run.spec));
     let mut next = run.clone();
     match field {
-        Field::Workload(_) => next.workload = parameter::with(spec.workload, &run.workload, name, value),
+        Field::Workload(_) => {
+            next.workload = parameter::with(spec.workload, &run.workload, name, value)
+        }
         _ => next.settings = spec.with(&run.settings, name, value),
     }
     reconciled(next, name)

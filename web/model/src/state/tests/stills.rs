@@ -6,10 +6,11 @@ use crate::address::link_view::LinkView;
 use crate::geometry::at;
 use crate::run::phases::Progress;
 use crate::scene::{Mark, Scene};
-use crate::state::still::{is_view_final, view_at};
+use crate::state::still::{is_view_final, view_in_slices};
 use crate::view::View;
-use quorumscope_systems as systems;
 use quorumscope_engine::t;
+use quorumscope_explain::outcome::slices;
+use quorumscope_systems as systems;
 
 /// The bold texts of the main run's bar, after a check that all its texts fit.
 fn emphasized(view: &View, width: f32) -> Vec<String> {
@@ -54,7 +55,11 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
             let mut expected = vec![view.verdict().text];
             expected.retain(|verdict| !verdict.is_empty());
             expected.extend(current.map(|it| t(it.phase.title).to_owned()));
-            let still = view_at(&view.scenario, &LinkView::at(page.now()), false);
+            let still = slices::finish(view_in_slices(
+                &view.scenario,
+                &LinkView::at(page.now()),
+                false,
+            ));
             for width in [320.0, 700.0, 960.0] {
                 assert_eq!(
                     emphasized(&still, width),
@@ -64,7 +69,11 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
                 );
             }
         }
-        let exercise = view_at(&page.state.view.scenario, &LinkView::at(page.now()), true);
+        let exercise = slices::finish(view_in_slices(
+            &page.state.view.scenario,
+            &LinkView::at(page.now()),
+            true,
+        ));
         assert!(exercise.phase_bars().is_empty(), "{query}");
     }
 }

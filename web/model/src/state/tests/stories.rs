@@ -8,9 +8,9 @@ use crate::edit::setup::with_traitors;
 use crate::playback::Command;
 use crate::scene::layout::Layout;
 use quorumscope_engine::declarations::cue::Sign;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::outcome::slices::{Sliced, advance, finish};
 use quorumscope_explain::outcome::story::{self, Ending, Part, Story};
-use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_systems as systems;
 use std::task::Poll;
 

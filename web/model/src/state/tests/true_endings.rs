@@ -8,12 +8,12 @@ use crate::edit::by_hand::offers;
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::{Move, Sliders};
 use crate::narration::conclusion::conclusion;
-use quorumscope_engine::declarations::demo::{self, Demo};
-use quorumscope_explain::outcome::{self, Grade};
 use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::issued_requests;
+use quorumscope_explain::outcome::{self, Grade};
 use quorumscope_systems::{self as systems, presets};
 
 /// The opening run after a move of the sliders for n and f.

@@ -10,10 +10,10 @@ use crate::state::features::figure::Illustrating;
 use crate::state::features::twin::{self, Twinning, picture};
 use crate::state::snippet::Snippet;
 use crate::view::figure::TellingInstant;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::{LISTED, accounts, charts_of, points};
 
 const PAYMENTS: &str = "?preset=votes-for-both&twin=stays-silent&figure=quorum,n&view=votes";

@@ -8,10 +8,10 @@ use crate::narration::verdict::{Known, Verdict};
 use crate::run::present::Present;
 use crate::run::session::Session;
 use crate::view::totals::verdict_of;
-use quorumscope_explain::outcome::Grade;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::model::extensions::Focus;
+use quorumscope_explain::outcome::Grade;
 use quorumscope_systems as systems;
 
 /// The verdict on a session's present instant, without an outcome.

@@ -1,8 +1,8 @@
 //! What has led from one run to the next, and the run that differs from the new one in that alone.
 
 use crate::edit::setup::{Field, byzantine_nodes, loss, with_loss};
-use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::Presentation;

@@ -7,15 +7,15 @@ use super::change::Cause;
 use super::violated;
 use crate::run::session::point::Point;
 use crate::text::quantity;
-use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::metric::{LATENCY_MEAN, Metric, Unit};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_systems::{Presentation, overview};
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// One number, with and without the fault.

@@ -15,9 +15,9 @@ use crate::state::{Environment, State, editing, update};
 use crate::ui::Theme;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::metric::DROPPED;
-use quorumscope_explain::outcome::slices::finish;
 use quorumscope_engine::model::parameter::{self, ParameterType, Value};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::link::{query_of, read_over};
 use quorumscope_systems as systems;
 

@@ -5,12 +5,12 @@ use super::{contrast, violated, violation_since};
 use crate::edit::setup::Field;
 use crate::run::session::point::Point;
 use crate::text::quantity;
-use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 use quorumscope_systems::Presentation;
-use quorumscope_engine::t;
 use std::rc::Rc;
 
 /// The numbers of the runs before and after a move; `None` if one is too long to replay. `sentence`

@@ -5,9 +5,9 @@ use crate::browser::archive::File;
 use crate::browser::lms::manifest::Version;
 use crate::browser::{lms, sandbox, site};
 use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_engine::t;
 use quorumscope_export::escape;
 use quorumscope_systems::Absent;
-use quorumscope_engine::t;
 
 /// The most characters of a title that the schema of SCORM 1.2 allows.
 const MAX_TITLE: usize = 200;

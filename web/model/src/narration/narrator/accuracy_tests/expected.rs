@@ -206,8 +206,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             text(&match name {
                 "witness" => names.witness(&property.witnesses[*witness as usize]),
                 "promise" => spec.property_title(property.promise.name),
-                _ => quorumscope_systems::overview(spec.name)
-                    .violation(property.promise.name, ""),
+                _ => quorumscope_systems::overview(spec.name).violation(property.promise.name, ""),
             })
         }
         _ => message_field(narrator, event, name),
@@ -443,9 +442,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
             }
         });
         let args: Vec<String> = args.collect();
-        return vec![Arg::Text(quorumscope_engine::text::template::list(
-            &args,
-        ))];
+        return vec![Arg::Text(quorumscope_engine::text::template::list(&args))];
     }
     if action.unbound().args.node_reference(name) == Some(NodeReference::Leader) {
         let leader = action.args.node(name).expect("the leader of that instant");

@@ -2,15 +2,15 @@
 
 use crate::narration::narrator::participants::Participants;
 use crate::narration::narrator::{LineParts, Narrator, Tone};
-use quorumscope_engine::declarations::chart::step;
 use quorumscope_engine::base::sorted::distinct;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::chart::step;
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text;
 use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
-use quorumscope_engine::text;
 
 /// Smaller workloads are narrated operation by operation.
 const MIN_OPERATIONS: u64 = 200;

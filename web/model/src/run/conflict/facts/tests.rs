@@ -4,10 +4,10 @@ use super::*;
 use crate::edit::setup::parse_actions;
 use crate::narration::stage::describe;
 use crate::run::session::Session;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{self as systems, presets};
 

@@ -9,10 +9,10 @@ use quorumscope_engine::analysis::space_time::{self, Kind};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::annotation::{Annotation, TimedAnnotation};
 use quorumscope_systems::declared::{self, Meaning};
-use quorumscope_engine::t;
 
 /// The actions that the lanes or the arrows already show.
 const SHOWN: [&str; 3] = [names::CRASH, names::RESTART, names::SLOW];

@@ -8,8 +8,8 @@ use crate::geometry::Point;
 use crate::scene::{Ink, Scene};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::DropReason;
 
 /// Draws the arrows, and returns their labels. The titles of phases already name the kinds.
 pub(super) fn draw(

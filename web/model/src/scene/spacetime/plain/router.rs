@@ -11,8 +11,8 @@ use crate::scene::{Align, Ink, Scene};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
-use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::DropReason;
 
 /// A longer queue has no room for its places.
 const MAX_PLACES: u64 = 8;

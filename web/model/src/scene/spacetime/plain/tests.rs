@@ -8,8 +8,8 @@ use crate::run::{present::Present, spotlight::Spotlight};
 use crate::scene::spacetime::HEADER;
 use crate::scene::{Mark, Seg};
 use crate::visibility::Visibility;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_systems::presets;
 
 /// The texts of a preset's diagram at an instant. They are inside of it, and apart.

@@ -1,8 +1,8 @@
 //! Tests that a quantity has one value in the headline, in the captions of charts and as a metric.
 
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::stage::Figure;
 
 use quorumscope_engine::world::{World, open};

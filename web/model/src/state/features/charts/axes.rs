@@ -3,10 +3,10 @@
 use crate::edit::setup::Field;
 use crate::run::session::Session;
 use crate::state::State;
-use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
-use quorumscope_explain::outcome::slices::{Sliced, advance, pause};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::chart::{Chart, Pick, Plot, Shape, Source};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::outcome::slices::{Sliced, advance, pause};
 use std::rc::Rc;
 use std::task::Poll;
 

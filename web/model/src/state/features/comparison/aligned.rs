@@ -11,9 +11,9 @@ use crate::view::View;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
-use quorumscope_engine::t;
 use std::iter::once;
 
 /// The message delays across the picture, unless responses decide that.

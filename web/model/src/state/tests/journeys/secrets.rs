@@ -79,7 +79,7 @@ fn check_staged_homework(state: &State) {
         ),
         "a tool has the run"
     );
-    for format in export::NAMES {
+    for &format in export::NAMES {
         for written in [view.export(format), export_for_host(state, format)] {
             assert_eq!(written.map(|it| it.1), exercise::variant_of(format));
         }

@@ -6,8 +6,8 @@ use crate::run::session::Session;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
 use crate::scene::{Ink, Mark, Scene, Seg};
-use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::experiment::Plan;
 use quorumscope_systems::{Presentation, presets};
 
 fn stage(figure: &Figure, size: (f32, f32)) -> Scene {
