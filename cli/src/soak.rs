@@ -57,7 +57,7 @@ impl Plan {
 /// If the parser rejects the generated scenario, which is a bug in one of the two.
 #[must_use]
 pub fn scenario(plan: Plan, specs: &[&'static Spec], seed: u64) -> Scenario {
-    let supported: Vec<_> = specs.iter().filter(|it| plan.supports(it)).collect();
+    let supported: Vec<_> = specs.iter().filter(|spec| plan.supports(spec)).collect();
     let turn = seed.checked_rem(supported.len() as u64);
     let spec = turn.map_or_else(systems::first, |it| supported[it as usize]);
     match plan {

@@ -87,7 +87,7 @@ fn workbooks(code: &str) -> Target {
     let samples = samples.map(|parts| {
         parts
             .iter()
-            .flat_map(|it| [it.0, SEPARATOR, &it.1, SEPARATOR])
+            .flat_map(|part| [part.0, SEPARATOR, &part.1, SEPARATOR])
             .collect()
     });
     let read = |text: &str| {
@@ -126,7 +126,7 @@ fn mails(code: &str) -> Target {
 fn chapters() -> Vec<String> {
     files::files(&["course"])
         .iter()
-        .map(|it| files::read(it))
+        .map(|file| files::read(file))
         .collect()
 }
 
@@ -147,7 +147,7 @@ fn queries() -> Target {
     let course = chapters().concat();
     let shown = course
         .split("{{")
-        .filter_map(|it| Some(it.split_once("}}")?.0));
+        .filter_map(|part| Some(part.split_once("}}")?.0));
     let claims = course
         .lines()
         .filter_map(|line| line.strip_prefix("  - "))
@@ -169,7 +169,7 @@ fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let number = |at: usize| args.get(at).and_then(|it| it.parse::<u64>().ok());
     let codes = files::read("tests/compat/codes-0.3.0.txt");
-    let code = codes.lines().min_by_key(|it| it.len()).expect("a code");
+    let code = codes.lines().min_by_key(|line| line.len()).expect("a code");
     let (samples, read) = match args.first().map(String::as_str) {
         Some("workbooks") => workbooks(code),
         Some("mail") => mails(code),

@@ -324,16 +324,17 @@ test('a snippet of version 0.20.0 comes alive', async () => {
 
 /** @type {(host: Page) => Promise<[string, string, string]>} The still or the sentence of a redrawn one, and its theme, in print. */
 async function printed(host) {
+  let result;
   // A hidden frame cannot report that it is idle.
-  return withoutWaiting(host, async () => {
+  await withoutWaiting(host, async () => {
     await host.emulateMedia({ media: 'print' });
     const redrawn = host.locator('.redrawn:visible');
     const svg = await redrawn.count() ? decodeURIComponent(await redrawn.getAttribute('src')) : '';
     const theme = await host.evaluate(themeOfScreenshot, (await host.locator(FIGURE).screenshot()).toString('base64'));
-    const result = [await shown(host, FIGURE), /<title>(.*?)[:.]/.exec(svg)?.[1] ?? '', theme];
+    result = [await shown(host, FIGURE), /<title>(.*?)[:.]/.exec(svg)?.[1] ?? '', theme];
     await host.emulateMedia({ media: 'screen' });
-    return result;
   });
+  return result;
 }
 
 test('a figure prints as a light still, also after use, with the setting of its reader', async () => {
@@ -357,7 +358,7 @@ test('Reset leaves the focus on Play, and Escape closes the menu of a node befor
   await frame.getByRole('slider', { name: 'Servers' }).press('ArrowRight');
   await frame.getByRole('button', { name: 'Reset' }).press('Enter');
   await frame.locator('.play:focus').waitFor();
-  await frame.getByRole('button', { name: /^Server 0/ }).click();
+  await frame.locator('.actor').first().click();
   const crash = frame.getByRole('button', { name: 'Crash', exact: true });
   await crash.waitFor();
   await host.keyboard.press('Escape');
@@ -370,7 +371,7 @@ test('a snippet of a pinned version runs on that version, whichever script the s
   pages.set('/v/0.21.0/', MOCK).set('/v/0.21.0/embed.js', readFileSync(join(DIST, 'embed.js')));
   const element = (id, link) => `<quorumscope-run figure id="${id}" height="200"><a href="${link}">Open</a></quorumscope-run>`;
   const pinned = `<script src="/v/0.21.0/embed.js"></script><figure>${element('a', '#')}</figure><p></p>${element('b', '/v/0.21.0/?figure')}`;
-  const host = await openHost(SCRIPT + pinned);
+  const host = await openHost(`<body>${SCRIPT}${pinned}`);
   for (const id of ['#a', '#b']) assert.equal(new URL((await frameOf(host, id)).url()).pathname, '/v/0.21.0/', id);
 });
 

@@ -42,7 +42,7 @@ fn the_presets_run_alike() {
     let documents = own::SYSTEM
         .presets
         .iter()
-        .map(|it| it.document.parse().unwrap());
+        .map(|preset| preset.document.parse().unwrap());
     assert_hosts_agree(&Vec::from_iter(documents));
 }
 
@@ -54,15 +54,18 @@ fn the_labs_run_alike_with_their_starters_and_solutions() {
         let step = library::step(&format!("lab-{name}.program")).unwrap();
         let runs = step.scenarios().unwrap();
         let mut documents = Vec::from_iter(runs.iter().map(Scenario::canonical));
-        for solution in solutions.iter().filter(|it| it["lab"] == name) {
+        for solution in solutions.iter().filter(|solution| solution["lab"] == name) {
             let (starter, goal) = (runs[0].code().unwrap(), step.goal().unwrap());
             let mut files = starter.files().to_vec();
-            let own = files.iter_mut().find(|it| !goal.is_given(&it.0)).unwrap();
+            let own = files
+                .iter_mut()
+                .find(|file| !goal.is_given(&file.0))
+                .unwrap();
             own.1 = text(solution["file"].as_str().unwrap());
             let code = Code::new(starter.main(), files);
             documents.extend(
                 runs.iter()
-                    .map(|it| it.with_code(&code).unwrap().canonical()),
+                    .map(|run| run.with_code(&code).unwrap().canonical()),
             );
         }
         assert!(documents.len() > runs.len(), "no program for {name}");

@@ -75,7 +75,7 @@ pub fn systems() -> Result<Vec<Value>> {
 /// The name of the system that is always loaded, which is listed first.
 pub(crate) fn default_system() -> Result<String> {
     let systems = systems()?;
-    let name = systems.first().and_then(|it| it["name"].as_str());
+    let name = systems.first().and_then(|system| system["name"].as_str());
     Ok(name.context("titles.json lists no system")?.into())
 }
 

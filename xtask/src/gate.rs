@@ -74,7 +74,7 @@ mod tests {
     fn a_whole_file_includes_its_single_tests() {
         let entries = ["a: one: two", "b: three", "b", "a: four"].map(String::from);
         let files = selections(&[(String::new(), entries.into())].into());
-        let titles = Vec::from_iter(files.into_iter().map(|it| it.titles));
+        let titles = Vec::from_iter(files.into_iter().map(|file| file.titles));
         assert_eq!(titles, [vec!["one: two", "four"], vec![]]);
     }
 }

@@ -319,7 +319,10 @@ mod tests {
         for file in [".ci/run", ".github/workflows/ci.yml"] {
             let text = project::shell().unwrap().read_file(file).unwrap();
             let mut missing = [&steps::QUICK[..], &steps::GATE].concat();
-            for (_, call) in text.lines().filter_map(|it| it.split_once("cargo xtask ")) {
+            for (_, call) in text
+                .lines()
+                .filter_map(|line| line.split_once("cargo xtask "))
+            {
                 if let Task::Test {
                     names, gate, slow, ..
                 } = parse(call).expect(call)

@@ -200,7 +200,7 @@ fn service_worker(source: &str, files: &[File], needs: &Needs) -> Result<String>
 
 /// A hash of the base names and contents of these files.
 pub fn digest_of(paths: impl IntoIterator<Item = impl AsRef<Path>>) -> Result<String> {
-    let files: Result<Vec<File>> = paths.into_iter().map(|it| read(it.as_ref())).collect();
+    let files: Result<Vec<File>> = paths.into_iter().map(|path| read(path.as_ref())).collect();
     Ok(digest(&files?))
 }
 

@@ -243,7 +243,7 @@ fn run(name: &str, since: &str, keep_going: bool) -> (Result<()>, Duration) {
         timed(name, &description, CHANGED_HELP, || {
             changed::test(since, keep_going)
         })
-    } else if subjects::systems().iter().any(|it| it == name) {
+    } else if subjects::systems().iter().any(|system| system == name) {
         timed(name, "a system", RUST_HELP, || subjects::test_system(name))
     } else {
         timed(name, "a feature", CHANGED_HELP, || {

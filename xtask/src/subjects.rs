@@ -87,7 +87,7 @@ mod tests {
         let contract = CONTRACT.map(|it| format!("tests/tests/it/{it}.rs"));
         let browser = features()
             .into_iter()
-            .flat_map(|it| browser_files(&it).unwrap());
+            .flat_map(|feature| browser_files(&feature).unwrap());
         for file in browser
             .map(|it| format!("tests/browser/{it}"))
             .chain(own)

@@ -73,7 +73,7 @@ impl Args {
         let is_written = folder.is_none_or(|folder| programs::write(&book, folder));
         self.report(&book, &mut marker)?;
         let students = book.students.iter();
-        let unmarked = students.filter(|it| it.flags.contains(&Flag::NotMarked));
+        let unmarked = students.filter(|student| student.flags.contains(&Flag::NotMarked));
         if let unmarked @ 1.. = unmarked.count() {
             let all = book.students.len();
             style::warn(&format!(

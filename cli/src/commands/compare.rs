@@ -106,7 +106,14 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         return Ok(None);
     };
     // The flags were checked against this system.
-    let run = |it: &Scenario| runner.run(costs.applied(it.canonical()).as_ref().unwrap_or(it));
+    let run = |scenario: &Scenario| {
+        runner.run(
+            costs
+                .applied(scenario.canonical())
+                .as_ref()
+                .unwrap_or(scenario),
+        )
+    };
     // Delays are counted by the clock, so nothing but the network may take time.
     let cost = Cost::between(&*runner.run(&with)?, &*runner.run(&without)?);
     let bytes = match costs.counts_bytes() {
@@ -133,9 +140,9 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
         messages,
         timeouts,
         throughput.map(|it| format!("{it:.1}")).unwrap_or_default(),
-        bytes.map(|it| it.to_string()).unwrap_or_default(),
+        bytes.map(|byte| byte.to_string()).unwrap_or_default(),
         failover
-            .and_then(|it| Some(it.bytes?.to_string()))
+            .and_then(|failover| Some(failover.bytes?.to_string()))
             .unwrap_or_default(),
     ]))
 }

@@ -98,7 +98,8 @@ impl Target {
             ),
             ("dialog", view.sweep.is_some() || view.case.is_some()),
         ];
-        let parts = Vec::from_iter(parts.iter().filter(|it| it.1).map(|it| it.0)).join(", ");
+        let parts =
+            Vec::from_iter(parts.iter().filter(|part| part.1).map(|part| part.0)).join(", ");
         if !parts.is_empty() {
             style::warn(&format!(
                 "the format {name} does not show these parts of the link: {parts}"

@@ -89,7 +89,7 @@ impl Args {
     /// Rejects the flags that the table would ignore, and reads `--beside`.
     fn check(&self, scenario: &Scenario) -> Result<Option<Variation>, String> {
         let servers = scenario.servers();
-        if let Some(node) = self.node.filter(|it| *it >= servers) {
+        if let Some(node) = self.node.filter(|node| *node >= servers) {
             return Err(format!(
                 "--node {node}: the servers are 0 to {}",
                 servers - 1
@@ -134,13 +134,17 @@ impl Args {
     }
 
     fn document(&self, table: &Table, left_out: Option<&str>) -> Result<Value, String> {
-        let result = |it: &Cell| {
-            json!({ "sign": it.look().icon, "says": it.words, "story": it.story,
-                "outcome": it.kind.map(OutcomeKind::name) })
+        let result = |cell: &Cell| {
+            json!({ "sign": cell.look().icon, "says": cell.words, "story": cell.story,
+                "outcome": cell.kind.map(OutcomeKind::name) })
         };
         let mut rows = Vec::new();
         for row in &table.rows {
-            let link = row.scenario.as_ref().map(|it| self.link(it)).transpose()?;
+            let link = row
+                .scenario
+                .as_ref()
+                .map(|scenario| self.link(scenario))
+                .transpose()?;
             let heard = Value::from_iter(row.heard.iter().map(|it| it.at.ms()));
             rows.push(
                 json!({ "failure": row.class.name(), "title": row.class.title(),

@@ -199,7 +199,7 @@ fn scenario(input: &str) -> Result<(Scenario, Option<String>), String> {
         None if text.len() > MAX_TEXT => format!("{name}: {error}"),
         _ => {
             let all = source::errors(&text);
-            Vec::from_iter(all.iter().map(|it| diagnostic(name, &text, it))).join("\n")
+            Vec::from_iter(all.iter().map(|error| diagnostic(name, &text, error))).join("\n")
         }
     })?;
     for warning in source::warnings(&text) {

@@ -58,7 +58,7 @@ pub(crate) struct Args {
 
 fn seconds(text: &str) -> Result<Duration, String> {
     let seconds = text.parse::<f64>().ok();
-    let seconds = seconds.filter(|it| *it > 0.0 && *it <= MAX_SECONDS);
+    let seconds = seconds.filter(|second| *second > 0.0 && *second <= MAX_SECONDS);
     let refusal = || format!("must be a number above 0, and at most {MAX_SECONDS}");
     seconds.map(Duration::from_secs_f64).ok_or_else(refusal)
 }
@@ -226,7 +226,7 @@ impl Args {
         let example = (!is_urgent).then(|| shrinking.counterexample().explained(rules));
         let scenario = example
             .as_ref()
-            .map_or_else(|| shrinking.best(), |it| &it.scenario);
+            .map_or_else(|| shrinking.best(), |example| &example.scenario);
         print(|out| {
             let written = writeln!(out, "{}", scenario.canonical());
             written

@@ -175,7 +175,10 @@ impl Args {
         });
         drop(progress);
         remarks.warn();
-        let caveat = sweep.metrics().iter().find_map(|it| sweep.caveat(it));
+        let caveat = sweep
+            .metrics()
+            .iter()
+            .find_map(|metric| sweep.caveat(metric));
         if let Some(caveat) = caveat.filter(|_| !self.metric.is_empty()) {
             style::warn(&format!("{caveat} Set processing_ms."));
         }
@@ -240,7 +243,7 @@ impl Remarks {
         self.rejected += 1;
         if self
             .causes
-            .insert(cause.replace(|it: char| it.is_ascii_digit() || it == '.', ""))
+            .insert(cause.replace(|sign: char| sign.is_ascii_digit() || sign == '.', ""))
         {
             let values = combination(sweep, cell);
             self.warnings.push(format!("{values} is rejected: {cause}"));

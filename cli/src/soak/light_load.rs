@@ -19,7 +19,7 @@ const MAX_SLOWDOWN: u64 = 3;
 /// The first failure among `count` scenarios of these systems, starting at seed `from`, shrunk.
 pub(crate) fn search(of: &[&'static Spec], from: u64, count: u64, threads: u64) -> Option<Failure> {
     let draw = |seed| scenario(of[(seed % of.len() as u64) as usize], seed);
-    let check = |it: &Scenario| is_light(it).then(|| check(it))?;
+    let check = |scenario: &Scenario| is_light(scenario).then(|| check(scenario))?;
     first_failure(draw, check, from, count, threads)
 }
 
@@ -37,7 +37,10 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
         .map(|(name, it)| (name, it.times(scale).ms()))
         .collect();
     // Repair traffic grows with the size of a request, so half of the scenarios have large ones.
-    let shortest = timeouts(&defaults).map(|it| it.1).min().unwrap_or_default();
+    let shortest = timeouts(&defaults)
+        .map(|timeout| timeout.1)
+        .min()
+        .unwrap_or_default();
     let most_ms = (shortest.0 / 2000).clamp(10, 200);
     let least_ms = pick(&mut rng, &[5, most_ms * 3 / 4]);
     loop {
@@ -88,10 +91,14 @@ fn script(rng: &mut SeededRng, nodes: u64, scale: u64) -> Value {
 
 /// The settings after which a node gives up on another.
 fn timeouts(scenario: &Scenario) -> impl Iterator<Item = (&'static str, Span)> {
-    let names = scenario.spec.parameters.iter().map(|it| it.name);
+    let names = scenario
+        .spec
+        .parameters
+        .iter()
+        .map(|parameter| parameter.name);
     names
-        .filter(|it| it.ends_with("timeout_ms") || it.starts_with("election_"))
-        .filter_map(|it| Some((it, scenario.settings.span(it)?)))
+        .filter(|name| name.ends_with("timeout_ms") || name.starts_with("election_"))
+        .filter_map(|name| Some((name, scenario.settings.span(name)?)))
 }
 
 fn workload(scenario: &Scenario, name: &str) -> u64 {
@@ -126,7 +133,7 @@ fn serve(scenario: &Scenario, limit: Time) -> Result<(Span, u64), String> {
             return Err(waiting);
         }
         world.run_until(world.now() + Span::from_ms(1000), u64::MAX);
-        if let Some(broken) = world.properties().iter().find(|it| !it.holds()) {
+        if let Some(broken) = world.properties().iter().find(|status| !status.holds()) {
             return Err(format!(
                 "{}: {}",
                 broken.promise.name, broken.witnesses[0].says
@@ -153,7 +160,10 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         .map_err(|it| format!("with unlimited bandwidth, {it}"))?;
     let sending = sending_time(scenario).times(workload(scenario, "requests"));
     // The fault may hit a leader in only one of the runs, and a client may try each server in turn.
-    let longest = timeouts(scenario).map(|it| it.1).max().unwrap_or_default();
+    let longest = timeouts(scenario)
+        .map(|timeout| timeout.1)
+        .max()
+        .unwrap_or_default();
     let failover = longest.times(scenario.servers().into());
     let limit = Time::ZERO + (time + sending).times(MAX_SLOWDOWN) + failover;
     let (_, needed) = serve(&fault_free, limit).map_err(|it| format!("without the fault, {it}"))?;

@@ -242,7 +242,10 @@ fn seeds_are_held_to_the_instructors_keyword() {
 fn a_forced_or_common_solution_is_no_copy() {
     let flagged = |codes: String| {
         let flags = check_codes("forced", &codes, &["--gradebook"]).column("Flags");
-        flags.iter().filter(|it| it.contains("same run")).count()
+        flags
+            .iter()
+            .filter(|flag| flag.contains("same run"))
+            .count()
     };
     let class = |size, at_ms| -> String {
         let code = |index| solved(&format!("s{index}"), "", at_ms);

@@ -15,7 +15,7 @@ fn a_processing_time_lets_the_linear_protocol_overtake() {
     );
     let rates = Vec::from_iter(
         csv.lines()
-            .filter_map(|it| it.rsplit(',').next()?.parse::<f64>().ok()),
+            .filter_map(|line| line.rsplit(',').next()?.parse::<f64>().ok()),
     );
     assert!(rates[0] > rates[2] && rates[1] < rates[3], "{csv}");
 }
@@ -26,7 +26,7 @@ fn costs_change_neither_the_messages_nor_the_delays_of_a_decision() {
         let csv = output(&format!("compare --nodes 4 --csv{flags}"));
         Vec::from_iter(
             csv.lines()
-                .map(|it| Vec::from_iter(it.split(',').take(5)).join(",")),
+                .map(|line| Vec::from_iter(line.split(',').take(5)).join(",")),
         )
     };
     assert_eq!(counts("")[1], "pbft,4,29,29,5");
@@ -39,7 +39,7 @@ fn a_bandwidth_counts_bytes_in_the_systems_that_have_sizes() {
     let bytes = csv
         .lines()
         .nth(1)
-        .and_then(|it| it.split(',').nth(9)?.parse().ok());
+        .and_then(|line| line.split(',').nth(9)?.parse().ok());
     assert_eq!((csv.lines().count(), bytes), (5, Some(28 * 128 + 3 * 500)));
     assert!(
         output("compare --systems paxos --bandwidth-mbit 25")

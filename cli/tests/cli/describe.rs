@@ -246,9 +246,9 @@ fn assert_succeeds(mut scenario: Scenario) {
         while !world.run_until(Time::NEVER, 1 << 20) {}
         assert_eq!(no_effect::warnings(&*world), [], "{run}");
         assert!(stall(&*world).is_none(), "{run}");
-        for request in issued_requests(&*world).filter(|it| it.response.is_none()) {
+        for request in issued_requests(&*world).filter(|request| request.response.is_none()) {
             let (failed, _) = request.failed.expect(&run);
-            let times = || scenario.script.iter().map(|it| it.at);
+            let times = || scenario.script.iter().map(|action| action.at);
             let meets_fault = times().any(|at| at <= failed) && times().any(|at| at >= request.at);
             assert!(meets_fault, "{request:?} in {run}");
         }

@@ -20,7 +20,9 @@ fn table(args: &[&str]) -> String {
 
 #[test]
 fn the_table_of_every_system_is_unchanged() {
-    let systems = LISTED.iter().map(|it| format!("?protocol={}", it.name));
+    let systems = LISTED
+        .iter()
+        .map(|listed| format!("?protocol={}", listed.name));
     let variants = [
         "?n=4 --beside raft",
         "?n=3",

@@ -67,8 +67,8 @@ fn the_reason_has_the_sentences_of_the_report() {
         for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
             let (_, svg, error) = export(&["reason-svg", "--preset", preset.name, "--size", size]);
             assert!(svg.starts_with(head), "{}: {error}", preset.name);
-            let lines = svg.lines().filter_map(|it| it.strip_suffix("</text>"));
-            let shown = Vec::from_iter(lines.filter_map(|it| Some(it.rsplit_once('>')?.1)));
+            let lines = svg.lines().filter_map(|line| line.strip_suffix("</text>"));
+            let shown = Vec::from_iter(lines.filter_map(|line| Some(line.rsplit_once('>')?.1)));
             assert!(shown.join(" ").ends_with(&escape(&says)), "{svg}");
         }
     }
@@ -171,7 +171,7 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
         .iter()
         .filter(|it| quorumscope_export::supports(system, it.name));
     for (format, extension) in formats
-        .map(|it| (it.name, it.extension))
+        .map(|format| (format.name, format.extension))
         .chain([("stage-svg", "svg")])
     {
         let output = quorumscope(&["export", format, "-"], &scenario.to_string());
@@ -184,10 +184,10 @@ fn the_texts_of_a_program_stay_text_in_every_format() {
         let is_safe = match extension {
             "csv" => !out
                 .split([',', ';', '\t', '\n'])
-                .any(|it| it.trim_start_matches('"').starts_with(['=', '@'])),
+                .any(|part| part.trim_start_matches('"').starts_with(['=', '@'])),
             "tex" => !out
                 .lines()
-                .any(|it| !it.starts_with('%') && it.contains(r"\input")),
+                .any(|line| !line.starts_with('%') && line.contains(r"\input")),
             "json" | "jsonl" => serde_json::Deserializer::from_str(&out)
                 .into_iter::<serde_json::Value>()
                 .all(|it| it.is_ok()),
@@ -223,7 +223,7 @@ fn a_story_is_a_strip_of_captioned_stills_that_fits_its_size() {
         let sides = Vec::from_iter(
             svg.split('"')
                 .take(7)
-                .filter_map(|it| it.parse::<u32>().ok()),
+                .filter_map(|part| part.parse::<u32>().ok()),
         );
         assert!(sides[0] == width && sides[1] <= height, "{sides:?}");
         assert!(

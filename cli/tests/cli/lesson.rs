@@ -32,7 +32,12 @@ fn run(folder: &Path, args: &[&str]) -> (i32, String) {
 fn a_new_lesson_passes_and_each_mistake_is_reported_by_file_and_line() {
     let folder = folder("lesson-check");
     let (_, template) = run(&folder, &["lesson", "new"]);
-    let line = |part: &str| 1 + template.lines().position(|it| it.contains(part)).unwrap();
+    let line = |part: &str| {
+        1 + template
+            .lines()
+            .position(|line| line.contains(part))
+            .unwrap()
+    };
     fs::write(folder.join("good.md"), &template).unwrap();
     fs::write(
         folder.join("false.md"),

@@ -205,7 +205,8 @@ fn the_bundling_command_has_the_path_as_it_was_typed() {
         // The scenario that a search prints does not depend on paths.
         let prose = text.split("\n{").next().unwrap();
         let commands = prose.split("esbuild").skip(1);
-        let mut paths = Vec::from_iter(commands.filter_map(|it| it.split_whitespace().next()));
+        let mut paths =
+            Vec::from_iter(commands.filter_map(|command| command.split_whitespace().next()));
         paths.dedup();
         assert_eq!(paths, [path], "{line}: {text}");
     }

@@ -257,7 +257,7 @@ fn every_field_has_a_suggested_range_that_can_be_read() {
             // Some settings apply only together with another.
             let is_read = problem
                 .as_ref()
-                .is_none_or(|it| it.message.starts_with("no combination"));
+                .is_none_or(|problem| problem.message.starts_with("no combination"));
             assert!(is_read, "{} {}: {problem:?}", system.spec.name, field.path);
         }
     }
@@ -346,7 +346,9 @@ fn a_point_is_the_median_run_within_its_band() {
 
 /// The scenario that a sweep makes of a link, with one value for each of `parameters`.
 fn varied(address: &str, parameters: &str) -> Scenario {
-    let pairs = parameters.split('&').filter_map(|it| it.split_once('='));
+    let pairs = parameters
+        .split('&')
+        .filter_map(|part| part.split_once('='));
     let vary: Value = pairs
         .map(|(field, values)| json!({ "field": field, "values": values }))
         .collect();

@@ -114,7 +114,10 @@ fn a_friends_answers_are_wrong() {
     let class: String = (101..111).map(|id| id.to_string() + "\n").collect();
     let key = run("friend", LESSON, &class, VARIANTS);
     let leaders = key.column("week5.who");
-    let friend = leaders.iter().position(|it| *it != leaders[0]).unwrap();
+    let friend = leaders
+        .iter()
+        .position(|leader| *leader != leaders[0])
+        .unwrap();
     for (claims, result, status) in [(false, "claimed", 0), (true, "not reproduced", 1)] {
         let code = line(&answered(&key, 0, friend, claims));
         let steps = run("friend", LESSON, &code, &format!("{CHECK} --csv"));
@@ -359,7 +362,10 @@ fn accusations_are_marked_by_a_new_audit_of_each_students_case() {
     let key = run("accusations", AUDIT, &class, VARIANTS);
     assert_eq!(key.column("audit.alone"), ["cannot tell"; 9]);
     let (links, answers) = (key.column("link"), key.column("audit.votes"));
-    let other = answers.iter().find(|it| **it != answers[0]).unwrap();
+    let other = answers
+        .iter()
+        .find(|answer| **answer != answers[0])
+        .unwrap();
     for (votes, alone, claimed, right, status) in [
         (&answers[0], "cannot tell", false, "yes", 0),
         // A friend's answer, and the real traitor without a proof.

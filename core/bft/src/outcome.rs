@@ -28,7 +28,8 @@ impl Premise {
     pub fn holds(self, world: &dyn World) -> bool {
         let (scenario, sizes) = (world.scenario(), world.scenario().votes());
         let servers = (0..scenario.servers()).map(|it| world.node_status(NodeId(it)));
-        let faulty = servers.filter(|it| !it.honest || it.stale && self == Self::Overlap);
+        let faulty =
+            servers.filter(|server| !server.honest || server.stale && self == Self::Overlap);
         let faulty = faulty.count() as u32;
         removed(&scenario.settings).is_none()
             && match self {

@@ -76,7 +76,7 @@ impl Session {
     /// Counts a reply to the outstanding request, and returns all that have its result.
     #[inline]
     pub fn count(&mut self, from: AuthenticatedSender, result: u64, tentative: bool) -> &Replies {
-        let known = self.replies.iter().position(|it| it.result == result);
+        let known = self.replies.iter().position(|reply| reply.result == result);
         let index = known.unwrap_or_else(|| {
             self.replies.push(Replies {
                 result,
@@ -118,7 +118,7 @@ impl Session {
     /// The summary of a client that needs this many matching replies.
     #[must_use]
     pub fn summary(&self, needed: u32) -> NodeSummary {
-        let best = self.replies.iter().map(|it| it.all.count()).max();
+        let best = self.replies.iter().map(|reply| reply.all.count()).max();
         NodeSummary {
             phase: match (self.current, self.attempts) {
                 (None, _) => text!("idle"),

@@ -83,7 +83,7 @@ impl Learner {
     }
 
     pub(super) fn parts(who: &str) -> (&str, &str) {
-        let parts = who.strip_suffix(']').and_then(|it| it.rsplit_once('['));
+        let parts = who.strip_suffix(']').and_then(|rest| rest.rsplit_once('['));
         let (name, id) = parts.unwrap_or((who, ""));
         (name.trim(), id)
     }
@@ -112,7 +112,7 @@ pub fn folded_id(id: &str) -> String {
 /// system need not be loaded.
 #[must_use]
 pub fn lacks_seed(progress: &Progress, step: &str) -> bool {
-    let run = progress.steps.get(step).and_then(|it| it.run.as_ref());
+    let run = progress.steps.get(step).and_then(|step| step.run.as_ref());
     run.zip(progress.seed(step)).is_some_and(|(run, _)| {
         link::read_packed(run).is_ok_and(|run| {
             !run["seed"]

@@ -29,7 +29,9 @@ const MENDED_STARTERS: [(&str, &str, [u32; 2]); 1] = [("lab-bracha.program", "po
 pub(crate) fn as_handed_out(step: &Rc<Step>, version: Option<&str>) -> Rc<Step> {
     let mut step = Rc::clone(step);
     for (name, run, mended) in MENDED_STARTERS {
-        if step.name == name && version.is_some_and(|it| crate::code::is_before(it, mended)) {
+        if step.name == name
+            && version.is_some_and(|version| crate::code::is_before(version, mended))
+        {
             Rc::make_mut(&mut step).runs.retain(|it| it.name != run);
         }
     }

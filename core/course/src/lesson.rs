@@ -301,7 +301,9 @@ impl Step {
             *first = case;
         }
         if let Some(seed) = seed {
-            scenarios.iter_mut().for_each(|it| it.seed = seed);
+            scenarios
+                .iter_mut()
+                .for_each(|scenario| scenario.seed = seed);
         }
         Ok(scenarios)
     }
@@ -371,7 +373,11 @@ impl Step {
     pub(super) fn prose(&self) -> Vec<&Prose> {
         let mut all = vec![&self.question];
         if let Task::Choice(options) = &self.task {
-            all.extend(options.iter().flat_map(|it| [&it.text, &it.reply]));
+            all.extend(
+                options
+                    .iter()
+                    .flat_map(|option| [&option.text, &option.reply]),
+            );
         }
         all.push(&self.explanation);
         all
@@ -411,7 +417,9 @@ impl Number {
     pub fn readings(&self, typed: &str) -> Vec<f64> {
         let typed = typed.trim().trim_end_matches(self.unit.as_str());
         let signs = typed.chars().filter(|sign| !sign.is_whitespace());
-        let typed: String = signs.map(|it| if it == '−' { '-' } else { it }).collect();
+        let typed: String = signs
+            .map(|sign| if sign == '−' { '-' } else { sign })
+            .collect();
         let read = |group: char, point: char| {
             let (whole, fraction) = typed.split_once(point).unwrap_or((&typed, ""));
             let mut groups = whole.split(group);
@@ -449,7 +457,7 @@ impl Number {
 pub fn translated(text: &str) -> String {
     segments::replaced(text, &|english| {
         let mut sections = keywords::SECTIONS.iter();
-        match sections.any(|it| it.eq_ignore_ascii_case(english)) {
+        match sections.any(|section| section.eq_ignore_ascii_case(english)) {
             true => english.into(),
             false => t(english).into(),
         }

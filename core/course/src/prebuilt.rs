@@ -51,7 +51,7 @@ fn tour() -> Option<Curriculum> {
 fn outline(id: &str) -> Option<Curriculum> {
     let both = OUTLINES.map(library::curriculum);
     let entries = both.iter().flat_map(|it| &it.lessons);
-    let lessons: Vec<_> = entries.map(|it| Rc::clone(&it.lesson)).collect();
+    let lessons: Vec<_> = entries.map(|entry| Rc::clone(&entry.lesson)).collect();
     let mut outline = both.into_iter().find(|it| it.id == id)?;
     outline.other_steps = library::named_steps(&lessons)
         .into_iter()

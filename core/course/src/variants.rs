@@ -142,7 +142,7 @@ fn answer(step: &Rc<Step>, seed: Option<u64>) -> Result<String, SourceError> {
         Task::Accusation(_) => outcome
             .ruling
             .as_ref()
-            .map(|it| Accusation::written(&it.culprits)),
+            .map(|ruling| Accusation::written(&ruling.culprits)),
         _ => None,
     };
     let none = || step.at.refuse(t!("the run has no such event or value"));

@@ -54,7 +54,9 @@ pub const SETTING: Parameter = Parameter::setting(
 /// Whether a system has the setting.
 #[must_use]
 pub fn is_offered(spec: &Spec) -> bool {
-    spec.parameters.iter().any(|it| it.name == SETTING.name)
+    spec.parameters
+        .iter()
+        .any(|parameter| parameter.name == SETTING.name)
 }
 
 /// Whether the setting is on.

@@ -243,7 +243,7 @@ impl FaultInjection {
             .groups("groups")
             .iter()
             .filter(|_| self.is_resolved());
-        match groups.min_by_key(|it| it.len()) {
+        match groups.min_by_key(|group| group.len()) {
             Some(group) => group.clone(),
             None => Vec::from_iter(
                 self.args

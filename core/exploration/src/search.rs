@@ -101,7 +101,7 @@ impl Search {
             return self;
         };
         let mut properties = self.scenario.spec.properties.iter().copied();
-        self.protected = properties.find(|it| it.name == rule.property);
+        self.protected = properties.find(|property| property.name == rule.property);
         let has_default_faults = self.faults == FaultModel::tolerated(&self.scenario);
         self.setup.extend(setup::apply(&mut self.scenario, rule));
         if has_default_faults {

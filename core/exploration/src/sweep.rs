@@ -57,7 +57,15 @@ pub const VIOLATIONS: Metric = Metric {
     title: "Runs with a violation",
     description: "The fraction of runs that violate at least one property.",
     unit: Unit::Share,
-    measure: |world| Some(world.properties().iter().any(|it| !it.holds()).into()),
+    measure: |world| {
+        Some(
+            world
+                .properties()
+                .iter()
+                .any(|status| !status.holds())
+                .into(),
+        )
+    },
 };
 
 /// A field, and the values that it takes.
@@ -105,7 +113,7 @@ impl Sweep {
         if base["latency"].is_null() {
             base["latency"] = scenario.to_value()["latency"].take();
         }
-        let seeds = |it: Field<'_>| Ok(it.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
+        let seeds = |field: Field<'_>| Ok(field.whole(1, MAX_SEEDS as i64)?.unsigned_abs());
         let systems = protocol::systems(&scenario, &varied)?;
         let mut known = metrics_of(systems[0].name).to_vec();
         known.retain(|metric| systems.iter().all(|spec| metric_in(spec, metric).is_some()));
@@ -167,9 +175,9 @@ impl Sweep {
     /// The sweep as a JSON document: `scenario`, `vary`, `seeds` and `metrics`.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let one = |it: &Varied| json!({ "field": it.field.path, "values": it.text });
+        let one = |varied: &Varied| json!({ "field": varied.field.path, "values": varied.text });
         let vary: Value = self.varied.iter().map(one).collect();
-        let metrics: Value = self.metrics.iter().map(|it| it.name).collect();
+        let metrics: Value = self.metrics.iter().map(|metric| metric.name).collect();
         json!({ "scenario": self.scenario.canonical(), "vary": vary, "seeds": self.seeds,
             "metrics": metrics })
     }
@@ -280,7 +288,7 @@ impl Sweep {
             fields.push((theirs.unwrap_or_else(|| field.clone()), value));
         }
         let (plain, parameters) =
-            fields.split_at(fields.partition_point(|it| it.0.parameter.is_none()));
+            fields.split_at(fields.partition_point(|field| field.0.parameter.is_none()));
         sizes::set_all(
             &mut document,
             other.as_ref().unwrap_or(&self.scenario),

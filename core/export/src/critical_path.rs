@@ -106,20 +106,26 @@ impl CriticalPath {
     /// The time spent on one kind of segment.
     #[must_use]
     pub fn total(&self, kind: SegmentKind) -> Span {
-        let segments = self.segments.iter().filter(|it| it.kind == kind);
-        Span(segments.map(|it| it.span().0).sum())
+        let segments = self.segments.iter().filter(|segment| segment.kind == kind);
+        Span(segments.map(|segment| segment.span().0).sum())
     }
 
     /// The nodes that are not on the path, and that none of its quorums waited for.
     #[must_use]
     pub fn never_awaited(&self) -> Vec<NodeId> {
-        let quorums = || self.segments.iter().filter_map(|it| it.quorum.as_ref());
+        let quorums = || {
+            self.segments
+                .iter()
+                .filter_map(|segment| segment.quorum.as_ref())
+        };
         let is_needed = |node: &NodeId| {
-            self.segments.iter().any(|it| it.nodes.contains(node))
+            self.segments
+                .iter()
+                .any(|segment| segment.nodes.contains(node))
                 || quorums().any(|it| it.heard.contains(node))
         };
         let mut nodes = (quorums().next()).map_or_else(Vec::new, |it| it.not_awaited.clone());
-        nodes.retain(|it| !is_needed(it));
+        nodes.retain(|node| !is_needed(node));
         nodes
     }
 }
@@ -202,14 +208,14 @@ impl<'a> Paths<'a> {
     /// Whether a delivered message was sent because a timer expired.
     fn is_timed(&self, delivery: &Event) -> bool {
         let input = self.trigger(delivery);
-        input.is_some_and(|it| matches!(it.kind, EventKind::TimerFired { .. }))
+        input.is_some_and(|input| matches!(input.kind, EventKind::TimerFired { .. }))
     }
 }
 
 /// The events between two instants, inclusive.
 fn during(events: &[Event], from: Time, to: Time) -> &[Event] {
-    let events = &events[events.partition_point(|it| it.at < from)..];
-    &events[..events.partition_point(|it| it.at <= to)]
+    let events = &events[events.partition_point(|event| event.at < from)..];
+    &events[..events.partition_point(|event| event.at <= to)]
 }
 
 /// The kind and the label of the message that an event sends.

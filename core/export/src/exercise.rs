@@ -31,7 +31,10 @@ pub(crate) const FORMATS: [&Format; NAMES.len()] = [
 /// The name of a format's variant without faults, violations and commentary, if it has one.
 #[must_use]
 pub fn variant_of(format: &str) -> Option<&'static str> {
-    NAMES.iter().find(|it| it.0 == format).map(|it| it.1)
+    NAMES
+        .iter()
+        .find(|name| name.0 == format)
+        .map(|name| name.1)
 }
 
 /// Whether a value of the parameter `reveal` hides the faults. A mistyped one does.
@@ -67,6 +70,6 @@ impl Format {
     /// Whether it is a variant that hides faults.
     #[must_use]
     pub fn is_exercise(&self) -> bool {
-        NAMES.iter().any(|it| it.1 == self.name)
+        NAMES.iter().any(|name| name.1 == self.name)
     }
 }

@@ -50,7 +50,8 @@ type Writer = fn(&dyn World, Stretch, Option<Size>) -> Result<Exported, Refusal>
 
 fn writer(format: &Format) -> Option<Writer> {
     let mut all = space_time::WRITERS.iter().chain(exam::WRITERS);
-    all.find(|it| it.0 == format.name).map(|it| it.1)
+    all.find(|writer| writer.0 == format.name)
+        .map(|writer| writer.1)
 }
 
 /// The formats that take a size, each with its name.

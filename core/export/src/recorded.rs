@@ -156,7 +156,7 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
 
 /// Keeps the rates and the bottleneck of a version whose throughput refers to the whole run.
 fn keep_whole_run_rates(recorded: &Value, here: &mut Value) {
-    let number = |it: &Value| it.as_f64().unwrap_or(f64::NAN);
+    let number = |value: &Value| value.as_f64().unwrap_or(f64::NAN);
     let whole = number(&here["metrics"]["answered"]) * 1000.0 / number(&here["ended_at_ms"]);
     if (number(&recorded["metrics"]["answered_per_s"]) - whole).abs() <= 1e-9 * whole {
         for (part, name) in [

@@ -194,7 +194,7 @@ fn is_markdown_link(text: &str) -> bool {
     let label = text
         .trim_start()
         .strip_prefix('[')
-        .and_then(|it| it.split_once(']'));
+        .and_then(|rest| rest.split_once(']'));
     label.is_some_and(|(_, rest)| rest.starts_with('('))
 }
 
@@ -250,7 +250,7 @@ fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
     let has_preset = root
         .entries()
         .iter()
-        .any(|it| spelling::same(&it.key, "preset"));
+        .any(|entry| spelling::same(&entry.key, "preset"));
     let original = has_preset.then(|| root.clone());
     validated_once(root, false).or_else(|error| {
         *root = original.ok_or(error)?;

@@ -30,7 +30,7 @@ pub fn usual_metric(sweep: &Sweep) -> &'static Metric {
         _ => &[],
     };
     let main = declared::named(system, Meaning::MainMetric).next();
-    let named = |name: &&str| sweep.metrics().iter().find(|it| it.name == *name);
+    let named = |name: &&str| sweep.metrics().iter().find(|metric| metric.name == *name);
     let found = first
         .iter()
         .chain(&main)
@@ -67,7 +67,7 @@ pub fn link(sweep: &Sweep, metric: &Metric, heat_map: bool) -> Result<String, Pr
 pub fn csv_header(sweep: &Sweep) -> String {
     let mut names: Vec<&str> = sweep.varied().iter().map(|it| &*it.field.path).collect();
     names.push("seed");
-    names.extend(sweep.metrics().iter().map(|it| it.name));
+    names.extend(sweep.metrics().iter().map(|metric| metric.name));
     names.extend(["violated", "status"]);
     names.join(",") + "\n"
 }
@@ -78,10 +78,10 @@ pub fn csv_line(sweep: &Sweep, row: &Row) -> String {
     let values = sweep.values(row.run / sweep.seeds());
     let mut cells: Vec<String> = values
         .into_iter()
-        .map(|it| text_cell(&written(it)))
+        .map(|value| text_cell(&written(value)))
         .collect();
     cells.push(sweep.seed(row.run).to_string());
-    let number = |value: &Option<f64>| value.map(|it| it.to_string()).unwrap_or_default();
+    let number = |value: &Option<f64>| value.map(|value| value.to_string()).unwrap_or_default();
     cells.extend(row.values.iter().map(number));
     cells.extend([row.violated.join(" "), row.status.name().into()]);
     cells.join(",") + "\n"

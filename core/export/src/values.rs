@@ -85,7 +85,7 @@ pub(crate) fn list(
         let inner = list
             .trim()
             .strip_prefix('[')
-            .and_then(|it| it.strip_suffix(']'));
+            .and_then(|rest| rest.strip_suffix(']'));
         let mut texts: Vec<&str> = inner.unwrap_or(list).split(',').map(str::trim).collect();
         texts.retain(|item| !(is_nested && is_numeric && item.is_empty()));
         let mut items = Vec::new();

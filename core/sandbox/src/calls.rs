@@ -29,7 +29,7 @@ pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
             let name = String::from_iter(lines.map(str::trim));
             name.trim_matches(['.', '?']).to_owned()
         })
-        .filter(|name| !name.is_empty() && !NEVER_MISSING.split(' ').any(|it| it == name))
+        .filter(|name| !name.is_empty() && !NEVER_MISSING.split(' ').any(|part| part == name))
         .take(MAX_CANDIDATES)
         .collect()
 }
@@ -99,7 +99,7 @@ fn callee_start(code: &[char]) -> usize {
             '[' if depth > 0 => depth -= 1,
             _ if depth > 0 || is_name(character) || character == '.' => {}
             '?' if code.get(index + 1) == Some(&'.') => {}
-            _ if character.is_whitespace() && code.get(start).is_none_or(|it| *it == '.') => {
+            _ if character.is_whitespace() && code.get(start).is_none_or(|code| *code == '.') => {
                 continue;
             }
             _ => break,

@@ -26,8 +26,8 @@ pub fn is_source(path: &str) -> bool {
 /// the only script in the top folder or in all.
 #[must_use]
 pub fn main_file(files: &[(String, String)]) -> Option<&str> {
-    let file = |name: &str| files.iter().find(|it| it.0 == name);
-    let manifest = file("package.json").and_then(|it| it.1.parse::<Value>().ok());
+    let file = |name: &str| files.iter().find(|file| file.0 == name);
+    let manifest = file("package.json").and_then(|file| file.1.parse::<Value>().ok());
     let declared = manifest.as_ref().and_then(|it| it["main"].as_str());
     let declared = declared.map(|it| it.trim_start_matches("./"));
     let stems = declared
@@ -42,11 +42,11 @@ pub fn main_file(files: &[(String, String)]) -> Option<&str> {
         let is_candidate = |name: &str| is_script(name) && name.contains('/') == is_nested;
         let mut all = files
             .iter()
-            .filter(|it| is_candidate(&it.0) && !it.0.contains(".config."));
+            .filter(|file| is_candidate(&file.0) && !file.0.contains(".config."));
         all.next()
             .map(|first| all.next().is_none().then_some(first))
     };
-    let found = names.find_map(|it| file(&it));
+    let found = names.find_map(|name| file(&name));
     let found = found.or_else(|| only(false).or_else(|| only(true))?);
     found.map(|it| it.0.as_str())
 }
@@ -54,7 +54,11 @@ pub fn main_file(files: &[(String, String)]) -> Option<&str> {
 /// The file that best shows the language of a folder without a main file, if it is not JavaScript.
 #[must_use]
 pub fn foreign_file(paths: &[String]) -> Option<&str> {
-    let own = || paths.iter().filter(|it| !it.split('/').any(is_left_out));
+    let own = || {
+        paths
+            .iter()
+            .filter(|path| !path.split('/').any(is_left_out))
+    };
     let has_scripts = own().any(|it| is_script(it));
     let foreign = own().filter(|path| match crate::foreign::language_of(path) {
         Some(crate::foreign::TYPESCRIPT) => !path.ends_with(".d.ts"),

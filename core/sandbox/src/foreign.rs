@@ -51,14 +51,14 @@ pub fn language_of(name: &str) -> Option<&'static str> {
 
 fn language_called(word: &str) -> Option<&'static str> {
     let mut all = LANGUAGES.iter();
-    let found = all.find(|(_, words, _)| words.split(' ').any(|it| it == word));
+    let found = all.find(|(_, words, _)| words.split(' ').any(|part| part == word));
     found.map(|(language, ..)| *language)
 }
 
 /// The command that makes `bundle.mjs` of a main file, with its TypeScript and its packages.
 #[must_use]
 pub fn bundle_command(main: &str) -> String {
-    let is_plain = |it: char| it.is_alphanumeric() || "._-/".contains(it);
+    let is_plain = |sign: char| sign.is_alphanumeric() || "._-/".contains(sign);
     let is_safe = main.chars().all(is_plain) && !main.starts_with('-');
     let main = if is_safe { main } else { "FILE" };
     format!(
@@ -92,7 +92,7 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
         return None;
     }
     let name = failure.file.as_deref().unwrap_or(&program.main);
-    let (_, text) = program.files.iter().find(|it| it.0 == name)?;
+    let (_, text) = program.files.iter().find(|file| file.0 == name)?;
     let message = failure.message.as_str();
     if is_syntax && text.contains('\0') {
         return refusal(name, &[0]);
@@ -123,7 +123,7 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
         format!("{runtime}{name} looks like TypeScript. {advice}")
     } else if is_undeclared_assignment(message, line.unwrap_or_default())
  // The program may catch that error, and then fail where it reads the name.
- || name.ends_with(".mjs") && text.lines().any(|it| is_undeclared_assignment(message, it))
+ || name.ends_with(".mjs") && text.lines().any(|line| is_undeclared_assignment(message, line))
     {
         "Declare it with let or const: strict mode, which an ES module or a bundle always has, forbids assigning to an undeclared name.".into()
     } else if let Some(runtime) = runtime_in(&message.replace(" is not defined", ".")) {
@@ -140,7 +140,7 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
 /// Whether a line fails only in strict mode, because it would create a global.
 fn is_undeclared_assignment(message: &str, line: &str) -> bool {
     let name = message.strip_prefix("ReferenceError: ");
-    let name = name.and_then(|it| it.strip_suffix(" is not defined"));
+    let name = name.and_then(|name| name.strip_suffix(" is not defined"));
     let value = name.and_then(|name| Some((name, line.trim().strip_prefix(name)?)));
     value.is_some_and(|(name, rest)| rest.starts_with(" = ") && !rest.contains(&format!(" {name}")))
 }
@@ -152,7 +152,7 @@ fn runtime_in(text: &str) -> Option<String> {
         ("Deno", "Deno.|'jsr:|'npm:|from 'https://|module 'http"),
         ("Bun", "Bun.|from 'bun'|module 'bun'|'bun:"),
     ];
-    let is_used = |signs: &str| signs.split('|').any(|it| text.contains(it));
+    let is_used = |signs: &str| signs.split('|').any(|part| text.contains(part));
     let (runtime, _) = runtimes.iter().find(|(_, signs)| is_used(signs))?;
     Some(format!(
         "The program is written for {runtime}, whose functions and imports are not available here. {USE_READLINE} "
@@ -163,13 +163,13 @@ fn runtime_in(text: &str) -> Option<String> {
 fn interpreter(text: &str) -> Option<&'static str> {
     let line = text.trim_start_matches('\u{feff}').lines().next()?;
     let words = line.strip_prefix("#!")?.split(' ');
-    let names = words.filter_map(|it| it.rsplit('/').next());
-    let mut names = names.map(|it| it.trim_end_matches(|it: char| !it.is_alphabetic()));
+    let names = words.filter_map(|word| word.rsplit('/').next());
+    let mut names = names.map(|it| it.trim_end_matches(|sign: char| !sign.is_alphabetic()));
     names.find_map(language_called)
 }
 
 fn language_in(text: &str) -> Option<&'static str> {
-    let lines = || text.lines().filter(|it| !it.contains(" from "));
+    let lines = || text.lines().filter(|line| !line.contains(" from "));
     let mut all = LANGUAGES.iter().skip(1);
     let found = all.find(|(.., patterns)| lines().any(|line| starts_like(line, patterns)));
     found.map(|(language, ..)| *language)
@@ -180,7 +180,7 @@ fn starts_like(line: &str, patterns: &str) -> bool {
     patterns.split('|').any(|pattern| {
         let (start, later) = pattern.split_once('*').unwrap_or((pattern, ""));
         line.strip_prefix(start)
-            .is_some_and(|it| it.contains(later))
+            .is_some_and(|rest| rest.contains(later))
     })
 }
 
@@ -200,7 +200,7 @@ fn is_typescript(text: &str, line: &str) -> bool {
 
 /// Whether a colon stands in `let x: T`, `(x: T` or `f(): T {`.
 fn is_typed_name(before: &str, after: &str) -> bool {
-    let lead = before.trim_end_matches(|it: char| it.is_alphanumeric() || "_$?".contains(it));
+    let lead = before.trim_end_matches(|sign: char| sign.is_alphanumeric() || "_$?".contains(sign));
     let is_type = after.trim_start().starts_with(char::is_uppercase);
     ["const ", "let ", "var "]
         .iter()

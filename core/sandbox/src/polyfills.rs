@@ -42,7 +42,7 @@ fn wanted(source: &str) -> impl Iterator<Item = &'static str> {
     TRIGGERS.split('\n').filter_map(move |line| {
         let mut words = line.split(' ');
         let name = words.next()?;
-        words.any(|it| mentions(source, it)).then_some(name)
+        words.any(|word| mentions(source, word)).then_some(name)
     })
 }
 

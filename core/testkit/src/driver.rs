@@ -87,7 +87,11 @@ impl<P: Protocol> Reaction<P> {
     /// The kinds of those messages, separated by spaces.
     #[must_use]
     pub fn sent(&self) -> String {
-        Vec::from_iter(self.messages().map(|it| P::SPEC.kinds[it.kind()].name)).join(" ")
+        Vec::from_iter(
+            self.messages()
+                .map(|message| P::SPEC.kinds[message.kind()].name),
+        )
+        .join(" ")
     }
 
     /// The rules that it cited, separated by spaces.

@@ -23,7 +23,7 @@ pub(super) fn rows() {
     row("paxos, stable proposer", |seconds| {
         let mut document = busy("paxos", seconds);
         let script = document["script"].as_array_mut().expect("a script");
-        script.retain(|it| it["do"] != "restart" || it["node"] != 3);
+        script.retain(|action| action["do"] != "restart" || action["node"] != 3);
         document
     });
     // The backlog reaches hours into the future.

@@ -78,8 +78,8 @@ fn row(name: &str, document: impl Fn(u64) -> Value) {
         let ten: f64 = (0..10).map(|_| measure(&scenarios[0])[1]).sum();
         (ten / 10.0, measure(&scenarios[1])[1])
     });
-    small[1] = rounds.iter().map(|it| it.0).fold(f64::MAX, f64::min);
-    large[1] = rounds.iter().map(|it| it.1).fold(f64::MAX, f64::min);
+    small[1] = rounds.iter().map(|round| round.0).fold(f64::MAX, f64::min);
+    large[1] = rounds.iter().map(|round| round.1).fold(f64::MAX, f64::min);
     let [events, time, memory] = [0, 1, 2].map(|index| large[index] / small[index]);
     println!(
         "{name:24} {events:7.1} {time:7.1} {memory:7.1} {:9.3}",

@@ -33,8 +33,8 @@ pub(crate) fn opening(spec: &'static Spec) -> Scenario {
 /// The behaviours in a system's menu.
 fn menu(spec: &Spec) -> impl Iterator<Item = &'static str> + use<> {
     let all = spec.behaviours.iter();
-    all.filter(|it| it.by != NodeFilter::Requesting)
-        .map(|it| it.name)
+    all.filter(|behaviour| behaviour.by != NodeFilter::Requesting)
+        .map(|behaviour| behaviour.name)
 }
 
 fn traitors(scenario: &Scenario) -> usize {
@@ -78,7 +78,10 @@ fn every_behaviour_in_every_menu_deviates() {
 fn declarations_name_behaviours_of_their_system() {
     for spec in listed() {
         let attacks = declared::attacks(spec.name);
-        let occasions = attacks.occasions.iter().flat_map(|it| it.behaviours);
+        let occasions = attacks
+            .occasions
+            .iter()
+            .flat_map(|occasion| occasion.behaviours);
         let needs = attacks.needs.iter().map(|(name, _)| name);
         for name in leading(spec).iter().chain(occasions).chain(needs) {
             assert!(menu(spec).any(|it| it == *name), "{}: {name}", spec.name);
@@ -279,7 +282,10 @@ fn each_corrupt_action_is_judged_by_its_own_time() {
         corrupt(9000, "silent"),
     ];
     let world = run(&read(&json!({ "script": script })));
-    let idle: Vec<u32> = warnings(world.as_ref()).iter().map(|it| it.0).collect();
+    let idle: Vec<u32> = warnings(world.as_ref())
+        .iter()
+        .map(|warning| warning.0)
+        .collect();
     assert_eq!(idle, [0, 2]);
 }
 

@@ -34,8 +34,11 @@ fn findings(world: &dyn World) -> Value {
 }
 
 fn status(world: &dyn World, name: &str) -> Option<(bool, bool)> {
-    let found = world.properties().iter().find(|it| it.promise.name == name);
-    found.map(|it| (it.checked, it.holds()))
+    let found = world
+        .properties()
+        .iter()
+        .find(|status| status.promise.name == name);
+    found.map(|status| (status.checked, status.holds()))
 }
 
 /// A statement with what a report says of it, and nothing about who holds it.
@@ -116,8 +119,8 @@ fn the_findings_follow_from_the_given_transcripts_alone() {
     let presets = offered()
         .into_iter()
         .flat_map(|spec| systems::presets_of(spec.name));
-    let presets = presets.filter_map(|it| audit::enabled(&it.scenario()).ok());
-    let with_locks = presets.filter(|it| it.spec.behaviour("amnesia").is_some());
+    let presets = presets.filter_map(|preset| audit::enabled(&preset.scenario()).ok());
+    let with_locks = presets.filter(|preset| preset.spec.behaviour("amnesia").is_some());
     for scenario in scenarios(25).chain(with_locks) {
         let world = run(&scenario);
         let audit = audit::of(&*world).unwrap();
@@ -127,7 +130,8 @@ fn the_findings_follow_from_the_given_transcripts_alone() {
         let single = all.iter().map(|node| Servers::of(*node));
         for pool in single.chain([odd, audit.correct()]) {
             let receipts = pool.iter().flat_map(|node| audit.transcript(node));
-            let statements = Vec::from_iter(receipts.map(|it| written(&audit, &it.statement)));
+            let statements =
+                Vec::from_iter(receipts.map(|receipt| written(&audit, &receipt.statement)));
             let amnesiacs = match audit.correct().without(pool).is_empty() {
                 true => judge::amnesiacs(&statements, &scenario),
                 false => Servers::NONE,

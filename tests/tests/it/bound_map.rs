@@ -26,7 +26,7 @@ fn measured(map: &BoundMap, chosen: impl Fn(Cell) -> bool) -> Vec<(Cell, Option<
                 .expect("a result"),
         )
     };
-    let mut cells: Vec<Cell> = map.attempts().iter().map(|it| it.cell).collect();
+    let mut cells: Vec<Cell> = map.attempts().iter().map(|attempt| attempt.cell).collect();
     cells.dedup();
     cells.retain(|cell| chosen(*cell));
     assert!(!cells.is_empty());
@@ -134,7 +134,9 @@ fn an_attack_without_effect_counts_only_if_no_other_had_one() {
 #[test]
 fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
     let scenarios = systems().into_iter().map(Scenario::of);
-    let mapped: Vec<Scenario> = scenarios.filter(|it| traitor_bound(it).is_some()).collect();
+    let mapped: Vec<Scenario> = scenarios
+        .filter(|scenario| traitor_bound(scenario).is_some())
+        .collect();
     assert!(mapped.len() >= 2);
     for start in mapped {
         let (spec, map) = (start.spec, BoundMap::new(&start));

@@ -51,7 +51,10 @@ fn the_outcome_names_the_check_that_defeated_a_lie() {
             "the other validators supplied",
         ),
     ] {
-        for (protocol, size) in protocols.iter().flat_map(|it| [(it, (4, 1)), (it, (7, 2))]) {
+        for (protocol, size) in protocols
+            .iter()
+            .flat_map(|protocol| [(protocol, (4, 1)), (protocol, (7, 2))])
+        {
             let outcome = report(&*attacked(protocol, size, behaviour))["outcome"].take();
             assert!(
                 outcome["kind"] == "tolerated" && outcome.to_string().contains(check),

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const CASES: u32 = 270;
 
 fn systems() -> Vec<&'static str> {
-    let all = Vec::from_iter(NAMES.iter().copied().filter(|it| has_cases(it)));
+    let all = Vec::from_iter(NAMES.iter().copied().filter(|name| has_cases(name)));
     assert!(all.len() >= 2);
     all
 }
@@ -71,7 +71,7 @@ fn the_logs_convict_every_traitor_or_fit_a_run_in_which_he_is_correct() {
             // Without signatures, a witness that knows the traitor could have added lines.
             let knowing: Servers = witnesses
                 .iter()
-                .filter(|it| !real.knows(*it).is_empty())
+                .filter(|witness| !real.knows(*witness).is_empty())
                 .collect();
             assert_eq!(differing(&real, &other, witnesses), knowing, "{name}");
             for node in witnesses.iter() {
@@ -131,7 +131,7 @@ fn no_lazy_strategy_solves_half_of_any_level() {
         }),
         ("the suspected", |audit, logs, _| {
             logs.iter()
-                .flat_map(|it| audit.suspects(it).iter())
+                .flat_map(|log| audit.suspects(log).iter())
                 .collect()
         }),
     ];
@@ -176,7 +176,7 @@ fn the_cases_cover_every_offence_and_every_kind_of_doubt() {
             let suspects = case
                 .witnesses
                 .iter()
-                .any(|it| !real.suspects(it).is_empty());
+                .any(|witness| !real.suspects(witness).is_empty());
             let knows = !real.known_to_any(case.witnesses).is_empty();
             seen.extend(traitors(&real).is_empty().then_some("no traitor"));
             seen.extend((other.is_some() && suspects).then_some("suspicion"));
@@ -185,7 +185,7 @@ fn the_cases_cover_every_offence_and_every_kind_of_doubt() {
             let longest = case
                 .witnesses
                 .iter()
-                .map(|it| real.transcript(it).len())
+                .map(|witness| real.transcript(witness).len())
                 .max();
             assert!(longest <= Some(32), "{name}");
         });

@@ -59,7 +59,7 @@ fn every_server_of_every_system_handles_one_message_at_a_time() {
         for event in log
             .events
             .iter()
-            .filter(|it| matches!(it.kind, EventKind::Delivered(_)))
+            .filter(|event| matches!(event.kind, EventKind::Delivered(_)))
         {
             let waits = log.waits(event.id);
             let Some(last) = last.get_mut(event.node.index()) else {
@@ -126,9 +126,9 @@ const SLOW_UPLINK: &str = "latency=10&bandwidth_mbit=1&request_bytes=872&request
 fn proposal_arrivals(world: &dyn World) -> Vec<f64> {
     let events = world.event_log().events.iter();
     let proposals = events.filter(
-        |it| matches!(it.kind, EventKind::Delivered(it) if it.kind == 1 && it.label.view == 0),
+        |event| matches!(event.kind, EventKind::Delivered(event) if event.kind == 1 && event.label.view == 0),
     );
-    proposals.map(|it| it.at.ms()).collect()
+    proposals.map(|proposal| proposal.at.ms()).collect()
 }
 
 #[test]
@@ -235,9 +235,13 @@ fn overload_ends_at_the_time_limit_with_its_reason_and_no_violation() {
 fn queues_violate_no_guaranteed_property_of_any_preset() {
     let mut alarms = Vec::new();
     // A user's program has every guarantee, and some presets show a faulty one.
-    let is_faulty =
-        |it: &&Preset| it.scenario().spec.is_programmable() && !it.expects.breaks.is_empty();
-    for preset in sample::presets().into_iter().filter(|it| !is_faulty(it)) {
+    let is_faulty = |preset: &&Preset| {
+        preset.scenario().spec.is_programmable() && !preset.expects.breaks.is_empty()
+    };
+    for preset in sample::presets()
+        .into_iter()
+        .filter(|preset| !is_faulty(preset))
+    {
         for time in [0.5, 8.0, 150.0] {
             let document = with(
                 preset.scenario().canonical(),

@@ -208,8 +208,8 @@ fn a_stopped_clock_is_no_violation_of_liveness() {
 #[test]
 #[ignore = "slow tier"]
 fn rules_are_found_from_their_setups() {
-    let systems = LISTED.iter().map(|it| it.name);
-    for system in systems.filter(|it| expected(it).quick_counterexamples) {
+    let systems = LISTED.iter().map(|listed| listed.name);
+    for system in systems.filter(|system| expected(system).quick_counterexamples) {
         for rule in removable_rules(system) {
             let mut scenario = serde_json::from_str(rule.setup).unwrap_or_else(|_| json!({}));
             scenario["protocol"] = system.into();

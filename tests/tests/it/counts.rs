@@ -12,7 +12,9 @@ use serde_json::{Value, json};
 
 fn defaults() -> impl Iterator<Item = Scenario> {
     let specs = systems::ALL.iter().map(|it| it.spec);
-    specs.filter(|it| !it.is_programmable()).map(Scenario::of)
+    specs
+        .filter(|spec| !spec.is_programmable())
+        .map(Scenario::of)
 }
 
 fn scripted(scenario: &Scenario, script: &[Value]) -> Value {
@@ -34,8 +36,8 @@ fn offers(scenario: &Scenario, behaviour: &str) -> bool {
 /// The first "3 of 7" in a text.
 fn count(text: &str) -> Option<(u32, u32)> {
     let words = Vec::from_iter(text.split(' '));
-    let mut counts = words.windows(3).filter(|it| it[1] == "of");
-    counts.find_map(|it| it[0].parse().ok().zip(it[2].parse().ok()))
+    let mut counts = words.windows(3).filter(|pair| pair[1] == "of");
+    counts.find_map(|count| count[0].parse().ok().zip(count[2].parse().ok()))
 }
 
 #[test]
@@ -53,7 +55,7 @@ fn the_headline_and_the_reason_count_the_same_voters() {
         let behaviours = ["silent", "delay"]
             .into_iter()
             .filter(|it| offers(&scenario, it));
-        others.extend(behaviours.map(|it| Some(traitor(0, it))));
+        others.extend(behaviours.map(|behaviour| Some(traitor(0, behaviour))));
         for other in others {
             let document = scripted(&scenario, &Vec::from_iter(crashes.clone().chain(other)));
             let alert = run(&read(&document))

@@ -16,7 +16,10 @@ fn chapters() -> Vec<Rc<Lesson>> {
 }
 
 fn steps() -> Vec<Rc<Step>> {
-    chapters().iter().flat_map(|it| it.steps.clone()).collect()
+    chapters()
+        .iter()
+        .flat_map(|chapter| chapter.steps.clone())
+        .collect()
 }
 
 fn retired() -> Lesson {
@@ -63,7 +66,10 @@ fn every_claim_figure_and_solution_holds_over_twenty_seeds() {
 
 #[test]
 fn the_course_file_lists_every_chapter() {
-    let mut listed: Vec<_> = chapters().iter().map(|it| it.id.clone()).collect();
+    let mut listed: Vec<_> = chapters()
+        .iter()
+        .map(|chapter| chapter.id.clone())
+        .collect();
     listed.sort();
     assert_eq!(listed, library::identifiers().collect::<Vec<_>>());
 }
@@ -158,12 +164,14 @@ fn links_between_chapters_and_from_the_glossary_lead_somewhere() {
 
 #[test]
 fn pbft_is_not_used_before_byzantine_failures_are_the_point() {
-    for chapter in chapters().iter().take_while(|it| it.id != "pbft") {
+    for chapter in chapters().iter().take_while(|chapter| chapter.id != "pbft") {
         for step in &chapter.steps {
             let runs = step.scenarios().unwrap();
             let mut pbft = runs.iter().filter(|run| run.spec.name == "pbft");
             let has_byzantine = |run: &quorumscope_engine::scenario::Scenario| {
-                run.script.iter().any(|it| it.fault.name == "corrupt")
+                run.script
+                    .iter()
+                    .any(|action| action.fault.name == "corrupt")
             };
             assert!(pbft.all(has_byzantine), "{}", step.name);
         }
@@ -176,7 +184,7 @@ fn neither_place_nor_length_gives_the_correct_option_away() {
     for step in steps().iter().filter(|step| !options(step).is_empty()) {
         let options = options(step);
         assert_eq!(options.len(), 3, "{}", step.name);
-        let correct = options.iter().position(|it| it.correct).unwrap();
+        let correct = options.iter().position(|option| option.correct).unwrap();
         let length = |index: usize| options[index].text.plain(&Figures::default()).len();
         places[correct] += 1;
         longest += u32::from((0..3).all(|it| it == correct || length(it) < length(correct)));
@@ -196,9 +204,15 @@ fn a_step_fits_its_panel_and_each_topic_has_one_chapter() {
             step.name
         );
     }
-    let mut topics: Vec<_> = chapters().iter().flat_map(|it| it.topics.clone()).collect();
+    let mut topics: Vec<_> = chapters()
+        .iter()
+        .flat_map(|chapter| chapter.topics.clone())
+        .collect();
     topics.sort();
-    let repeated: Vec<_> = topics.windows(2).filter(|it| it[0] == it[1]).collect();
+    let repeated: Vec<_> = topics
+        .windows(2)
+        .filter(|pair| pair[0] == pair[1])
+        .collect();
     assert!(repeated.is_empty(), "{repeated:?}");
 }
 

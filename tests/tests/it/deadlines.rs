@@ -169,11 +169,11 @@ fn counts(world: &dyn World) -> (Vec<u64>, usize, usize) {
     let rules = log
         .events
         .iter()
-        .filter(|it| matches!(it.kind, EventKind::RuleApplied(..)));
+        .filter(|event| matches!(event.kind, EventKind::RuleApplied(..)));
     let failed = log
         .requests
         .iter()
-        .flat_map(|it| it.iter())
+        .flat_map(|request| request.iter())
         .filter(|it| it.failed.is_some());
     (world.stats().sent.to_vec(), rules.count(), failed.count())
 }
@@ -199,7 +199,7 @@ fn guarantees_begin_at_the_bound_and_hold_there() {
         let status = exact
             .properties()
             .iter()
-            .find(|it| it.promise.name == property);
+            .find(|status| status.promise.name == property);
         assert!(status.unwrap().holds(), "{setting} in {scenario}");
     }
 }

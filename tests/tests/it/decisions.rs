@@ -104,7 +104,10 @@ fn curves(system: &str) -> Vec<Key> {
     let Shape::Curves(shape) = Sweeping::new(sweep, &Scenario::of(spec)).plot().shape else {
         panic!("no curves for {system}");
     };
-    let measured = shape.curves.iter().filter(|it| it.stroke != Stroke::Theory);
+    let measured = shape
+        .curves
+        .iter()
+        .filter(|curve| curve.stroke != Stroke::Theory);
     measured.map(|it| it.key).collect()
 }
 

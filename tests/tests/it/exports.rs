@@ -24,7 +24,10 @@ fn the_load_chart_keeps_the_column_names_that_programs_select() {
     let scenario = Scenario::parse(r#"{"protocol": "service", "until_ms": 500}"#).unwrap();
     let world = recorded(&scenario);
     let table = whole("charts-csv", &*world);
-    let head = table.lines().find(|it| it.starts_with("rates,")).unwrap();
+    let head = table
+        .lines()
+        .find(|line| line.starts_with("rates,"))
+        .unwrap();
     assert!(
         head.contains("asked") && head.contains("answered"),
         "{head}"

@@ -36,7 +36,7 @@ fn corruption_without_a_checksum_is_delivered_or_else_called_loss() {
 
 #[test]
 fn a_slow_cpu_lengthens_the_processing_time_or_gets_a_warning() {
-    for spec in systems().into_iter().filter(|it| !it.uses.work) {
+    for spec in systems().into_iter().filter(|system| !system.uses.work) {
         let slowed = |processing_ms: u32, per_mille: u32| {
             run(&read(
                 &json!({ "protocol": spec.name, "processing_ms": processing_ms,

@@ -235,7 +235,10 @@ fn the_default_follows_the_algorithm_and_the_field_is_a_flag() {
 
 #[test]
 fn documents_links_and_yaml_keep_the_field() {
-    for bare in systems().iter().flat_map(|it| configurations(it.name)) {
+    for bare in systems()
+        .iter()
+        .flat_map(|system| configurations(system.name))
+    {
         for on in [false, true] {
             let (default, scenario) = (
                 read(&bare),

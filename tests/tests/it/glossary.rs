@@ -41,7 +41,10 @@ fn every_term_is_defined_and_leads_to_what_exists() {
 fn examples_are_small() {
     // These presets demonstrate non-termination or slow progress, so they must be long.
     const LONG: [&str; 3] = ["four-slow-links", "patience-that-grows", "paxos-duel"];
-    for name in terms().filter_map(|it| it.preset).collect::<BTreeSet<_>>() {
+    for name in terms()
+        .filter_map(|term| term.preset)
+        .collect::<BTreeSet<_>>()
+    {
         let world = run(&presets::find(name).unwrap().scenario());
         let (nodes, events) = (world.nodes(), world.stats().events());
         assert!(nodes <= 10, "{name} has {nodes} nodes");
@@ -55,7 +58,7 @@ fn examples_are_small() {
 
 #[test]
 fn an_example_has_the_view_that_its_term_names() {
-    for (term, view) in terms().filter_map(|it| Some((it, it.view()?))) {
+    for (term, view) in terms().filter_map(|term| Some((term, term.view()?))) {
         let spec = term.preset.and_then(presets::find).unwrap().scenario().spec;
         let exists = match view {
             "spacetime" => true,

@@ -32,7 +32,7 @@ const WARNED_RUNS: usize = 3;
 /// Documents in which many things happen, without a removed rule.
 fn bases(spec: &'static Spec) -> Vec<Value> {
     let rules = systems::removable_rules(spec.name).iter();
-    let stored = rules.map(|it| serde_json::from_str(it.counterexample).unwrap());
+    let stored = rules.map(|rule| serde_json::from_str(rule.counterexample).unwrap());
     let presets = systems::presets_of(spec.name).iter();
     let random = (0..RANDOM_SCENARIOS).map(|seed| soak::scenario(Plan::Given, &[spec], seed));
     let rare = expected(spec.name).rare_scenarios.into_iter();
@@ -46,7 +46,7 @@ fn bases(spec: &'static Spec) -> Vec<Value> {
     let all = busy
         .into_iter()
         .chain(parsed)
-        .chain(presets.map(|it| it.scenario()))
+        .chain(presets.map(|preset| preset.scenario()))
         .chain(random);
     let small = all.filter(|it| it.total_nodes() <= 32);
     let intact = |mut it: Scenario| {
@@ -67,9 +67,12 @@ fn differ(one: &dyn World, other: &dyn World, is_added: bool) -> bool {
     let visible = |world: &dyn World| {
         let mut report = without_outcome(world);
         let roles = world.scenario().spec.roles.iter();
-        let nodes = roles.flat_map(|it| report[it.plural].as_array().unwrap().clone());
+        let nodes = roles.flat_map(|role| report[role.plural].as_array().unwrap().clone());
         let states: Value = nodes.map(|mut it| it["state"].take()).collect();
-        let verdicts = world.properties().iter().map(|it| (it.checked, it.holds()));
+        let verdicts = world
+            .properties()
+            .iter()
+            .map(|status| (status.checked, status.holds()));
         let verdicts: Vec<_> = verdicts.collect();
         json!([
             states,
@@ -119,7 +122,7 @@ fn try_input(input: &Input, documents: &[Value]) -> Findings {
         }
         let path = input.path(&with);
         let mut warnings = ignored::inputs(&with).into_iter();
-        if let Some(warning) = warnings.find(|it| path.contains(&it.path)) {
+        if let Some(warning) = warnings.find(|warning| path.contains(&warning.path)) {
             warned += 1;
             let is_checked = warned <= WARNED_RUNS && warning.reason.starts_with("No effect");
             if is_checked && differ(&*run(&with), &*run(&without), input.adds_action()) {
@@ -162,10 +165,10 @@ fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
         // A setting that is ignored here, or that no run reads, gives the default runs again.
         let first = documents
             .first()
-            .map(|it| Scenario::from_value(it).unwrap());
+            .map(|document| Scenario::from_value(document).unwrap());
         let warnings = first.iter().flat_map(ignored::inputs);
         let is_idle = warnings
-            .map(|it| it.path)
+            .map(|warning| warning.path)
             .any(|it| it == format!("settings.{setting}"));
         if is_idle || unseen.contains_key(setting) {
             continue;
@@ -213,7 +216,7 @@ fn every_input_is_refused_or_gets_a_warning_or_has_an_effect() {
     let mut specs: Vec<_> = systems::ALL.iter().map(|it| it.spec).collect();
     specs.retain(|spec| {
         only.as_ref()
-            .is_none_or(|it| it.split(',').any(|it| it == spec.name))
+            .is_none_or(|it| it.split(',').any(|part| part == spec.name))
     });
     let queue = std::sync::Mutex::new(specs);
     let work = || {
@@ -236,8 +239,11 @@ fn no_preset_or_counterexample_states_what_is_ignored() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         let presets = systems::presets_of(spec.name).iter();
         let rules = systems::removable_rules(spec.name).iter();
-        let stored = rules.map(|it| (it.name, Scenario::parse(it.counterexample).unwrap()));
-        for (name, scenario) in presets.map(|it| (it.name, it.scenario())).chain(stored) {
+        let stored = rules.map(|rule| (rule.name, Scenario::parse(rule.counterexample).unwrap()));
+        for (name, scenario) in presets
+            .map(|preset| (preset.name, preset.scenario()))
+            .chain(stored)
+        {
             let each = ignored::inputs(&scenario).into_iter();
             faults.extend(each.map(|it| format!("{name}: {}: {}", it.path, it.reason)));
         }

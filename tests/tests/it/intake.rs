@@ -253,7 +253,10 @@ fn limits_are_named_and_spare_the_other_files() {
     assert_unreadable(vec![b'\n'; 500_001], "lines");
     for (size, cause) in [(300_u32 << 20, "more than 256 MB"), (2, "damaged")] {
         let mut zip = zipped(&[("a", b"some text"), ("b", a.as_bytes())]);
-        let entry = zip.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
+        let entry = zip
+            .windows(4)
+            .position(|pair| pair == b"PK\x01\x02")
+            .unwrap();
         zip[entry + 24..entry + 28].copy_from_slice(&size.to_le_bytes());
         let all = found("a.zip", zip);
         assert!(all[0].contains(cause) && all[1] == ANONYMOUS[0], "{all:?}");

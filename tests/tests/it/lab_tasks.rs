@@ -68,7 +68,7 @@ fn result_of(task: &Task, number: u64) -> Value {
 fn task_of(kind: &str, step: &Rc<Step>, programs: &[&str]) -> Task {
     let programs = programs
         .iter()
-        .map(|it| Program::new(step, &attempt(step, it)));
+        .map(|program| Program::new(step, &attempt(step, program)));
     let document = lab_task::document(&programs.collect::<Vec<_>>()).to_string();
     lab_task::read(kind, &document.parse().expect("JSON")).expect("a valid task")
 }
@@ -76,7 +76,7 @@ fn task_of(kind: &str, step: &Rc<Step>, programs: &[&str]) -> Task {
 /// All reports of the tests that a learner watches.
 fn feedback(step: &Rc<Step>, program: &str) -> Vec<Report> {
     let (task, mut reports) = (task_of(FEEDBACK, step, &[program]), Vec::<Report>::new());
-    while !reports.last().is_some_and(|it| it.is_final) {
+    while !reports.last().is_some_and(|report| report.is_final) {
         reports.push(Report::from_value(&result_of(&task, reports.len() as u64)));
     }
     reports
@@ -97,8 +97,11 @@ fn failures(reports: &[Report]) -> [(&Scenario, &Outcome); 2] {
 fn first_violation(scenario: &Scenario) -> Option<Time> {
     let mut world = open(scenario);
     world.run_until(Time::NEVER, u64::MAX);
-    let witnesses = world.properties().iter().flat_map(|it| &it.witnesses);
-    witnesses.map(|it| it.at).min()
+    let witnesses = world
+        .properties()
+        .iter()
+        .flat_map(|status| &status.witnesses);
+    witnesses.map(|witness| witness.at).min()
 }
 
 #[test]
@@ -223,7 +226,7 @@ fn both_tasks_give_the_verdict_of_an_evaluation() {
         assert_eq!((sent.verdict, sent.failure), (own.verdict, own.failure));
     }
     let reports = feedback(&step, ECHO);
-    let counts: Vec<_> = reports.iter().map(|it| it.finished_runs).collect();
+    let counts: Vec<_> = reports.iter().map(|report| report.finished_runs).collect();
     assert_eq!(counts, [1, 2, 3, 4, 4]);
     let outcome = reports[4].result.clone().unwrap().unwrap();
     assert_eq!(outcome.verdict, Some(Verdict::Reached(Some(2))));
@@ -270,7 +273,10 @@ fn the_deadline_is_named_only_if_the_update_arrives_late() {
         let program = SENDS_ONCE.replace("node.send(", &format!("setTimeout(node.send, {delay}, "));
         let reports = feedback(&step, &program);
         let [_, (run, outcome)] = failures(&reports);
-        let late = outcome.clues.iter().find(|it| it.1.contains("settle_ms"));
+        let late = outcome
+            .clues
+            .iter()
+            .find(|clue| clue.1.contains("settle_ms"));
         assert_eq!(late.is_some(), is_late, "{:?}", outcome.clues);
         assert!(late.is_none_or(|it| (Time(11_000_000)..run.until).contains(&it.0)));
         assert!(!outcome.failure.as_ref().unwrap().contains("settle_ms"));

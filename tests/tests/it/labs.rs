@@ -30,7 +30,7 @@ fn attempt(step: &Step, program: &str) -> Scenario {
     let first = &step.scenarios().expect("the lab has runs")[0];
     let (starter, goal) = (first.code().expect("code"), step.goal().expect("a goal"));
     let mut files = starter.files().to_vec();
-    let own = files.iter_mut().find(|it| !goal.is_given(&it.0));
+    let own = files.iter_mut().find(|file| !goal.is_given(&file.0));
     own.expect("a file to write").1 = program.into();
     let code = Code::new(starter.main(), files);
     first.with_code(&code).expect("a valid program")

@@ -43,7 +43,9 @@ fn a_queue_of_repair_traffic_does_not_switch_the_liveness_check_off() {
     );
     let world = run(&scenario);
     let mut properties = world.properties().iter();
-    let progress = properties.find(|it| it.promise.name == "progress").unwrap();
+    let progress = properties
+        .find(|property| property.promise.name == "progress")
+        .unwrap();
     assert!(progress.checked && progress.holds());
     assert!(
         FaultAssumptions::of(&*world)

@@ -40,7 +40,7 @@ fn clusters() -> Vec<Cluster> {
         .iter()
         .filter_map(|it| fs::read(folder.join(it.spec.name).join("tests/quorums.json")).ok());
     let listed = Vec::from_iter(
-        files.flat_map(|it| serde_json::from_slice::<Vec<Value>>(&it).expect("a list")),
+        files.flat_map(|file| serde_json::from_slice::<Vec<Value>>(&file).expect("a list")),
     );
     assert!(!listed.is_empty());
     let cluster = |mut entry: Value| {
@@ -97,7 +97,7 @@ fn verdict(world: &dyn World, name: &str) -> (Value, bool) {
 /// requests to a restarting one.
 fn is_served(world: &dyn World) -> bool {
     let clients = (world.scenario().servers()..world.scenario().total_nodes()).map(NodeId);
-    let mut histories = clients.map(|it| &world.event_log().requests[it.index()]);
+    let mut histories = clients.map(|client| &world.event_log().requests[client.index()]);
     histories.all(|all| {
         let mut last = all[all.len() * 2 / 3..].iter();
         all.iter()
@@ -117,7 +117,7 @@ fn assert_served(seeds: std::ops::Range<u64>) {
         let servers = read(&document).servers();
         for (seed, minority) in seeds
             .clone()
-            .flat_map(|seed| minorities.iter().map(move |it| (seed, it)))
+            .flat_map(|seed| minorities.iter().map(move |minority| (seed, minority)))
         {
             for (name, mut script) in failures(minority, servers, (1800 + 730 * seed) % 2000) {
                 let mut faulty = document.clone();
@@ -127,7 +127,7 @@ fn assert_served(seeds: std::ops::Range<u64>) {
                 let world = run(&read(&faulty));
                 let (is_served, found) = (
                     is_served(&*world),
-                    property.as_ref().map(|it| verdict(&*world, it)),
+                    property.as_ref().map(|property| verdict(&*world, property)),
                 );
                 if !is_served
                     || found
@@ -205,7 +205,7 @@ fn the_time_bound_allows_for_many_faulty_leaders_in_a_row() {
             .spec
             .parameters
             .iter()
-            .any(|it| it.name == "view_timeout_ms")
+            .any(|parameter| parameter.name == "view_timeout_ms")
         {
             document["settings"] = json!({ "view_timeout_ms": 12, "client_timeout_ms": 100 });
         }

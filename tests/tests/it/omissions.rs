@@ -7,7 +7,9 @@ use quorumscope_exploration::search::Counterexample;
 use quorumscope_systems::{LISTED, removable_rules};
 
 fn rules() -> impl Iterator<Item = &'static RemovableRule> {
-    LISTED.iter().flat_map(|it| removable_rules(it.name))
+    LISTED
+        .iter()
+        .flat_map(|listed| removable_rules(listed.name))
 }
 
 /// With `--nocapture`, this prints every narration.
@@ -32,7 +34,7 @@ fn every_stored_counterexample_has_the_step_and_pauses_there() {
         let notes = example.scenario.notes();
         let is_noted = notes
             .iter()
-            .any(|it| it.at == step.at && it.pause && it.text.contains(&step.text));
+            .any(|note| note.at == step.at && note.pause && note.text.contains(&step.text));
         // A template placeholder without a value leaves a stray space in the sentence.
         let has_gap = ["  ", " ,", " ."].iter().any(|gap| step.text.contains(gap));
         if has_gap || !is_noted || (event.at, Some(event.node)) != (step.at, step.skipped_by) {
@@ -44,7 +46,7 @@ fn every_stored_counterexample_has_the_step_and_pauses_there() {
 
 /// The narration of the step at which a removed rule is skipped, in its stored counterexample.
 fn omission(name: &str) -> String {
-    let rule = rules().find(|it| it.name == name).expect("a rule");
+    let rule = rules().find(|rule| rule.name == name).expect("a rule");
     let example = Counterexample::stored(rule).expect("a stored run");
     example.omission().expect("a skipped step").text.clone()
 }
@@ -75,7 +77,7 @@ fn of_several_omissions_the_one_that_leads_to_the_violation_is_told() {
         "{commit}"
     );
     // Of three renewals, the first expires in time, and the last follows the stale hit.
-    let rule = rules().find(|it| it.name == "hits-renew").unwrap();
+    let rule = rules().find(|rule| rule.name == "hits-renew").unwrap();
     let example = Counterexample::stored(rule).unwrap();
     assert_eq!(example.omission().unwrap().at, Time(620_000));
 }

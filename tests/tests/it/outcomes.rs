@@ -62,13 +62,13 @@ pub(crate) fn first_screen() -> impl Strategy<Value = Scenario> {
         let scenario = attack::with_servers(&Scenario { seed, ..base }, n);
         let scenario = with_latency(&scenario, Span::from_ms(mean));
         let mut behaviours = scenario.spec.behaviours.to_vec();
-        behaviours.retain(|it| it.by != NodeFilter::Requesting);
+        behaviours.retain(|behaviour| behaviour.by != NodeFilter::Requesting);
         if behaviours.is_empty() {
             return scenario;
         }
         // Half of the draws take the behaviours that lead the menu.
         let leading = attack::leading(scenario.spec).iter().cycle().copied();
-        let names = behaviours.iter().map(|it| it.name);
+        let names = behaviours.iter().map(|behaviour| behaviour.name);
         let names = Vec::from_iter(names.chain(leading.take(behaviours.len())));
         let f = count.index(usize::from(n) / 2 + 2).min(n.into());
         attack::with_traitors(&scenario, f, names[which.index(names.len())])
@@ -266,7 +266,10 @@ fn the_other_systems_have_their_own_reasons() {
 fn a_violation_of_agreement_lists_two_quorums_in_every_system() {
     for base in explained() {
         let properties = base.spec.properties.iter().rev();
-        let agreement = properties.max_by_key(|it| it.severity).unwrap().name;
+        let agreement = properties
+            .max_by_key(|property| property.severity)
+            .unwrap()
+            .name;
         let presets = systems::presets_of(base.spec.name).iter();
         let presets = presets.filter(|preset| preset.expects.breaks.contains(&agreement));
         let rules = systems::removable_rules(base.spec.name).iter();
@@ -277,7 +280,7 @@ fn a_violation_of_agreement_lists_two_quorums_in_every_system() {
         for scenario in forks {
             let outcome = &report(run(&scenario).as_ref())["outcome"];
             let sizes = [0, 1].map(|side| outcome["quorums"][side].as_array().map(Vec::len));
-            let is_whole = sizes.iter().all(|it| *it > Some(0));
+            let is_whole = sizes.iter().all(|size| *size > Some(0));
             assert!(is_whole, "{}: {outcome}", scenario.canonical());
         }
     }
@@ -288,13 +291,17 @@ fn alarms(scenario: &Scenario) -> Vec<&'static str> {
     let world = recorded(scenario);
     // Timers expire while the first request waits for the first election, at any latency.
     let mut servers = (0..scenario.servers()).map(NodeId);
-    let responses = issued_requests(world.as_ref()).filter_map(|it| Some(it.response?.0));
+    let responses = issued_requests(world.as_ref()).filter_map(|request| Some(request.response?.0));
     let start = match servers.any(|node| open(scenario).summary(node).leads) {
         true => Time::ZERO,
         false => responses.min().unwrap_or(Time::ZERO),
     };
-    let events = world.event_log().events.iter().filter(|it| it.at > start);
-    let alarms = events.filter_map(|it| match it.kind {
+    let events = world
+        .event_log()
+        .events
+        .iter()
+        .filter(|event| event.at > start);
+    let alarms = events.filter_map(|event| match event.kind {
         EventKind::TimerFired { timer } if scenario.spec.timeouts.contains(&timer) => Some(timer),
         EventKind::RuleApplied(rule, _) if rule.name == "late" => Some(rule.name),
         _ => None,
@@ -321,7 +328,7 @@ fn no_timeout_expires_below_the_mark_of_the_latency_and_raising_them_helps() {
             let expired = alarms(&with_latency(&base, Span(mean.0 - 100)));
             assert!(expired.is_empty(), "{name:?}: {expired:?}");
             let slow = with_latency(&base, mean.times(8));
-            let kind = |it: &Scenario| outcome::kind_of(run(it).as_ref());
+            let kind = |scenario: &Scenario| outcome::kind_of(run(scenario).as_ref());
             assert_ne!(kind(&slow), OutcomeKind::Normal, "{name:?}");
             let mut raised = timeouts::raised(&slow, own);
             raised.until = Time::ZERO + Span::from_ms(200_000);

@@ -27,14 +27,14 @@ fn watch(scenario: &Scenario, every_ms: usize) -> (Vec<Vec<Principal>>, Box<dyn 
 /// Whether a card has a cell in the value's colour, or else its text or its figures.
 fn is_on(card: &Card, value: &Principal) -> bool {
     let has_colour = |row: &Row| match row {
-        Row::Cells(row) => row.cells.iter().any(|it| Some(it.hue) == value.hue),
+        Row::Cells(row) => row.cells.iter().any(|cell| Some(cell.hue) == value.hue),
         _ => false,
     };
     let (spoken, text) = (
         card.spoken().to_lowercase(),
         &value.text.full.to_lowercase(),
     );
-    let figures = text.trim_matches(|it: char| !it.is_ascii_digit());
+    let figures = text.trim_matches(|sign: char| !sign.is_ascii_digit());
     card.rows.iter().any(has_colour)
         || spoken.contains(text)
         || !figures.is_empty() && spoken.contains(figures)
@@ -48,14 +48,14 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
     let mut faults = BTreeSet::new();
     for spec in systems()
         .iter()
-        .filter(|it| it.extensions().illustration.is_none())
+        .filter(|system| system.extensions().illustration.is_none())
     {
         let (frames, world) = watch(&read(&json!({ "protocol": spec.name, "nodes": 10 })), 1);
         let mut report = |fault: String| faults.insert(format!("{}: {fault}", spec.name));
         let changes = |node: &usize| {
             frames
                 .iter()
-                .any(|it| it[*node] != frames[0][*node] && !it[*node].text.is_empty())
+                .any(|frame| frame[*node] != frames[0][*node] && !frame[*node].text.is_empty())
         };
         if (0..frames[0].len()).filter(changes).count() < 5 {
             report("fewer than five nodes change".into());
@@ -88,7 +88,7 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
 fn in_every_preset_a_colour_has_a_text_and_a_level_is_a_fraction() {
     for spec in systems()
         .iter()
-        .filter(|it| it.extensions().illustration.is_none())
+        .filter(|system| system.extensions().illustration.is_none())
     {
         for preset in presets_of(spec.name) {
             for value in watch(&preset.scenario(), 59).0.iter().flatten() {

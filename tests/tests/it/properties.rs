@@ -142,14 +142,14 @@ fn guaranteed_properties_hold_in_every_system() {
             let world = run(&drawn);
             let assumptions = FaultAssumptions::of(world.as_ref());
             let mut properties = world.properties().iter();
-            if properties.any(|it| assumptions.guarantee(it.promise).is_guaranteed()) {
+            if properties.any(|property| assumptions.guarantee(property.promise).is_guaranteed()) {
                 untested.remove(drawn.spec.name);
             }
         }
     }
     // Theory guarantees nothing where safety is only likely.
     let names = all.iter().map(|spec| spec.name);
-    let only_likely = names.filter(|it| expected(it).probabilistic_safety);
+    let only_likely = names.filter(|name| expected(name).probabilistic_safety);
     assert_eq!(untested, only_likely.collect());
 }
 

@@ -71,12 +71,12 @@ fn each_declared_meaning_names_something_of_the_right_type() {
                 }
                 Meaning::Capacity => spec.roles.iter().any(|role| role.plural == name),
                 Meaning::Problem => type_in(spec.workload).is_some(),
-                Meaning::Cosmetic => actions.any(|it| type_in(it.parameters).is_some()),
+                Meaning::Cosmetic => actions.any(|action| type_in(action.parameters).is_some()),
                 Meaning::Termination | Meaning::AgreementOnMessages => {
-                    spec.properties.iter().any(|it| it.name == name)
+                    spec.properties.iter().any(|property| property.name == name)
                 }
-                Meaning::OpeningSpeed => system.presets.iter().any(|it| it.name == name),
-                Meaning::MainMetric => system.metrics.iter().any(|it| it.name == name),
+                Meaning::OpeningSpeed => system.presets.iter().any(|preset| preset.name == name),
+                Meaning::MainMetric => system.metrics.iter().any(|metric| metric.name == name),
             };
             assert!(exists, "{}: {name} as {meaning:?}", spec.name);
         }

@@ -20,7 +20,11 @@ fn specs() -> impl Iterator<Item = &'static Spec> {
 }
 
 fn rules() -> impl Iterator<Item = (&'static Spec, &'static RemovableRule)> {
-    specs().flat_map(|spec| removable_rules(spec.name).iter().map(move |it| (spec, it)))
+    specs().flat_map(|spec| {
+        removable_rules(spec.name)
+            .iter()
+            .map(move |rule| (spec, rule))
+    })
 }
 
 #[test]
@@ -138,8 +142,8 @@ fn a_term_selects_its_rule_in_a_link_and_in_a_document() {
 #[test]
 fn every_rule_has_a_term() {
     for spec in specs() {
-        let recorded = spec.rules.iter().map(|it| spec.rule_term(it.name));
-        for term in recorded.chain(removable_rules(spec.name).iter().map(|it| it.term)) {
+        let recorded = spec.rules.iter().map(|rule| spec.rule_term(rule.name));
+        for term in recorded.chain(removable_rules(spec.name).iter().map(|rule| rule.term)) {
             assert!(term.starts_with(char::is_uppercase), "{term}");
         }
     }

@@ -31,7 +31,10 @@ fn old_promises_break_paxos_only_if_the_proposer_forgets_its_ballot() {
 
 #[test]
 fn every_system_keeps_its_guarantees_with_old_duplicates() {
-    for mut document in systems().iter().flat_map(|it| configurations(it.name)) {
+    for mut document in systems()
+        .iter()
+        .flat_map(|system| configurations(system.name))
+    {
         document["until_ms"] = 4000.into();
         for node in 0..read(&document).total_nodes() {
             document["script"] = json!([

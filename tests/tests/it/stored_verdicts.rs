@@ -62,7 +62,8 @@ fn keep_verdicts(links: &[CorpusEntry]) {
             .flatten()
             .map(|it| it.path())
     };
-    for file in entries(path("../core/systems")).flat_map(|it| entries(it.join("counterexamples")))
+    for file in
+        entries(path("../core/systems")).flat_map(|entry| entries(entry.join("counterexamples")))
     {
         let stored = fs::read(file).expect("a counterexample");
         inputs.insert(
@@ -94,7 +95,7 @@ fn a_verdict_changes_only_as_a_listed_correction() {
         corrections.extend(
             lines
                 .split(' ')
-                .map(|it| (it.parse::<usize>().unwrap(), verdict)),
+                .map(|part| (part.parse::<usize>().unwrap(), verdict)),
         );
     }
     let (mut known, mut wrong) = (BTreeMap::new(), Vec::new());
@@ -115,7 +116,7 @@ fn a_verdict_changes_only_as_a_listed_correction() {
         "{}\n{corrections:?}",
         wrong.join("\n")
     );
-    let failing = BTreeSet::from_iter(rows(&stored).filter(|it| it[1] != "-").map(|it| it[0]));
+    let failing = BTreeSet::from_iter(rows(&stored).filter(|row| row[1] != "-").map(|row| row[0]));
     assert_eq!(
         failing,
         links.iter().map(|it| &*it.engine).chain([ENGINE]).collect()

@@ -310,7 +310,7 @@ fn every_setting_round_trips_through_documents_and_links() {
         let settings = spec
             .parameters
             .iter()
-            .filter(|it| it.name != removable::SETTING);
+            .filter(|parameter| parameter.name != removable::SETTING);
         for parameter in settings.chain(spec.workload) {
             let other = |scenario: &Scenario| {
                 let value = value_of(scenario, parameter);
@@ -348,7 +348,7 @@ fn a_default_run_checks_its_guaranteed_properties() {
     for spec in systems() {
         let world = run_unviolated(&Scenario::of(spec));
         let assumptions = FaultAssumptions::with_byzantine(world.scenario(), 0);
-        let unchecked = world.properties().iter().filter(|it| !it.checked);
+        let unchecked = world.properties().iter().filter(|status| !status.checked);
         let guaranteed =
             unchecked.filter(|it| (it.promise.guarantee)(&assumptions).is_guaranteed());
         assert_eq!(
@@ -366,7 +366,7 @@ fn a_property_without_evidence_is_unchecked() {
         let crash = |node| json!({ "do": "crash", "node": node });
         let script: Value = (0..Scenario::of(spec).servers()).map(crash).collect();
         let world = run_unviolated(&read(&json!({ "protocol": spec.name, "script": script })));
-        let checked = world.properties().iter().filter(|it| it.checked);
+        let checked = world.properties().iter().filter(|status| status.checked);
         assert_eq!(
             Vec::from_iter(checked.map(|it| it.promise.name)),
             expected(spec.name).checked_without_servers,

@@ -55,7 +55,7 @@ fn allows(name: &str, given: &Scenario, attempt: &Scenario) -> bool {
     let lesson = Lesson::parse(&text).expect("a valid lesson");
     lesson.steps[0]
         .goal()
-        .is_some_and(|it| it.objection(given, attempt).is_none())
+        .is_some_and(|goal| goal.objection(given, attempt).is_none())
 }
 
 fn swept(base: &Scenario, field: &str, value: &str) -> Scenario {
@@ -63,7 +63,9 @@ fn swept(base: &Scenario, field: &str, value: &str) -> Scenario {
         base,
         &json!({ "vary": [{ "field": field, "values": value }] }),
     );
-    sweep.and_then(|it| it.cell(0)).expect("a valid sweep")
+    sweep
+        .and_then(|sweep| sweep.cell(0))
+        .expect("a valid sweep")
 }
 
 #[test]
@@ -247,7 +249,7 @@ fn with_each_forgery(honest: &Scenario) -> Vec<Scenario> {
 #[test]
 fn no_field_lets_a_student_change_a_given_fault() {
     let mut refused = 0;
-    for step in library::lessons().flat_map(|it| it.steps.clone()) {
+    for step in library::lessons().flat_map(|lesson| lesson.steps.clone()) {
         let Some(goal) = step.goal() else { continue };
         let given = &step.scenarios().unwrap()[0];
         if let Some(solution) = step.solution().unwrap() {

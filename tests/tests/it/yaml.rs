@@ -104,7 +104,8 @@ fn any_text_reads_back() {
         let document = json!({ "title": text, "description": text, "notes": [{ "text": text }] });
         let scenario = Scenario::from_value(&document).unwrap();
         let written = yaml::write(&scenario);
-        let texts = |it: &Scenario| (it.title(), it.description(), it.notes());
+        let texts =
+            |scenario: &Scenario| (scenario.title(), scenario.description(), scenario.notes());
         assert_eq!(texts(&read(&written)), texts(&scenario));
     }
 }

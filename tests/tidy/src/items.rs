@@ -39,7 +39,7 @@ impl Item<'_> {
     /// Whether it defines a constant or a static.
     pub fn is_constant(&self) -> bool {
         self.name
-            .is_some_and(|it| it.starts_with(char::is_uppercase))
+            .is_some_and(|name| name.starts_with(char::is_uppercase))
     }
 }
 
@@ -67,11 +67,14 @@ pub fn items(text: &str) -> Vec<Item<'_>> {
         module = module.filter(|_| whole != "}");
         let line = module.and(whole.strip_prefix("    ")).unwrap_or(whole);
         next_is_test |= line.starts_with("#[cfg(test)]") || line.starts_with("#[cfg(all(test,");
-        if words(line).next().is_some_and(|it| KEYWORDS.contains(&it)) {
+        if words(line)
+            .next()
+            .is_some_and(|word| KEYWORDS.contains(&word))
+        {
             all.push(std::mem::take(&mut current));
             current.name = defined_name(line);
             current.is_test = std::mem::take(&mut next_is_test) || module == Some(true);
-            if line.ends_with('{') && words(line).any(|it| it == "mod") {
+            if line.ends_with('{') && words(line).any(|word| word == "mod") {
                 module = Some(current.is_test);
             }
         }

@@ -53,7 +53,7 @@ impl Source {
     /// The lines that are compiled into the program: no comments, and no tests.
     pub fn code(&self) -> impl Iterator<Item = &str> {
         let whole = if self.is_test() { "" } else { &self.text };
-        let compiled = items::items(whole).into_iter().filter(|it| !it.is_test);
+        let compiled = items::items(whole).into_iter().filter(|item| !item.is_test);
         compiled.flat_map(|it| it.lines).map(|(_, line)| line)
     }
 

@@ -81,7 +81,7 @@ impl Edit {
             change: Rc::new(move |scenario, sliders| {
                 let changed = reconciled(change(scenario), &id);
                 let field = Field::named(scenario.spec, &id);
-                let is_main = field.is_some_and(|it| Field::primary(scenario).contains(&it))
+                let is_main = field.is_some_and(|field| Field::primary(scenario).contains(&field))
                     || Presentation::of(scenario)
                         .text
                         .is_some_and(|text| *text.name == *id);

@@ -145,7 +145,7 @@ pub(crate) fn of_place(address: &str, tool: &str, link: &str, same_run: bool) ->
     let stays = |name: &str| {
         !(COURSE_PARAMETERS.contains(&name)
             || ONE_SHOT_PARAMETERS.contains(&name)
-            || TOOLS.iter().any(|it| it.1 == name)
+            || TOOLS.iter().any(|tool| tool.1 == name)
             || has_lesson && ASSIGNMENT_PARAMETERS.contains(&name)
             || !same_run && (is_parameter(name) || RUN_PARAMETERS.contains(&name)))
     };
@@ -160,7 +160,7 @@ fn with_query(address: &str, stays: &dyn Fn(&str) -> bool, added: &[String]) -> 
     let name = |pair: &str| pair.split('=').next().unwrap_or("").to_ascii_lowercase();
     let kept = query.split('&').filter(|pair| stays(&name(pair)));
     let pairs = kept.chain(added.iter().map(String::as_str));
-    let pairs: Vec<&str> = pairs.filter(|it| !it.is_empty()).collect();
+    let pairs: Vec<&str> = pairs.filter(|pair| !pair.is_empty()).collect();
     let mark = if pairs.is_empty() { "" } else { "?" };
     format!("{base}{mark}{}{fragment}", pairs.join("&"))
 }

@@ -48,7 +48,7 @@ impl Standing {
                 Self::Suspected,
             ),
         ];
-        let strongest = |node| Some((node, sets.iter().find(|it| it.0.contains(node))?.1));
+        let strongest = |node| Some((node, sets.iter().find(|set| set.0.contains(node))?.1));
         let nodes = (0..audit.scenario().servers()).map(NodeId);
         nodes.filter_map(strongest).collect()
     }
@@ -122,13 +122,13 @@ impl Evidence {
         let receipts = witnesses.iter().flat_map(|node| audit.transcript(node));
         let receipts: Vec<Receipt> = receipts.collect();
         let offences = offences(&audit, witnesses);
-        let exhibits = offences.iter().flat_map(|it| &it.statements);
-        let cited: Vec<&Statement> = exhibits.map(|it| &it.receipt.statement).collect();
+        let exhibits = offences.iter().flat_map(|offence| &offence.statements);
+        let cited: Vec<&Statement> = exhibits.map(|exhibit| &exhibit.receipt.statement).collect();
         let reader = tables::Reader::new(world, audit, &receipts);
         let suspected = |node| {
             let by = witnesses
                 .iter()
-                .filter(|it| audit.suspects(*it).contains(node));
+                .filter(|witness| audit.suspects(*witness).contains(node));
             Some((node, by.collect::<Servers>())).filter(|it| !it.1.is_empty())
         };
         let scenario = world.scenario();
@@ -140,7 +140,10 @@ impl Evidence {
             witnesses,
             tables: reader.tables(witnesses, &cited),
             suspicions: servers.filter_map(suspected).collect(),
-            findings: offences.iter().map(|it| finding(&reader, it)).collect(),
+            findings: offences
+                .iter()
+                .map(|offence| finding(&reader, offence))
+                .collect(),
             fork: fork::find(&reader, &receipts, log_format(scenario.spec.name).settles)
                 .filter(|_| audit.is_signed()),
         })
@@ -160,7 +163,8 @@ fn offences(audit: &Audit<'_>, witnesses: Servers) -> Vec<Proof> {
     }
     let mut all: Vec<Proof> = Vec::new();
     for known in witnesses.iter().flat_map(|node| audit.known_offences(node)) {
-        let is_same = |it: &&mut Proof| (it.culprit, it.offence) == (known.culprit, known.offence);
+        let is_same =
+            |proof: &&mut Proof| (proof.culprit, proof.offence) == (known.culprit, known.offence);
         match all.iter_mut().find(is_same) {
             Some(first) => first.witnesses = first.witnesses | known.witnesses,
             None => all.push(known),

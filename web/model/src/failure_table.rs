@@ -44,12 +44,16 @@ impl Question {
     #[must_use]
     pub fn new(scenario: &Scenario, node: Option<NodeId>, beside: Option<&Variation>) -> Self {
         // A run without one of its faults is the first row again.
-        let differs =
-            |it: &&Variation| !matches!(it, Variation::Without(_) | Variation::WithoutCauses(_));
+        let differs = |variation: &&Variation| {
+            !matches!(
+                variation,
+                Variation::Without(_) | Variation::WithoutCauses(_)
+            )
+        };
         let runs = beside.filter(differs).map(Variation::runs);
         Self {
             base: plan::base(scenario),
-            node: node.filter(|it| it.0 < scenario.servers()),
+            node: node.filter(|node| node.0 < scenario.servers()),
             beside: runs.map_or(Vec::new(), |(second, third)| {
                 [second].into_iter().chain(third).collect()
             }),
@@ -214,7 +218,7 @@ impl Table {
     #[must_use]
     pub fn row_of(&self, scenario: &Scenario) -> Option<usize> {
         let mut rows = self.rows.iter();
-        rows.position(|it| it.scenario.as_deref() == Some(scenario))
+        rows.position(|row| row.scenario.as_deref() == Some(scenario))
     }
 
     /// Where an instant lies in the window, from 0 to 1.

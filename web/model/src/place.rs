@@ -52,7 +52,7 @@ impl Place {
         let open = std::mem::discriminant(&self.dialog?);
         let tool = TOOLS
             .iter()
-            .find(|it| std::mem::discriminant(&it.0) == open)?;
+            .find(|tool| std::mem::discriminant(&tool.0) == open)?;
         Some((tool.1, tool.2))
     }
 

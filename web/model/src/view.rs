@@ -358,8 +358,9 @@ impl View {
     #[must_use]
     pub fn can_undo_experiment(&self) -> bool {
         let system = self.scenario.spec.name;
-        let first = || presets_of(system).first().map(|it| it.name);
-        let is_opening = |it: &Preset| Some(it.name) == Opening::of(system).preset.or_else(first);
+        let first = || presets_of(system).first().map(|preset| preset.name);
+        let is_opening =
+            |preset: &Preset| Some(preset.name) == Opening::of(system).preset.or_else(first);
         self.can_undo && !self.preset.is_some_and(is_opening)
     }
 
@@ -471,7 +472,9 @@ impl View {
     fn event_label(&self, id: EventId) -> Option<String> {
         let at = self.reader.event_log(|log| Some(log.event(id)?.at))?;
         let line = self.events(|events| events.narrate(events.get(id)?, Level::Paper));
-        let text = line.map(|it| format!(": {}", it.text)).unwrap_or_default();
+        let text = line
+            .map(|line| format!(": {}", line.text))
+            .unwrap_or_default();
         Some(format!("{} ms{text}", decimal(at.ms(), 1)))
     }
 

@@ -88,7 +88,11 @@ fn is_missing(entry: &Entry, wanted: Wanted<'_>) -> bool {
 /// A curriculum with the text and runs of the wanted lessons, if their files are here.
 pub(crate) fn complete(curriculum: &Curriculum, wanted: Wanted<'_>) -> Option<Curriculum> {
     let mut whole = curriculum.clone();
-    for entry in whole.lessons.iter_mut().filter(|it| is_missing(it, wanted)) {
+    for entry in whole
+        .lessons
+        .iter_mut()
+        .filter(|lesson| is_missing(lesson, wanted))
+    {
         *entry = read(&entry.lesson.id, |file| prebuilt::complete(entry, file))?;
     }
     Some(whole)
@@ -102,7 +106,7 @@ pub(crate) async fn fetch_lessons(
     let missing = curriculum
         .lessons
         .iter()
-        .filter(|it| is_missing(it, wanted));
+        .filter(|lesson| is_missing(lesson, wanted));
     fetch(&missing.map(|it| it.lesson.id.clone()).collect::<Vec<_>>()).await;
     complete(curriculum, wanted)
 }
@@ -147,7 +151,7 @@ fn addressed(field: &str) -> JsValue {
 
 fn addressed_list(field: &str) -> Vec<String> {
     let items = Array::from(&addressed(field));
-    items.iter().filter_map(|it| it.as_string()).collect()
+    items.iter().filter_map(|item| item.as_string()).collect()
 }
 
 /// The link to the run of the step in the address, if it may be shown before the app.
@@ -184,7 +188,7 @@ pub(crate) fn awaits_feature(name: &str) -> bool {
 pub(crate) async fn fetch_addressed() {
     fetch(&addressed_list("files")).await;
     for name in addressed_list("systems") {
-        if let Some(system) = LISTED.iter().find(|it| it.name == name) {
+        if let Some(system) = LISTED.iter().find(|listed| listed.name == name) {
             // The lesson reports a system that is still missing.
             parts::fetch(Absent::Whole(system.name)).await;
         }

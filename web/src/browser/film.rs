@@ -161,9 +161,13 @@ impl Compositor {
         let fits = |line: &str| fits(&context, line);
         let notes = Captions::new(&clip.notes, clip.range(), &fits);
         context.set_font(&format!("{CAPTION_FONT} {}", theme.font));
-        let mut texts = Vec::from_iter(clip.frames.iter().filter_map(|it| it.caption.as_deref()));
+        let mut texts = Vec::from_iter(
+            clip.frames
+                .iter()
+                .filter_map(|frame| frame.caption.as_deref()),
+        );
         texts.dedup();
-        let lines = texts.iter().map(|it| wrap(it, &fits).len()).max();
+        let lines = texts.iter().map(|text| wrap(text, &fits).len()).max();
         let caption_height = CAPTION_HEIGHT + captions::LINE * (lines.unwrap_or(1) - 1) as f64;
         let each = (canvas.width() / count) as f32;
         let bar_height = f64::from(PhaseBar::height(painted_bars().first(), each));
@@ -243,7 +247,7 @@ impl Compositor {
 fn fits(context: &CanvasRenderingContext2d, line: &str) -> bool {
     let room = context
         .canvas()
-        .map_or(0.0, |it| f64::from(it.width()) - 24.0);
+        .map_or(0.0, |canva| f64::from(canva.width()) - 24.0);
     context
         .measure_text(line)
         .is_ok_and(|size| size.width() <= room)

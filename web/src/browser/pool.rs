@@ -37,7 +37,7 @@ fn engine_instances(document: &Value) -> usize {
     /// A sweep may vary the number of servers up to this.
     const MAX_SERVERS: usize = 25;
     let scenario = Scenario::from_value(&document["scenario"]).ok();
-    match scenario.filter(|it| it.spec.is_programmable()) {
+    match scenario.filter(|scenario| scenario.spec.is_programmable()) {
         Some(_) if document["vary"].is_array() => MAX_SERVERS,
         Some(scenario) => scenario.membership.servers().into(),
         None => 0,
@@ -190,7 +190,10 @@ impl Pool {
     /// The number of ready workers; 0 while the main thread runs the jobs.
     #[must_use]
     pub fn workers(&self) -> usize {
-        self.workers.iter().filter(|it| it.is_ready()).count()
+        self.workers
+            .iter()
+            .filter(|worker| worker.is_ready())
+            .count()
     }
 
     fn waker(&self) -> impl Fn() + 'static {
@@ -215,8 +218,8 @@ impl Pool {
     fn assign(&mut self) {
         let (mut workers, max_queued) = (std::mem::take(&mut self.workers), self.max_queued);
         while let Some(worker) = (workers.iter_mut())
-            .filter(|it| it.is_ready() && it.jobs.len() < max_queued)
-            .min_by_key(|it| it.jobs.len())
+            .filter(|worker| worker.is_ready() && worker.jobs.len() < max_queued)
+            .min_by_key(|worker| worker.jobs.len())
         {
             let local_job = self.local_job.take().map(|(number, _)| number);
             match local_job.or_else(|| self.take_job()) {

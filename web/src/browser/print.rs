@@ -35,7 +35,9 @@ pub(crate) fn figure(svg: &str, caption: &str, address: &str) -> Result<(), JsVa
 
 /// Removes the printed figure from the DOM, if there is one.
 pub(crate) fn remove_figure() {
-    if let Some(figure) = window::document().and_then(|it| it.get_element_by_id(FIGURE_ID)) {
+    if let Some(figure) =
+        window::document().and_then(|document| document.get_element_by_id(FIGURE_ID))
+    {
         figure.remove();
     }
 }

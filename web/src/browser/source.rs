@@ -28,7 +28,7 @@ pub async fn check(text: &str) -> Result<Scenario, SourceProblem> {
     if result.is_err() && text.contains(':') && !text.contains("protocol") {
         let names = systems::names()
             .into_iter()
-            .filter(|it| *it != sandbox::SYSTEM);
+            .filter(|name| *name != sandbox::SYSTEM);
         parts::fetch_all(names.filter_map(systems::absent).collect()).await;
         result = source::scenario(text);
     }

@@ -39,8 +39,9 @@ impl Loading {
         let needed = absent.filter(|row| row.needs.iter().any(|it| state.has_need(*it)));
         self.missing = needed.map(|row| row.id).collect();
         // Showing a feature anew tries its download again, and so does an action that waits for it.
-        let is_asked_for =
-            |it: &Need| matches!(it, Need::Action(_) | Need::Dialog(_)) && state.has_need(*it);
+        let is_asked_for = |need: &Need| {
+            matches!(need, Need::Action(_) | Need::Dialog(_)) && state.has_need(*need)
+        };
         self.failed.retain(|id| {
             self.missing.contains(id) && !TABLE[*id as usize].needs.iter().any(is_asked_for)
         });
@@ -117,7 +118,7 @@ impl Loading {
             let error = json!({ "code": "not-loaded", "message": load_failure().text });
             post_event(
                 "error",
-                &JSON::parse(&error.to_string()).unwrap_or_default().into(),
+                &JSON::parse(&error.to_string()).unwrap_or_default(),
             );
         }
         if let Some((_, notice)) = self.reported.take_if(|(id, _)| loader::get(*id).is_some()) {

@@ -24,7 +24,7 @@ pub(crate) fn list(context: &PageContext, clues: &[(Time, String)]) -> Html {
 /// The clues of a lab's failed test, while its run is on stage.
 pub(crate) fn of_failed_test(context: &PageContext) -> &[(Time, String)] {
     let study = context.view.ui.place.study.as_ref();
-    match study.and_then(|it| it.runs.attempt.as_deref()) {
+    match study.and_then(|study| study.runs.attempt.as_deref()) {
         Some(Outcome {
             verdict: Some(Verdict::FailedTest(run)),
             clues,

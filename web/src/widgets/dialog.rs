@@ -96,7 +96,7 @@ fn offer_focus(id: &'static str, tries: u8) {
         let field = window::document().and_then(|document| document.get_element_by_id(id));
         let field = field.and_then(|field| field.dyn_into::<HtmlElement>().ok());
         let focused =
-            field.is_some_and(|it| it.focus().is_ok() && it.matches(":focus") == Ok(true));
+            field.is_some_and(|field| field.focus().is_ok() && field.matches(":focus") == Ok(true));
         if !focused && tries > 0 {
             offer_focus(id, tries - 1);
         }

@@ -143,11 +143,12 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
         "ArrowUp" => Element::previous_element_sibling,
         _ => return None,
     };
-    let next =
-        std::iter::successors(step(&from), step).find_map(|it| match it.matches(".item") {
-            Ok(true) => Some(it),
-            _ => it.query_selector(".item").ok()?,
-        })?;
+    let next = std::iter::successors(step(&from), step).find_map(|successor| {
+        match successor.matches(".item") {
+            Ok(true) => Some(successor),
+            _ => successor.query_selector(".item").ok()?,
+        }
+    })?;
     event.prevent_default();
     next.unchecked_into::<HtmlElement>().focus().ok()
 }

@@ -4,7 +4,7 @@ use crate::browser::js::method;
 use js_sys::{Array, Function, JSON, Reflect, Uint8Array};
 use quorumscope_engine::t;
 use quorumscope_export::source::{NamedEncoding, with_encoding};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -28,7 +28,7 @@ pub(crate) struct Decoder(Rc<Chosen>);
 struct Chosen {
     encoding: Option<&'static str>,
     /// The first line that could not be read.
-    refused: RefCell<Option<Vec<u8>>>,
+    refused: OnceCell<Vec<u8>>,
 }
 
 fn decode(encoding: &str, bytes: &[u8], is_strict: bool) -> Option<String> {
@@ -48,7 +48,7 @@ impl NamedEncoding for Chosen {
     }
 
     fn ask(&self, message: String, line: &[u8]) -> String {
-        self.refused.borrow_mut().get_or_insert_with(|| line.into());
+        self.refused.get_or_init(|| line.into());
         t!(
             "{why}, or choose the encoding that reads right",
             why = message
@@ -60,7 +60,7 @@ impl Decoder {
     pub(crate) fn new(encoding: Option<&'static str>) -> Self {
         Self(Rc::new(Chosen {
             encoding,
-            refused: RefCell::default(),
+            refused: OnceCell::new(),
         }))
     }
 
@@ -71,12 +71,12 @@ impl Decoder {
 
     /// Whether a file was a text in another encoding.
     pub(crate) fn has_refused(&self) -> bool {
-        self.0.refused.borrow().is_some()
+        self.0.refused.get().is_some()
     }
 
     /// The choice among encodings, if a file needs one.
     pub(crate) fn choice(&self, on_choose: Callback<&'static str>) -> Option<Html> {
-        let line = self.0.refused.borrow().clone()?;
+        let line = self.0.refused.get()?.clone();
         Some(html! { <Choice {line} {on_choose} /> })
     }
 }

@@ -84,7 +84,13 @@ pub(crate) fn count(context: &PageContext, index: usize) -> NumberProps {
             with_count(s, index, *n as u16)
         }),
     };
-    let alone_serves = scenario.spec.roles.iter().filter(|it| it.serves).count() == 1;
+    let alone_serves = scenario
+        .spec
+        .roles
+        .iter()
+        .filter(|role| role.serves)
+        .count()
+        == 1;
     let path = match role.serves {
         true if alone_serves => "nodes".into(),
         false if role.plural == "clients" => "clients".into(),

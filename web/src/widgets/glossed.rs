@@ -100,8 +100,10 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
         (0..all.length()).filter_map(|it| all.get(it)?.dyn_into::<HtmlElement>().ok()),
     );
     let is_term = |it: &HtmlElement| it.has_attribute("data-term");
-    let terms = all.split(|it| !is_term(it)).find(|it| it.contains(&link))?;
-    let index = terms.iter().position(|it| *it == link)?;
+    let terms = all
+        .split(|it| !is_term(it))
+        .find(|part| part.contains(&link))?;
+    let index = terms.iter().position(|term| *term == link)?;
     let next = match (event.key().as_str(), event.shift_key()) {
         // The browser then moves on from the outermost term.
         ("Tab", true) => return terms.first()?.focus().ok(),

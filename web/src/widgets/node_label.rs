@@ -46,10 +46,14 @@ fn summary_label(view: &View, actor: &Actor, lag: u64) -> String {
         .board
         .principals
         .get(actor.id.index())
-        .map(|it| &it.text);
+        .map(|principal| &principal.text);
     let is_known =
-        |it: &&Text| !it.is_empty() && (!it.observed || view.ui.allows(Fact::GlobalState));
-    parts.extend(principal.filter(is_known).map(|it| it.full.clone()));
+        |text: &&Text| !text.is_empty() && (!text.observed || view.ui.allows(Fact::GlobalState));
+    parts.extend(
+        principal
+            .filter(is_known)
+            .map(|principal| principal.full.clone()),
+    );
     parts.push(t(summary.phase).into());
     parts.push(format!("{}: {}", t(words.done), summary.done));
     parts.extend(view.present.votes_text(&summary));
@@ -79,13 +83,13 @@ fn states(view: &View, actor: &Actor, lag: u64) -> Vec<String> {
     ];
     let active = all.iter().filter(|(on, _)| *on);
     let conflict = view.present.board.conflict.as_ref().filter(|_| all_seen);
-    let part = conflict.and_then(|it| it.spoken(actor.id, &view.present.membership));
+    let part = conflict.and_then(|conflict| conflict.spoken(actor.id, &view.present.membership));
     let regions = view.present.board.regions.as_deref();
     active
         .map(|(_, label)| (*label).to_owned())
         .chain(side)
         .chain(part)
-        .chain(regions.and_then(|it| regions::title_of(it, actor.id)))
+        .chain(regions.and_then(|region| regions::title_of(region, actor.id)))
         .collect()
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
     };
     let mark = props
         .threshold
-        .map(|it| between(props, &typing, f64::from(it)));
+        .map(|threshold| between(props, &typing, f64::from(threshold)));
     html! {
         <div class="field stepper">
             <span class="named">

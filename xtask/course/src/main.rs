@@ -131,7 +131,7 @@ fn write(folder: &Path, language: &str) -> Result<()> {
 fn identifiers() -> Result<String> {
     let listed = prebuilt::OUTLINES.map(|outline| {
         let lessons = library::course_with(outline).lessons;
-        let ids = lessons.iter().map(|it| it.lesson.id.clone());
+        let ids = lessons.iter().map(|lesson| lesson.lesson.id.clone());
         (outline.to_owned(), ids.collect())
     });
     Ok(serde_json::to_string(&serde_json::Map::from_iter(listed))?)

@@ -29,14 +29,17 @@ pub(crate) fn pages(lesson: &Lesson, number: usize) -> Result<Value> {
 /// The systems of a step, the layout of its stage, and its first run as the fragment of a link.
 fn run(step: &Step) -> Result<Value> {
     let scenarios = step.scenarios()?;
-    let mut systems: Vec<_> = scenarios.iter().map(|it| it.spec.name).collect();
+    let mut systems: Vec<_> = scenarios
+        .iter()
+        .map(|scenario| scenario.spec.name)
+        .collect();
     systems.dedup();
     let mut page = json!({ "systems": systems, "personal": step.has_personal_seed() });
     let has_phases = |name: &&str| !overview(name).phases.is_empty() && !step.hides_faults();
     page["phases"] = systems.first().is_some_and(has_phases).into();
     if scenarios
         .first()
-        .is_some_and(|it| it.spec.is_programmable())
+        .is_some_and(|scenario| scenario.spec.is_programmable())
     {
         page["lab"] = true.into();
     }

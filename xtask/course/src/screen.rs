@@ -23,7 +23,7 @@ pub(crate) fn html(lesson: &Lesson, index: usize) -> Result<String> {
     let step = &lesson.steps[index];
     let screen = step
         .screen()
-        .filter(|it| step.has_cards() && !it.leaves_at_once());
+        .filter(|screen| step.has_cards() && !screen.leaves_at_once());
     let screen = screen.with_context(|| format!("{} must be a screen with cards", step.name))?;
     let scenarios = step.scenarios()?;
     let start = Evaluation::new(step, &scenarios).finish()?.start;
@@ -149,7 +149,7 @@ fn card(card: &Card, spoken: &str, is_narrow: bool) -> String {
     let span = |class, text: &str| tag("span", class, &escaped(text));
     let timer = format!(r#"<i style="--passed:0"></i>{}"#, escaped(t!("timer")));
     let mut content = span("name", &card.name) + &span("role", card.role);
-    content.extend(card.votes.as_ref().map(|it| votes(it, is_narrow)));
+    content.extend(card.votes.as_ref().map(|vote| votes(vote, is_narrow)));
     content.extend(card.timer.map(|_| tag("span", "timer", &timer)));
     content += only_if(!card.is_traitor, &span("record", card.state));
     let (traitor, down, spoken) = (
@@ -172,7 +172,7 @@ fn votes(votes: &Votes, is_narrow: bool) -> String {
         let voter = votes.voters.get(index);
         tag(
             "i",
-            voter.map_or("", |it| if it.1 { "cast lie" } else { "cast" }),
+            voter.map_or("", |voter| if voter.1 { "cast lie" } else { "cast" }),
             "",
         )
     };

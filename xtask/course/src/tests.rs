@@ -32,13 +32,13 @@ fn every_prebuilt_lesson_equals_the_parsed_one() {
 /// What the page reads of a lesson that is not loaded.
 fn listing(lesson: &Lesson) -> String {
     let steps: Vec<_> = (lesson.steps.iter())
-        .map(|it| {
+        .map(|step| {
             (
-                &it.name,
-                &it.title,
-                it.task.name(),
-                it.varies,
-                it.has_personal_seed(),
+                &step.name,
+                &step.title,
+                step.task.name(),
+                step.varies,
+                step.has_personal_seed(),
             )
         })
         .collect();
@@ -51,9 +51,9 @@ fn each_outline_knows_all_goals_that_progress_can_name() {
     let (outlines, mut retired) = (prebuilt::OUTLINES.map(outline), 0);
     for lesson in library::lessons() {
         let numbered = (1..=lesson.steps.len()).map(|it| format!("{}.{it}", lesson.id));
-        let goals = lesson.steps.iter().filter(|it| it.goal().is_some());
-        for name in numbered.chain(goals.map(|it| it.name.clone())) {
-            let expected = library::step(&name).filter(|it| it.has_personal_seed());
+        let goals = lesson.steps.iter().filter(|step| step.goal().is_some());
+        for name in numbered.chain(goals.map(|goal| goal.name.clone())) {
+            let expected = library::step(&name).filter(|step| step.has_personal_seed());
             let expected = expected.as_ref().map(|it| &it.name);
             retired += usize::from(expected.is_some_and(|it| it.starts_with("retired.")));
             for outline in &outlines {
@@ -107,10 +107,12 @@ fn no_preview_depends_on_an_answer_or_shows_hidden_faults() {
         assert_eq!(pages[0], keyless[0]);
         for (number, step) in (1..).zip(&lesson.steps) {
             let (page, name) = (&pages[number], &step.name);
-            let has_text = page["html"].as_str().is_some_and(|it| it.contains("<p>"));
+            let has_text = page["html"]
+                .as_str()
+                .is_some_and(|text| text.contains("<p>"));
             assert_eq!(has_text, !step.varies, "{name}");
             assert_eq!(page["html"], keyless[number]["html"], "{name}");
-            let run = page["run"].as_str().map(|it| link::open(it).unwrap().0);
+            let run = page["run"].as_str().map(|text| link::open(text).unwrap().0);
             let shown = step.runs.first().filter(|_| !step.hides_faults());
             assert_eq!(
                 run,
@@ -145,12 +147,21 @@ fn the_introduction_has_a_preview_if_the_lesson_opens_with_it() {
 #[test]
 fn the_prebuilt_tour_has_the_scenarios_and_the_outcome_of_every_choice() {
     let tour = outline(library::TOUR);
-    let shown = |it: Outcome| (it.start, it.stop, it.result, it.evidence, it.figures);
+    let shown = |outcome: Outcome| {
+        (
+            outcome.start,
+            outcome.stop,
+            outcome.result,
+            outcome.evidence,
+            outcome.figures,
+        )
+    };
     preview::pages(&tour.lessons[0].lesson, 1).unwrap();
     for step in &tour.lessons[0].lesson.steps {
         let given = step.scenarios().unwrap();
         let choices = 0..step.screen().unwrap().choice_count(&given[0]);
-        let chosen = choices.map(|it| (Some(it), step.scenarios_of_choice(it).unwrap()));
+        let chosen =
+            choices.map(|choice| (Some(choice), step.scenarios_of_choice(choice).unwrap()));
         for (choice, runs) in chosen.chain([(None, given)]) {
             let outcome = Evaluation::new(step, &runs).finish().unwrap();
             assert_eq!(step.precomputed_scenarios(choice).unwrap(), runs);

@@ -47,7 +47,7 @@ pub(crate) fn link(shell: &Shell, program: &Path, site: &str, text: &str) -> Res
 /// Whether a code span is a whole query, without a gap or a placeholder such as `NAME`.
 fn is_query(code: &str) -> bool {
     let is_placeholder = |value: &str| {
-        value.is_empty() || (value.len() > 2 && value.bytes().all(|it| it.is_ascii_uppercase()))
+        value.is_empty() || (value.len() > 2 && value.bytes().all(|byte| byte.is_ascii_uppercase()))
     };
     let mut values = code
         .split('&')
@@ -70,7 +70,11 @@ fn addresses(
         "markdown" if body.starts_with("---") => {
             ("this lesson", cmd!(shell, "{program} lesson link -"))
         }
-        _ => return Ok(queries(body).map(|it| ("this run", it.into())).collect()),
+        _ => {
+            return Ok(queries(body)
+                .map(|query| ("this run", query.into()))
+                .collect());
+        }
     };
     // A block that the command refuses is a fragment, or another kind of document.
     let output = command.stdin(body).quiet().ignore_status().output()?;

@@ -54,7 +54,8 @@ pub(crate) fn check() -> Result<()> {
 /// Fails if the parts of ordinary visits hold much code of a further system.
 fn check_leaks(modules: &Needs, functions: &Functions) -> Result<()> {
     let parts = modules.keys().map(String::as_str);
-    let common = parts.filter(|it| !visits::is_system(it, modules) && !SPECIALIZED.contains(it));
+    let common =
+        parts.filter(|part| !visits::is_system(part, modules) && !SPECIALIZED.contains(part));
     let common = linked(common, modules, functions);
     for system in visits::further_systems(modules) {
         let prefix = format!("quorumscope_{system}::");

@@ -20,8 +20,13 @@ pub struct Selection {
 pub fn run_selected(files: &[Selection], page: &Path, downloads: Option<&Path>) -> Result<()> {
     // Two files at a time: a browser often waits, and one alone would leave a core idle.
     let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build()?;
-    let failure =
-        |it: &Selection| Some(format!("{}: {:#}", it.file, it.run(page, downloads).err()?));
+    let failure = |selection: &Selection| {
+        Some(format!(
+            "{}: {:#}",
+            selection.file,
+            selection.run(page, downloads).err()?
+        ))
+    };
     let failures: Vec<_> = pool.install(|| files.iter().par_bridge().filter_map(failure).collect());
     ensure!(failures.is_empty(), failures.join("; "));
     Ok(())
@@ -53,7 +58,11 @@ impl Selection {
         costs::record_browser_tests(&self.file, &report)?;
         ensure!(output.status.success(), "a test failed");
         // Node succeeds even if a pattern matches no test.
-        let missing = Vec::from_iter(self.titles.iter().filter(|it| !has_passed(&report, it)));
+        let missing = Vec::from_iter(
+            self.titles
+                .iter()
+                .filter(|title| !has_passed(&report, title)),
+        );
         ensure!(missing.is_empty(), "selected, but not run: {missing:?}");
         Ok(())
     }

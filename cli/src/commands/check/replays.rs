@@ -91,7 +91,7 @@ fn start(queue: &Arc<Queue>, threads: usize) -> Receiver<(usize, Option<Finding>
         let work = move || {
             interrupt::mark_thread_discardable();
             // Parsed lessons cannot be shared between threads.
-            let lessons = queue.lessons.iter().filter_map(|it| it.open().ok());
+            let lessons = queue.lessons.iter().filter_map(|lesson| lesson.open().ok());
             let mut marking = Marking::new(&lessons.collect::<Vec<_>>(), None);
             while !interrupt::requested() {
                 let index = queue.next.fetch_add(1, Ordering::Relaxed);

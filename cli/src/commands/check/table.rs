@@ -31,7 +31,10 @@ pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) 
     writeln!(out)?;
     aligned(&totals, out)?;
     let shared = book.shared_runs.iter().map(|run| {
-        let students = run.students.iter().map(|it| book.students[*it].label());
+        let students = run
+            .students
+            .iter()
+            .map(|student| book.students[*student].label());
         let students: Vec<String> = students.collect();
         format!("identical runs for {}: {}", run.step, students.join(", "))
     });
@@ -73,7 +76,7 @@ fn aligned<const N: usize>(rows: &[[String; N]], out: &mut dyn Write) -> io::Res
     let widths: [usize; N] = std::array::from_fn(|column| {
         let widths = rows
             .iter()
-            .map(|it| measure_text_width(&plain(&it[column])));
+            .map(|row| measure_text_width(&plain(&row[column])));
         widths.filter(|width| *width <= WIDEST).max().unwrap_or(0)
     });
     for row in rows {

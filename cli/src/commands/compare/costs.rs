@@ -46,11 +46,11 @@ impl Costs {
     /// The scenario of a document, with these costs.
     pub(super) fn applied(self, mut document: Value) -> Result<Scenario, Problem> {
         // JSON would turn NaN into null, which stands for the default.
-        let number = |it: f64| {
-            if it.is_finite() {
-                json!(it)
+        let number = |number: f64| {
+            if number.is_finite() {
+                json!(number)
             } else {
-                json!(it.to_string())
+                json!(number.to_string())
             }
         };
         document["processing_ms"] = self.processing_ms.map(number).into();
@@ -93,7 +93,7 @@ impl Costs {
         let timers = Vec::from_iter(
             spec.parameters
                 .iter()
-                .map(|it| timeouts::Timeout::new(it.name, 0)),
+                .map(|parameter| timeouts::Timeout::new(parameter.name, 0)),
         );
         let mut scenario = timeouts::scaled(&loaded, &timers, PATIENCE);
         // Heartbeats never end, so the time limit is raised only as far as needed.

@@ -53,7 +53,7 @@ pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<Found> {
             Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_)
                 if is_verbatim(&source[range.clone()]) =>
             {
-                settled.push(range)
+                settled.push(range);
             }
             Event::Start(Tag::Image {
                 link_type,

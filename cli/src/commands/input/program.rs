@@ -94,7 +94,7 @@ fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
         .map_err(|error| format!("{shown}: {error}"))?;
     let text = source::decode(&bytes);
     let is_too_large = text.as_ref().map_or(bytes.len(), String::len) > Code::MAX_BYTES;
-    let is_binary = bytes.windows(4).take(64).any(|it| it == [0; 4]);
+    let is_binary = bytes.windows(4).take(64).any(|pair| pair == [0; 4]);
     if (is_binary || is_too_large || text.is_err())
         && let Some(refusal) = foreign::refusal(&shown, if is_binary { &[0] } else { &[] })
     {
@@ -146,7 +146,7 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<Source>, String> {
         paths.push(name);
     }
     let main = folder::main_file(&files);
-    match files.iter().position(|it| Some(it.0.as_str()) == main) {
+    match files.iter().position(|file| Some(file.0.as_str()) == main) {
         Some(index) => sources.swap(0, index),
         None if needs_main || sources.is_empty() => {
             let foreign =
@@ -178,7 +178,7 @@ fn with_imports(
             let is_replaced = loose
                 .iter()
                 .any(|it| it.path.file_name() == path.file_name());
-            match files.iter_mut().find(|it| it.path == path) {
+            match files.iter_mut().find(|file| file.path == path) {
                 Some(known) => known.is_loose = false,
                 None if is_replaced || outside.contains(&path) => {}
                 None if is_within(&path, bounds) => files.push(read_file(&path, false)?),
@@ -218,15 +218,15 @@ fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
         .iter()
         .map(|it| format!("{relative}{it}"))
         .chain(typescript);
-    let is_code = |it: &String| {
-        folder::is_script(it)
-            || it.ends_with(".json")
-            || foreign::language_of(it) == Some(foreign::TYPESCRIPT)
+    let is_code = |text: &String| {
+        folder::is_script(text)
+            || text.ends_with(".json")
+            || foreign::language_of(text) == Some(foreign::TYPESCRIPT)
     };
     let mut paths = names
         .filter(is_code)
-        .map(|it| without_dots(&folder.join(it)));
-    paths.find(|it| it.is_file())
+        .map(|name| without_dots(&folder.join(name)));
+    paths.find(|path| path.is_file())
 }
 
 fn without_dots(path: &Path) -> PathBuf {
@@ -247,7 +247,7 @@ fn is_within(path: &Path, bounds: &[PathBuf]) -> bool {
     fs::canonicalize(path).is_ok_and(|real| {
         bounds
             .iter()
-            .any(|it| real.strip_prefix(it).is_ok_and(is_visible))
+            .any(|bound| real.strip_prefix(bound).is_ok_and(is_visible))
     })
 }
 
@@ -262,24 +262,26 @@ fn named(mut files: Vec<Source>) -> Vec<(String, String)> {
         let file = &files[index];
         let beside = home.join(file.path.file_name().unwrap_or_default());
         let is_stray = file.is_loose && !file.has_imports && !file.path.starts_with(&home);
-        if is_stray && files.iter().all(|it| it.path != beside) {
+        if is_stray && files.iter().all(|file| file.path != beside) {
             files[index].path = beside;
         }
     }
     let root = home
         .ancestors()
-        .find(|root| files.iter().all(|it| it.path.starts_with(root)));
+        .find(|root| files.iter().all(|file| file.path.starts_with(root)));
     let root = root.unwrap_or(&home);
     files
         .into_iter()
-        .map(|it| (name_in(root, &it.path), it.text))
+        .map(|file| (name_in(root, &file.path), file.text))
         .collect()
 }
 
 /// A file's path from a folder, with `/` on every system.
 fn name_in(root: &Path, path: &Path) -> String {
     let parts = path.strip_prefix(root).unwrap_or(path).components();
-    let names = parts.filter(|it| matches!(it, Component::Normal(_)));
-    let names: Vec<_> = names.map(|it| it.as_os_str().to_string_lossy()).collect();
+    let names = parts.filter(|part| matches!(part, Component::Normal(_)));
+    let names: Vec<_> = names
+        .map(|name| name.as_os_str().to_string_lossy())
+        .collect();
     names.join("/")
 }

@@ -32,7 +32,7 @@ impl Args {
             .lessons
             .iter()
             .flat_map(|entry| (1..).zip(&entry.lesson.steps));
-        let steps = steps.filter(|(number, _)| self.step.is_none_or(|it| it == *number));
+        let steps = steps.filter(|(number, _)| self.step.is_none_or(|step| step == *number));
         let steps: Vec<_> = steps.collect();
         if steps.is_empty() {
             return Err(format!(
@@ -75,7 +75,7 @@ impl Args {
         for exhibit in &after.exhibits {
             let run = exhibit
                 .run
-                .map(|it| &step.runs[it].label)
+                .map(|run| &step.runs[run].label)
                 .filter(|it| !it.is_empty());
             let run = run.map(|label| format!(" ({label})")).unwrap_or_default();
             lines.push(format!(

@@ -69,7 +69,7 @@ impl Args {
         }
         drop(progress);
         print(|out| out.write_all(variants.csv().as_bytes()))?;
-        failures.iter().for_each(|it| style::warn(it));
+        failures.iter().for_each(|failure| style::warn(failure));
         Ok(ExitCode::from(u8::from(!failures.is_empty())))
     }
 

@@ -77,7 +77,7 @@ fn opinions<'a>(
     let all = each.iter().fold(Servers::NONE, |all, it| all | it.1);
     let line = |target| {
         let holders = each.iter().filter(|it| it.1.contains(target));
-        let holders = names(audit, holders.map(|it| it.0).collect());
+        let holders = names(audit, holders.map(|holder| holder.0).collect());
         format!(
             "{} {verb} {holders}",
             audit.scenario().membership.name(target)

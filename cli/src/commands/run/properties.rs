@@ -52,7 +52,10 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
             }
         }
     }
-    let foreign = world.properties().iter().filter(|it| is_foreign(it));
+    let foreign = world
+        .properties()
+        .iter()
+        .filter(|status| is_foreign(status));
     let titles = listed(foreign.map(|it| spec.property_title(it.promise.name)), ", ");
     if !titles.is_empty() {
         let text = format!("Of other workloads: {titles}");

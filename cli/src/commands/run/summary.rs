@@ -70,7 +70,7 @@ pub(super) fn summary(
 fn is_worked_example(preset: &Preset, scenario: &Scenario) -> bool {
     let steps = systems::declared::timeline(scenario.spec.name).step_actions;
     let mut actions = scenario.script.iter();
-    !preset.expects.breaks.is_empty() && actions.any(|it| steps.contains(&it.fault.name))
+    !preset.expects.breaks.is_empty() && actions.any(|action| steps.contains(&action.fault.name))
 }
 
 fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {

@@ -40,7 +40,11 @@ pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
             nodes,
             "The Byzantine nodes: how many, from the first, or a list.",
         );
-        let names = one_of(spec.behaviours.iter().map(|it| (it.name, t(it.title))));
+        let names = one_of(
+            spec.behaviours
+                .iter()
+                .map(|behaviour| (behaviour.name, t(behaviour.title))),
+        );
         let attack = described(
             json!({ "enum": Value::from_iter(spec.behaviours.iter().map(|it| it.name)) }),
             "A behaviour for `f` servers, with the occasion that it needs.",
@@ -57,8 +61,8 @@ pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
         .parameters
         .iter()
         .chain(spec.workload)
-        .map(|it| it.name);
-    let roles = spec.roles.iter().map(|it| it.plural);
+        .map(|parameter| parameter.name);
+    let roles = spec.roles.iter().map(|role| role.plural);
     let words = top_level::ALL.iter().flat_map(|it| it.words).copied();
     for name in own.chain(roles).chain(words).chain(["gap", "timeout"]) {
         let schema = match field_of(name, spec) {

@@ -16,10 +16,10 @@ fn a_fault_stays_with_its_node_in_every_system() {
                 "scenario": { "protocol": spec.name, "script": [{ "do": "isolate", "node": node }] },
                 "vary": [{ "field": "n", "values": size.to_string() }] }))
             .expect(spec.name);
-            let place = |it: &Scenario| {
-                let node = it.script[0].args.node("node").unwrap();
-                let role = it.membership.role_index(node);
-                (role, node.0 - it.membership.nodes_of(role).start)
+            let place = |scenario: &Scenario| {
+                let node = scenario.script[0].args.node("node").unwrap();
+                let role = scenario.membership.role_index(node);
+                (role, node.0 - scenario.membership.nodes_of(role).start)
             };
             assert_eq!(
                 place(&sweep.cell(0).unwrap()),
@@ -74,7 +74,7 @@ fn the_availability_of_a_service_follows_the_textbook_curve() {
     for (servers, runs) in (1..).zip(table.column("service_availability").chunks(10)) {
         let mean = runs
             .iter()
-            .map(|it| it.parse::<f64>().unwrap())
+            .map(|run| run.parse::<f64>().unwrap())
             .sum::<f64>()
             / 10.0;
         let all_down = 0.25f64.powi(servers);

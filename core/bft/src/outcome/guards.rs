@@ -56,9 +56,9 @@ pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
     let mut guards = own.iter().chain(COMMON).filter(|it| it.3.holds(world));
     guards.find_map(|(name, fact, cause, _)| {
         let acted = (begun.iter())
-            .filter(|it| it.has_acted && it.action.args.name("behaviour") == Some(name));
+            .filter(|begun| begun.has_acted && begun.action.args.name("behaviour") == Some(name));
         let mut nodes = BTreeSet::new();
-        nodes.extend(acted.filter_map(|it| it.action.args.node("node")));
+        nodes.extend(acted.filter_map(|begun| begun.action.args.node("node")));
         nodes.retain(|node| !is_silenced(node));
         let nodes = Vec::from_iter(nodes);
         let fields = (fields(world).nodes("who", &nodes))

@@ -202,7 +202,7 @@ impl Bundle {
                 .lesson
                 .id
                 .parse()
-                .is_ok_and(|it: usize| it != course.lessons.len() + 1)
+                .is_ok_and(|number: usize| number != course.lessons.len() + 1)
             {
                 let id = quoted(&entry.lesson.id);
                 let message = t!(
@@ -216,7 +216,7 @@ impl Bundle {
         if course
             .lessons
             .iter()
-            .map(|it| it.lesson.steps.len())
+            .map(|lesson| lesson.lesson.steps.len())
             .sum::<usize>()
             > MAX_STEPS
         {
@@ -273,7 +273,7 @@ impl Bundle {
     pub fn without_key(&self) -> Result<Self, FileError> {
         let mut lessons = BTreeMap::from([(self.main.clone(), None)]);
         let entries = self.open()?.lessons.into_iter();
-        lessons.extend(entries.filter_map(|it| Some((it.file?, Some(it.lesson)))));
+        lessons.extend(entries.filter_map(|entry| Some((entry.file?, Some(entry.lesson)))));
         let mut copy = Self::new(&self.main, "");
         for (file, lesson) in lessons {
             let text =

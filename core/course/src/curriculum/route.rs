@@ -46,7 +46,7 @@ impl Route {
     /// How many of its steps lie at or before any step of a lesson; `None` if it skips that lesson.
     #[must_use]
     pub fn passed(&self, lesson: usize, step: usize) -> Option<usize> {
-        let first = self.steps.iter().position(|it| it.0 == lesson)?;
+        let first = self.steps.iter().position(|step| step.0 == lesson)?;
         let own = self.steps[first..].iter();
         Some(first + own.take_while(|it| it.0 == lesson && it.1 <= step).count())
     }
@@ -56,7 +56,7 @@ impl Route {
     pub fn minutes(&self, course: &Curriculum) -> usize {
         let seconds = self.steps.iter().map(|(index, _)| {
             let lesson = &course.lessons[*index].lesson;
-            lesson.minutes.map_or(0, |it| it as usize) * 60 / lesson.steps.len()
+            lesson.minutes.map_or(0, |minute| minute as usize) * 60 / lesson.steps.len()
         });
         seconds.sum::<usize>().div_ceil(300) * 5
     }

@@ -63,7 +63,11 @@ impl Accusation {
                 Some(witnesses) => Case::parse(witnesses, run)?,
                 None => Case {
                     run,
-                    witnesses: all[0].witnesses.iter().map(|it| (it.0, at)).collect(),
+                    witnesses: all[0]
+                        .witnesses
+                        .iter()
+                        .map(|witness| (witness.0, at))
+                        .collect(),
                     at,
                 },
             });
@@ -149,7 +153,7 @@ impl Accusation {
         let byzantine: Vec<_> = servers.filter(|node| !correct.contains(*node)).collect();
         errors.extend(case.byzantine_witnesses(&byzantine));
         let is_named = |node: &NodeId| {
-            case.witnesses.is_empty() || case.witnesses.iter().any(|it| it.0 == node.0)
+            case.witnesses.is_empty() || case.witnesses.iter().any(|witness| witness.0 == node.0)
         };
         let pool: Servers = correct.iter().filter(is_named).collect();
         Ok(Some(Ruling {
@@ -207,7 +211,7 @@ impl Case {
             )));
         }
         let servers = scenario.servers();
-        if let Some((node, at)) = self.witnesses.iter().find(|it| it.0 >= servers) {
+        if let Some((node, at)) = self.witnesses.iter().find(|witness| witness.0 >= servers) {
             return Err(at.refuse(t!(
                 "node {node} cannot be a witness: the run's servers are 0 to {last}",
                 node,

@@ -142,7 +142,8 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
         (Task::Choice(_), ..) => one.option == other.option,
         (Task::Point(_), ..) => one.accepted_at == other.accepted_at,
         (Task::Accusation(_), ..) => {
-            let [one, other] = [one, other].map(|it| it.ruling.as_ref().map(|it| &it.culprits));
+            let [one, other] =
+                [one, other].map(|it| it.ruling.as_ref().map(|ruling| &ruling.culprits));
             one == other
         }
         _ => false,
@@ -290,7 +291,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             }
         }
         let plot = step.plot.as_ref().filter(|_| self.seed.is_none());
-        if let Some(error) = plot.and_then(|it| it.sweep().err()) {
+        if let Some(error) = plot.and_then(|plot| plot.sweep().err()) {
             self.fail(error);
         }
         if let Some(node) = step.through.filter(|node| node.0 >= scenario.total_nodes()) {
@@ -312,7 +313,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 .is_none_or(|it| case > 0 && first_seeds.contains(&it))
         };
         let ruling = outcome.ruling.as_ref();
-        let giveaway = ruling.and_then(|it| accusation.giveaway(given, it));
+        let giveaway = ruling.and_then(|ruling| accusation.giveaway(given, ruling));
         if let Some((_, warning)) = giveaway.filter(|(case, _)| is_new(*case)) {
             self.found.push(Diagnostic::warning(warning));
         }

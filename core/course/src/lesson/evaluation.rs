@@ -186,7 +186,9 @@ impl Evaluation {
         }
         // For a fair comparison, the other runs use the learner's seed too.
         if given.seed != attempt.seed {
-            scenarios.iter_mut().for_each(|it| it.seed = attempt.seed);
+            scenarios
+                .iter_mut()
+                .for_each(|scenario| scenario.seed = attempt.seed);
         }
         scenarios[0] = attempt.clone();
         let mut evaluation = Self::new(step, &scenarios);
@@ -275,7 +277,7 @@ impl Evaluation {
             .worlds
             .iter()
             .chain(&self.trial)
-            .map(|it| it.events())
+            .map(|world| world.events())
             .sum::<u64>()
             > MAX_EVENTS
         {
@@ -446,7 +448,7 @@ impl Outcome {
     fn measure(&mut self, scope: &Scope<'_>, step: &Step) -> Result<(), SourceError> {
         for wanted in &step.exhibits {
             let exhibits = wanted.evaluate(scope, step.beside(), self.stop)?;
-            if exhibits.iter().all(|it| it.value.is_none()) {
+            if exhibits.iter().all(|exhibit| exhibit.value.is_none()) {
                 self.missing.push(no_value(&wanted.query));
             }
             self.exhibits.extend(exhibits);

@@ -100,7 +100,10 @@ impl ExhibitQuery {
             (Kind::Interval(_), None) => "ms".into(),
             (_, unit) => unit.as_ref().map_or(Ok(""), Fragment::text)?.into(),
         };
-        let decimals = fields.take("decimals").map(|it| it.whole(9)).transpose()?;
+        let decimals = fields
+            .take("decimals")
+            .map(|field| field.whole(9))
+            .transpose()?;
         Ok(Self {
             label: label.text()?.into(),
             unit,
@@ -187,7 +190,7 @@ impl ExhibitQuery {
         };
         Exhibit {
             events: highlighted(world, events),
-            last: events.last().map_or(Time::ZERO, |it| it.at),
+            last: events.last().map_or(Time::ZERO, |event| event.at),
             ..value
         }
     }
@@ -215,7 +218,7 @@ impl ExhibitQuery {
                 ..Exhibit::default()
             });
         };
-        let to = ends.iter().copied().find(|it| it.at >= from.at);
+        let to = ends.iter().copied().find(|end| end.at >= from.at);
         if to.is_none() && !ends.is_empty() {
             return Err(end.refuse(t!("the interval ends before it starts")));
         }
@@ -237,7 +240,7 @@ fn node_names(world: &dyn World, events: &[&Event]) -> String {
     let membership = &world.scenario().membership;
     let nodes = events
         .iter()
-        .map(|it| it.node)
+        .map(|event| event.node)
         .filter(|it| it.0 < membership.total());
     let names: Vec<_> = BTreeSet::from_iter(nodes)
         .into_iter()

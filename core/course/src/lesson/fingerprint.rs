@@ -61,12 +61,15 @@ pub fn of_setup(step: &Step, progress: &Progress) -> Result<String, SourceError>
     let scenarios = step.scenarios_with(seed)?;
     let runs: Value = scenarios
         .iter()
-        .map(|it| it.unannotated().canonical())
+        .map(|scenario| scenario.unannotated().canonical())
         .collect();
     let offered: Value = match &step.task {
         Task::Choice(options) => {
             let texts = options.iter().map(|option| {
-                let queries = option.text.placeholders().map(|it| it.query.text());
+                let queries = option
+                    .text
+                    .placeholders()
+                    .map(|placeholder| placeholder.query.text());
                 queries.fold(option.text.plain(&Figures::default()), |all, it| all + it)
             });
             texts.collect()

@@ -38,7 +38,7 @@ pub struct Element {
 pub fn typeset(latex: &str, display: bool) -> Result<Element, String> {
     let tree = markup(latex, display).and_then(|markup| {
         let document = roxmltree::Document::parse(&markup).ok();
-        let root = document.and_then(|it| element(it.root_element()));
+        let root = document.and_then(|document| element(document.root_element()));
         root.ok_or_else(unsupported)
     });
     tree.map_err(|reason| t!("this formula is shown as typed: {reason}", reason))
@@ -64,7 +64,7 @@ fn known(names: &'static str, name: &str) -> Option<&'static str> {
 /// Whether the library might split a character where it expects a colour or a number of columns.
 fn may_panic(latex: &str) -> bool {
     let mut colours = latex.split('#').skip(1);
-    colours.any(|rest| !rest.bytes().take(6).all(|it| it.is_ascii()))
+    colours.any(|rest| !rest.bytes().take(6).all(|byte| byte.is_ascii()))
         || !latex.is_ascii() && (latex.contains("alignat") || latex.contains("alignedat"))
 }
 
@@ -91,7 +91,7 @@ fn reason(latex: &str, error: &str) -> String {
         .filter_map(rewrite::split_group)
         .map(|(name, _)| format!("\\begin{{{name}}}"));
     let culprit = commands
-        .find(|it| fails_with(it, "unknown primitive"))
+        .find(|command| fails_with(command, "unknown primitive"))
         .or_else(|| environments.find(|it| fails_with(it, "mathematical environment")));
     let first = error.lines().next().unwrap_or_default();
     culprit.map_or_else(|| first.replace("parsing error: ", ""), |it| unknown(&it))
@@ -103,7 +103,7 @@ fn events<'a>(latex: &'a str, storage: &'a Storage) -> Result<Vec<Event<'a>>, St
     if let Some(name) = names.clone().find(|name| known(REFUSED, name).is_some()) {
         return Err(unknown(&format!("\\{name}")));
     }
-    if may_panic(latex) || names.filter(|it| takes_argument(it)).count() > MAX_COMMANDS {
+    if may_panic(latex) || names.filter(|name| takes_argument(name)).count() > MAX_COMMANDS {
         return Err(unsupported());
     }
     let events: Result<Vec<_>, _> = Parser::new(latex, storage).collect();
@@ -182,7 +182,12 @@ fn element(node: roxmltree::Node<'_, '_>) -> Option<Element> {
     Some(Element {
         name: known(ELEMENTS, node.tag_name().name())?,
         attributes: attributes
-            .filter_map(|it| Some((known(ATTRIBUTES, it.name())?, it.value().into())))
+            .filter_map(|attribute| {
+                Some((
+                    known(ATTRIBUTES, attribute.name())?,
+                    attribute.value().into(),
+                ))
+            })
             .collect(),
         text: node.text().unwrap_or_default().into(),
         children: children.map(element).collect::<Option<_>>()?,

@@ -27,7 +27,11 @@ impl Goal {
             return attempt.clone();
         }
         let mut files = starter.files().to_vec();
-        for file in attempt.files().iter().filter(|it| !self.is_given(&it.0)) {
+        for file in attempt
+            .files()
+            .iter()
+            .filter(|file| !self.is_given(&file.0))
+        {
             match files.iter_mut().find(|it| it.0 == file.0) {
                 Some(known) => known.1.clone_from(&file.1),
                 None => files.push(file.clone()),
@@ -44,7 +48,7 @@ impl Goal {
         attempt: &Scenario,
     ) -> Option<String> {
         let (starter, code) = (first.code()?, attempt.code()?);
-        let mut given = code.files().iter().filter(|it| self.is_given(&it.0));
+        let mut given = code.files().iter().filter(|file| self.is_given(&file.0));
         Some(given.find(|it| !starter.files().contains(it))?.0.clone())
     }
 
@@ -53,7 +57,7 @@ impl Goal {
     /// # Errors
     /// Says that there is none, or that a given file is missing.
     pub(super) fn learners_file<'a>(&self, starter: &'a Code) -> Result<&'a str, String> {
-        let names: Vec<&str> = starter.files().iter().map(|it| it.0.as_str()).collect();
+        let names: Vec<&str> = starter.files().iter().map(|file| file.0.as_str()).collect();
         if let Some(name) = self.given.iter().find(|it| !names.contains(&it.as_str())) {
             return Err(unknown(text!("file"), name, &names));
         }

@@ -134,7 +134,7 @@ impl Goal {
     /// Whether it is only reached if a property is violated.
     #[must_use]
     pub fn needs_violation(&self) -> bool {
-        (self.conditions.iter()).any(|it| it.needed_violation().is_some())
+        (self.conditions.iter()).any(|condition| condition.needed_violation().is_some())
     }
 
     /// Why `attempt` does not count as a change of the `given` run; `None` if it does.

@@ -68,7 +68,7 @@ impl Section {
     }
 
     pub(crate) fn is_for_instructors(&self) -> bool {
-        let is = |it: &Heading| it.is("instructor", &["for instructors", "for teachers"]);
+        let is = |heading: &Heading| heading.is("instructor", &["for instructors", "for teachers"]);
         self.heading.as_ref().is_some_and(is)
     }
 
@@ -169,7 +169,7 @@ fn assemble(mut document: Document) -> Result<Lesson, SourceError> {
     }
     lesson
         .warnings
-        .sort_by_key(|it| it.position.map(|at| at.line));
+        .sort_by_key(|warning| warning.position.map(|at| at.line));
     Ok(lesson)
 }
 
@@ -220,7 +220,7 @@ fn step(
         .explanation
         .iter()
         .chain(std::iter::once(&parts.question));
-    let is_text = !parts.has_task() && texts.all(|it| it.placeholders().next().is_none());
+    let is_text = !parts.has_task() && texts.all(|text| text.placeholders().next().is_none());
     let no_run = heading.is("no-run", if is_text { &READING_LISTS } else { &[] });
     let has_own = |step: &&Rc<Step>| !step.runs.is_empty() && step.runs_from.is_none();
     if parts.runs.is_empty()
@@ -251,8 +251,8 @@ impl Parts {
             explanation.0.insert(0, heading);
         }
         let options = || self.options.iter().flat_map(|(_, options)| options);
-        footnotes.append(&mut self.question, options().map(|it| &it.text));
-        footnotes.append(explanation, options().map(|it| &it.reply));
+        footnotes.append(&mut self.question, options().map(|option| &option.text));
+        footnotes.append(explanation, options().map(|option| &option.reply));
     }
 
     fn add(&mut self, at: Position, block: Block, known: &mut Vec<Run>) -> Result<(), SourceError> {

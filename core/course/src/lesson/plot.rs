@@ -40,7 +40,7 @@ impl Plot {
         let changes = fields.take("with").map(Fragment::object).transpose()?;
         Ok(Self {
             at: fields.at(),
-            run: changes.map_or_else(|| run.clone(), |it| run.changed(it)),
+            run: changes.map_or_else(|| run.clone(), |change| run.changed(change)),
             document,
         })
     }

@@ -27,12 +27,14 @@ impl Precomputed {
         Some(Self {
             documents: scenarios
                 .iter()
-                .map(|it| it.canonical().to_string())
+                .map(|scenario| scenario.canonical().to_string())
                 .collect(),
             start: outcome.start.0,
             stop: outcome.stop.0,
             result: outcome.result,
-            evidence: outcome.evidence.map(|it| (it.run, it.event, it.at.0)),
+            evidence: outcome
+                .evidence
+                .map(|evidence| (evidence.run, evidence.event, evidence.at.0)),
             figures: outcome.figures.0.into_iter().collect(),
         })
     }
@@ -54,7 +56,7 @@ pub(crate) fn precompute(step: &mut Rc<Step>) -> Option<()> {
 
 impl Step {
     fn stored(&self, choice: Option<usize>) -> Option<&Precomputed> {
-        self.precomputed.get(choice.map_or(0, |it| it + 1))
+        self.precomputed.get(choice.map_or(0, |choice| choice + 1))
     }
 
     /// In the prebuilt tour, the scenarios of a choice, or else those of the step itself.
@@ -66,7 +68,7 @@ impl Step {
         choice: Option<usize>,
     ) -> Result<Vec<Scenario>, SourceError> {
         let documents = self.stored(choice).map_or(&[][..], |it| &it.documents);
-        let parsed = documents.iter().map(|it| Scenario::parse(it));
+        let parsed = documents.iter().map(|document| Scenario::parse(document));
         parsed
             .map(|it| it.map_err(|problem| self.at.with(problem)))
             .collect()

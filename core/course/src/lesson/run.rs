@@ -52,8 +52,8 @@ impl Run {
         earlier: &[Self],
     ) -> Result<Self, SourceError> {
         let label = fields.take("label");
-        let [hidden, before] =
-            ["hidden", "before"].map(|key| fields.take(key).map(|it| it.name(&["true", "false"])));
+        let [hidden, before] = ["hidden", "before"]
+            .map(|key| fields.take(key).map(|field| field.name(&["true", "false"])));
         let mut run = Self {
             name: name.into(),
             label: label.as_ref().map_or(Ok(""), Fragment::text)?.into(),

@@ -80,9 +80,10 @@ pub(super) struct Ending {
 /// Whether the cards tell the truth about a run. They know votes for requests, crashes, and servers
 /// that are traitors throughout.
 fn fits_cards(run: &Scenario) -> bool {
-    let is_drawn = |it: &FaultInjection| {
-        let is_traitor = (0..run.servers()).any(|node| it.corrupts(NodeId(node)).is_some());
-        it.fault.name == names::CRASH || is_traitor && it.at == Time::ZERO && it.until.is_none()
+    let is_drawn = |action: &FaultInjection| {
+        let is_traitor = (0..run.servers()).any(|node| action.corrupts(NodeId(node)).is_some());
+        action.fault.name == names::CRASH
+            || is_traitor && action.at == Time::ZERO && action.until.is_none()
     };
     let system = run.spec.extensions();
     system.has_votings
@@ -126,7 +127,7 @@ impl Screen {
     #[must_use]
     pub fn rows(&self, current: usize) -> Vec<(&str, Vec<(&str, usize)>)> {
         let rows = self.digits(current).map(|(row, digit, unit)| {
-            let labels = row.entries.iter().map(|it| it.0.as_str());
+            let labels = row.entries.iter().map(|entry| entry.0.as_str());
             let choices = (current - digit * unit..).step_by(unit);
             (row.prompt.as_str(), labels.zip(choices).collect())
         });
@@ -136,13 +137,20 @@ impl Screen {
     /// What a result says of each shown run, and whether that run has failed.
     #[must_use]
     pub fn verdicts(&self, result: usize) -> &[(String, bool)] {
-        self.results.get(result).map_or(&[], |it| &it.verdicts)
+        self.results
+            .get(result)
+            .map_or(&[], |result| &result.verdicts)
     }
 
     /// The servers whose message the learner chooses on the stage, in the order of their bits.
     #[must_use]
     pub fn addressed(&self, given: &Scenario) -> Vec<NodeId> {
-        let is_correct = |node: &NodeId| given.script.iter().all(|it| it.corrupts(*node).is_none());
+        let is_correct = |node: &NodeId| {
+            given
+                .script
+                .iter()
+                .all(|action| action.corrupts(*node).is_none())
+        };
         match self.choices {
             Choices::Camps => (0..given.servers())
                 .map(NodeId)
@@ -156,7 +164,7 @@ impl Screen {
     #[must_use]
     pub fn choice_count(&self, given: &Scenario) -> usize {
         match &self.choices {
-            Choices::Listed(rows) => rows.iter().map(|it| it.entries.len()).product(),
+            Choices::Listed(rows) => rows.iter().map(|row| row.entries.len()).product(),
             Choices::Camps => 1 << self.addressed(given).len().min(MAX_CHOICES),
         }
     }
@@ -183,8 +191,8 @@ impl Screen {
     /// Divides the correct servers into the camps of a choice.
     fn divide(&self, scenario: &mut Scenario, choice: usize) -> Option<()> {
         let (addressed, servers) = (self.addressed(scenario), scenario.servers());
-        let traitor = scenario.script.iter().find(|it| is_two_faced(it))?;
-        let traitor = traitor.args.node("node").filter(|it| it.0 < servers)?;
+        let traitor = scenario.script.iter().find(|action| is_two_faced(action))?;
+        let traitor = traitor.args.node("node").filter(|node| node.0 < servers)?;
         if scenario.clients() != 2 || !(1..=MAX_CHOICES).contains(&addressed.len()) {
             return None;
         }
@@ -196,7 +204,11 @@ impl Screen {
         for camp in camps.iter_mut().filter(|camp| camp.is_empty()) {
             camp.push(traitor);
         }
-        for action in scenario.script.iter_mut().filter(|it| is_two_faced(it)) {
+        for action in scenario
+            .script
+            .iter_mut()
+            .filter(|action| is_two_faced(action))
+        {
             action.args.0.insert("camps", Value::Groups(camps.clone()));
             action.args.0.insert(SPLIT_CLIENTS, Value::Flag(true));
         }
@@ -229,7 +241,7 @@ impl Step {
         // Camps change neither the system nor the kinds of fault.
         let count: usize = screen.digits(0).map(|it| it.0.entries.len()).product();
         let mut choices = (0..count).map(|it| self.scenarios_of_choice(it));
-        choices.all(|runs| runs.is_ok_and(|it| it.iter().all(fits_cards)))
+        choices.all(|runs| runs.is_ok_and(|run| run.iter().all(fits_cards)))
     }
 
     /// The scenarios of its runs after the choice with this index.

@@ -47,6 +47,6 @@ impl Step {
     #[must_use]
     pub fn inherited_secret(&self, answers: &Progress) -> Option<&Secret> {
         let mut secrets = self.secrets.iter();
-        secrets.find(|it| it.withheld || !answers.is_done(&it.step))
+        secrets.find(|secret| secret.withheld || !answers.is_done(&secret.step))
     }
 }

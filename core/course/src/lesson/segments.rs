@@ -36,7 +36,9 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
     let (mut result, mut done) = (String::new(), 0);
     for (range, is_field) in segments(text) {
         let source = &text[range.clone()];
-        let lines = source.lines().map(|it| it.trim_start_matches([' ', '>']));
+        let lines = source
+            .lines()
+            .map(|line| line.trim_start_matches([' ', '>']));
         let english = match is_field {
             true => source.trim_matches('"').into(),
             false => lines.collect::<Vec<_>>().join(" "),
@@ -63,7 +65,9 @@ fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
     let mut in_block = false;
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
         match event {
-            Event::Text(_) if in_block => found.extend(fields(text, range).map(|it| (it, true))),
+            Event::Text(_) if in_block => {
+                found.extend(fields(text, range).map(|field| (field, true)));
+            }
             Event::Text(_)
             | Event::Code(_)
             | Event::SoftBreak

@@ -54,7 +54,7 @@ pub(super) mod node {
         node: &Option<NodeId>,
         to: S,
     ) -> Result<S::Ok, S::Error> {
-        node.map(|it| it.0).serialize(to)
+        node.map(|node| node.0).serialize(to)
     }
 
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(

@@ -55,10 +55,10 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
     let source = Source::new(text, parser);
     let mut copy = String::new();
     for section in Section::split(markdown::read(text)?.blocks) {
-        let step = lesson.and_then(|it| it.steps.iter().find(|step| step.at == section.at));
+        let step = lesson.and_then(|lesson| lesson.steps.iter().find(|step| step.at == section.at));
         let is_key_points = lesson.is_some() && section.heading.is_some() && step.is_none();
         if !is_key_points && !section.is_for_instructors() {
-            copy += &source.section(&section, step.map_or(&Task::Read, |it| &it.task))?;
+            copy += &source.section(&section, step.map_or(&Task::Read, |step| &step.task))?;
         }
     }
     let footnotes = source
@@ -215,7 +215,7 @@ impl Lesson {
     pub fn withholding_warnings(&self) -> Vec<String> {
         let has_one_script = |step: &&Rc<Step>| {
             let accusation = step.accusation();
-            accusation.is_some_and(|it| !step.varies || it.case_count() < 2)
+            accusation.is_some_and(|accusation| !step.varies || accusation.case_count() < 2)
         };
         let warning = |step: &Rc<Step>| {
             t!(
@@ -226,21 +226,21 @@ impl Lesson {
         let steps = self.steps.iter();
         let scripts = steps.filter(has_one_script).map(warning);
         scripts
-            .chain(self.steps.iter().filter_map(|it| self.exposure(it)))
+            .chain(self.steps.iter().filter_map(|step| self.exposure(step)))
             .collect()
     }
 
     /// A warning if another step openly plays the script of this accusation.
     fn exposure(&self, step: &Step) -> Option<String> {
         step.accusation()
-            .filter(|it| !step.varies || it.case_count() < 2)?;
+            .filter(|accusation| !step.varies || accusation.case_count() < 2)?;
         let secret = step
             .runs
             .first()?
             .scenario()
             .ok()
-            .filter(|it| !it.script.is_empty())?;
-        let mut open = self.steps.iter().filter(|it| !it.hides_faults());
+            .filter(|scenario| !scenario.script.is_empty())?;
+        let mut open = self.steps.iter().filter(|step| !step.hides_faults());
         let other = open.find(|other| {
             let shown = other.runs.iter().filter(|run| !run.hidden);
             let mut shown = shown.filter_map(|run| run.scenario().ok());
@@ -275,17 +275,17 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
         kept.extend(
             fields
                 .take(name)
-                .map(|it| format!("\n{name}: {}", value(it))),
+                .map(|field| format!("\n{name}: {}", value(field))),
         );
     }
     kept.extend(
         fields
             .take("cases")
-            .map(|it| format!("\ncases: {}", document(it))),
+            .map(|field| format!("\ncases: {}", document(field))),
     );
     let queries = question
         .split("{{")
-        .filter_map(|it| Some(it.split_once("}}")?.0));
+        .filter_map(|part| Some(part.split_once("}}")?.0));
     let mut used = format!("{kept} {}", queries.collect::<Vec<_>>().join(" "));
     let mut figures = Vec::new();
     for (name, query) in fields
@@ -296,7 +296,7 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
         .rev()
     {
         if used
-            .split(|it: char| !it.is_alphanumeric() && it != '_')
+            .split(|sign: char| !sign.is_alphanumeric() && sign != '_')
             .any(|word| word == name)
         {
             let query = value(query);

@@ -104,7 +104,7 @@ pub(crate) struct ReplayKey(String, usize, String);
 impl ReplayKey {
     pub(crate) fn of(step: &Step, run: &Scenario) -> Self {
         let program = run.code().filter(|_| step.is_lab());
-        let document = program.map_or_else(|| run.canonical(), |it| it.to_json());
+        let document = program.map_or_else(|| run.canonical(), |program| program.to_json());
         Self(step.name.clone(), step.runs.len(), document.to_string())
     }
 }
@@ -180,20 +180,23 @@ impl Marker {
         };
         let (scenario, extras) = link::decode(run).ok().unzip();
         // A new code may hold a run that an earlier version saved.
-        let saved_by = extras.and_then(|it| it.engine);
+        let saved_by = extras.and_then(|extra| extra.engine);
         let is_older = saved_by.as_ref().is_some_and(|it| it != ENGINE);
         let step = &as_handed_out(step, saved_by.as_deref());
-        let mut replayed = scenario.as_ref().and_then(|it| self.replay(step, it));
+        let mut replayed = scenario
+            .as_ref()
+            .and_then(|scenario| self.replay(step, scenario));
         if replayed == Some(Finding::NotReproduced)
             && !step.is_lab()
             && is_before(saved_by.as_deref().unwrap_or(engine), [0, 17])
         {
             replayed = scenario
                 .as_ref()
-                .and_then(|it| by_former_fault_model(step, it));
+                .and_then(|scenario| by_former_fault_model(step, scenario));
         }
         let seed = progress.seed(name).filter(|_| step.has_personal_seed());
-        let theirs = seed.is_none() || scenario.is_some_and(|it| progress.owns_seed(name, it.seed));
+        let theirs = seed.is_none()
+            || scenario.is_some_and(|scenario| progress.owns_seed(name, scenario.seed));
         match replayed {
             Some(Finding::Reproduced(_)) if !theirs => Finding::OtherSeed,
             Some(Finding::Reproduced(stars)) => Finding::Reproduced(stars),
@@ -206,7 +209,7 @@ impl Marker {
     /// Grades an answer against the answer key, ignoring the self-reported result; `None` if
     /// `progress` lacks the answer, or if [`Self::check`] grades it.
     pub(crate) fn regrade(&mut self, progress: &Progress, name: &str) -> Option<bool> {
-        let step = self.step(name).filter(|it| !it.withheld)?;
+        let step = self.step(name).filter(|step| !step.withheld)?;
         let first = progress.steps.get(name)?.first.map(usize::from);
         let typed = match &step.task {
             Task::Choice(_) => return Some(Some(step.correct_option(None)?) == first),
@@ -267,7 +270,9 @@ impl Marker {
 
 /// Whether a version is earlier than a release.
 pub(crate) fn is_before(version: &str, release: [u32; 2]) -> bool {
-    let numbers = version.split('.').map(|it| it.parse().unwrap_or(u32::MAX));
+    let numbers = version
+        .split('.')
+        .map(|part| part.parse().unwrap_or(u32::MAX));
     numbers.lt(release)
 }
 

@@ -245,7 +245,10 @@ impl Marking {
         }
         let is_keyless = |it: &&Rc<Lesson>| it.steps.iter().any(|step| step.withheld);
         Gradebook {
-            keyless: lessons.iter().find(is_keyless).map(|it| it.title.clone()),
+            keyless: lessons
+                .iter()
+                .find(is_keyless)
+                .map(|lesson| lesson.title.clone()),
             chapters: lessons.iter().map(|lesson| Chapter::of(lesson)).collect(),
             students,
             shared_runs,
@@ -300,11 +303,11 @@ fn is_in(step: &str, lesson: &str) -> bool {
 /// Selects the student's submission to grade: the one with the most points, the last on a tie. One
 /// that is not marked comes first, since it may be the best.
 fn counted(all: Vec<Student>) -> Option<Student> {
-    let rank = |it: &&Student| {
-        let is_something = it.submission.content != Content::Missing;
-        let points = it.marks.iter().filter(|mark| mark.right == Some(true));
-        let has_code = it.progress().is_some();
-        (has_code, is_something, !it.is_marked(), points.count())
+    let rank = |student: &&Student| {
+        let is_something = student.submission.content != Content::Missing;
+        let points = student.marks.iter().filter(|mark| mark.right == Some(true));
+        let has_code = student.progress().is_some();
+        (has_code, is_something, !student.is_marked(), points.count())
     };
     let mut best = all.iter().max_by_key(rank)?.clone();
     let (mut codes, mut are_equal) = (Vec::new(), true);
@@ -379,10 +382,12 @@ impl Student {
     /// The name in the code, or else that in the LMS; may be empty.
     #[must_use]
     pub fn who(&self) -> &str {
-        let typed = self.progress().map(|it| match Learner::parts(&it.who) {
-            (_, "") => it.who.as_str(),
-            (name, _) => name,
-        });
+        let typed = self
+            .progress()
+            .map(|progress| match Learner::parts(&progress.who) {
+                (_, "") => progress.who.as_str(),
+                (name, _) => name,
+            });
         let typed = typed.filter(|name| !name.trim().is_empty());
         typed.or(self.submission.name.as_deref()).unwrap_or("")
     }
@@ -424,7 +429,10 @@ impl Gradebook {
     /// and it is known which chapters were set.
     #[must_use]
     pub fn total(&self, student: &Student) -> Option<usize> {
-        let points = self.chapters.iter().filter_map(|it| student.points(it));
+        let points = self
+            .chapters
+            .iter()
+            .filter_map(|chapter| student.points(chapter));
         (student.is_marked() && !self.is_mixed).then(|| points.sum())
     }
 

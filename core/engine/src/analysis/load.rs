@@ -20,7 +20,11 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
     let mut entries = Vec::new();
     for request in issued_requests(world) {
         entries.push(request.at.0 << 2 | REQUEST);
-        entries.extend(request.response.map(|it| it.0.0 << 2 | RESPONSE));
+        entries.extend(
+            request
+                .response
+                .map(|response| response.0.0 << 2 | RESPONSE),
+        );
         entries.extend(request.failed.map(|it| it.0.0 << 2 | FAILURE));
     }
     let (mut meter, now) = (Meter::default(), world.now());
@@ -68,7 +72,7 @@ pub fn busiest(world: &dyn World, device: Device) -> Option<(NodeId, Usage)> {
 pub fn overloaded(world: &dyn World) -> Option<(Device, (NodeId, Usage))> {
     let all = Device::ALL
         .into_iter()
-        .flat_map(|device| usages(world, device).map(move |it| (device, it)));
+        .flat_map(|device| usages(world, device).map(move |usage| (device, usage)));
     all.max_by_key(|(_, it)| it.1.backlog)
         .filter(|(_, it)| it.1.backlog >= LONG_BACKLOG)
 }

@@ -58,7 +58,7 @@ impl Requests {
         all.asked = all.unsent;
         for request in issued_requests(world) {
             all.asked += 1;
-            if let Some((at, _)) = request.response.filter(|it| it.0 <= now) {
+            if let Some((at, _)) = request.response.filter(|response| response.0 <= now) {
                 all.answered += 1;
                 all.last_response = all.last_response.max(Some(at));
                 let latency = (at.since(request.at), request.at, request.op.client);
@@ -166,7 +166,7 @@ pub fn unissued(world: &dyn World) -> usize {
     }
     let each = per_client(world);
     let clients = world.scenario().membership.matching(NodeFilter::Requesting);
-    let clients = clients.filter(|it| each < STEADY_LOAD && world.node_status(*it).honest);
+    let clients = clients.filter(|client| each < STEADY_LOAD && world.node_status(*client).honest);
     let left = |client| planned(world, client).saturating_sub(world.request_count(client));
     clients.map(left).sum()
 }

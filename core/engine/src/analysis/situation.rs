@@ -53,7 +53,7 @@ impl<'a> Violation<'a> {
         });
         violations
             .filter(counts)
-            .max_by_key(|it| it.property.severity)
+            .max_by_key(|violation| violation.property.severity)
     }
 
     /// The gravest that [may lead](Self::may_lead).

@@ -185,7 +185,10 @@ impl Marker {
             EventKind::ActionStarted(index) | EventKind::ActionEnded(index) => {
                 // Skip an action whose target, such as `leader`, matched no node.
                 let action = scenario.script.get(*index as usize);
-                node = action.filter(|it| it.is_resolved())?.args.node("node");
+                node = action
+                    .filter(|action| action.is_resolved())?
+                    .args
+                    .node("node");
                 Kind::Action
             }
             EventKind::Violated { .. } => Kind::Violated,
@@ -241,7 +244,10 @@ pub fn stage_labels<'a>(
         let Some(text) = stage_label(event, scenario) else {
             continue;
         };
-        let mut together = labels.iter_mut().rev().take_while(|it| it.0.at == event.at);
+        let mut together = labels
+            .iter_mut()
+            .rev()
+            .take_while(|label| label.0.at == event.at);
         match together.find(|it| it.0.node == event.node) {
             Some(label) => *label = (event, format!("{}, {text}", label.1)),
             None => labels.push((event, text)),

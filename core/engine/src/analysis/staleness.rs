@@ -25,7 +25,7 @@ pub fn lags(world: &dyn World, node: NodeId, at: Time) -> Option<bool> {
 #[must_use]
 pub fn has_caught_up(world: &dyn World, node: NodeId) -> bool {
     let restart = || {
-        let mut begun = world.begun_actions().into_iter().map(|it| it.action);
+        let mut begun = world.begun_actions().into_iter().map(|begun| begun.action);
         begun.rfind(|action| {
             action.fault.name == names::RESTART && action.args.node("node") == Some(node)
         })

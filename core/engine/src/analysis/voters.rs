@@ -38,7 +38,10 @@ impl Roll {
     /// How many voters have this presence.
     #[must_use]
     pub fn count(&self, presence: Presence) -> usize {
-        self.members.iter().filter(|it| it.1 == presence).count()
+        self.members
+            .iter()
+            .filter(|member| member.1 == presence)
+            .count()
     }
 
     /// Whether too few correct voters answer.

@@ -133,13 +133,15 @@ impl<'a> Audit<'a> {
     /// The first suspicion of a node against each other one, earliest first [2].
     pub fn suspicions(&self, node: NodeId) -> impl Iterator<Item = &'a Suspicion> + use<'a> {
         let all = self.transcripts.suspicions.iter();
-        all.filter(move |it| it.by == node)
+        all.filter(move |suspicion| suspicion.by == node)
     }
 
     /// The nodes that a node suspects [2].
     #[must_use]
     pub fn suspects(&self, node: NodeId) -> Servers {
-        self.suspicions(node).map(|it| it.of).collect()
+        self.suspicions(node)
+            .map(|suspicion| suspicion.of)
+            .collect()
     }
 
     /// The nodes of which a node's own transcript holds an offence [3].
@@ -168,7 +170,7 @@ impl<'a> Audit<'a> {
     pub fn culprits(&self, pool: Servers) -> Servers {
         self.signers(|case| {
             let entries = self.transcripts.entries_of(case);
-            let held = entries.filter(|it| !(it.holders & pool).is_empty());
+            let held = entries.filter(|entry| !(entry.holders & pool).is_empty());
             self.is_signed() && held.count() >= case.needs() && self.stands(case, pool)
         })
     }
@@ -178,7 +180,7 @@ impl<'a> Audit<'a> {
     pub fn is_proof(&self, picked: &[Statement], pool: Servers) -> bool {
         let is_shown = |case: &Case| {
             let entries = self.transcripts.entries_of(case);
-            let held = entries.filter(|it| picked.contains(&it.statement));
+            let held = entries.filter(|entry| picked.contains(&entry.statement));
             picked.len() == case.needs() && held.count() == case.needs() && self.stands(case, pool)
         };
         self.is_signed() && !self.signers(is_shown).is_empty()
@@ -211,7 +213,7 @@ impl<'a> Audit<'a> {
     /// The requests that a digest stands for, if some message has carried them.
     #[must_use]
     pub fn requests(&self, digest: u64) -> Option<&'a [Op]> {
-        self.transcripts.values.get(digest).map(|it| &**it)
+        self.transcripts.values.get(digest).map(|value| &**value)
     }
 
     /// The name of a statement's value, if it has one.
@@ -291,9 +293,9 @@ impl<'a> Audit<'a> {
 
     /// The first evidence for each signer and offence in these transcripts, of the cases that count.
     fn offences(&self, pool: Servers, counts: impl Fn(&Case) -> bool) -> Vec<Proof> {
-        let key = |it: &Finding<'_>| (it.case.signer, it.case.offence);
+        let key = |finding: &Finding<'_>| (finding.case.signer, finding.case.offence);
         let mut first: Vec<Finding<'_>> = Vec::new();
-        let cases = self.transcripts.cases.iter().filter(|it| counts(it));
+        let cases = self.transcripts.cases.iter().filter(|case| counts(case));
         for found in cases.filter_map(|case| self.finding(case, pool)) {
             match first.binary_search_by_key(&key(&found), key) {
                 Err(place) => first.insert(place, found),

@@ -90,14 +90,14 @@ pub(super) fn brief(audit: &Audit<'_>, monitor: &mut Monitor) {
         }
     }
     let statuses = monitor.statuses().iter();
-    let agreement = statuses.filter(|it| it.promise.name == AGREEMENT.name);
+    let agreement = statuses.filter(|status| status.promise.name == AGREEMENT.name);
     let mut forks = agreement.flat_map(|it| &it.witnesses);
     // A node that became Byzantine afterwards withholds its side of the fork.
-    let fork = forks.find(|it| it.nodes.iter().all(|node| correct.contains(*node)));
+    let fork = forks.find(|fork| fork.nodes.iter().all(|node| correct.contains(*node)));
     let findings = Findings {
         culprits,
         false_accusations,
-        fork: fork.map(|it| it.at),
+        fork: fork.map(|fork| fork.at),
         has_evidence: audit.holds_statements(correct),
     };
     monitor.inform(Time::ZERO, NodeId(0), &findings);

@@ -395,7 +395,8 @@ impl Recorder for Transcripts {
         let Some(suspects) = fact.downcast_ref::<Suspects>() else {
             return;
         };
-        let is_known = |it: &Suspicion| (it.by, it.of) == (node, suspects.node);
+        let is_known =
+            |suspicion: &Suspicion| (suspicion.by, suspicion.of) == (node, suspects.node);
         if suspects.node != node && !self.suspicions.iter().any(is_known) {
             Rc::make_mut(&mut self.suspicions).push(Suspicion {
                 by: node,

@@ -113,7 +113,7 @@ impl FaultAssumptions {
     pub fn of(world: &dyn World) -> Self {
         let (scenario, now) = (world.scenario(), world.now());
         let mut acted = world.begun_actions();
-        acted.retain(|it| it.has_acted);
+        acted.retain(|begun| begun.has_acted);
         let (mut active_byzantine, mut byzantine, mut faulty_clocks, mut state_loss_nodes) =
             (0, 0, 0, Vec::new());
         let (mut correct, mut down, mut lost) = (Vec::new(), 0, false);
@@ -141,15 +141,15 @@ impl FaultAssumptions {
             state_loss_nodes,
             lost,
             down,
-            disturbed: acted.iter().any(|it| disturbs(it.action)),
-            changed: acted.iter().any(|it| {
-                let mut parameters = it.action.fault.parameters.iter();
+            disturbed: acted.iter().any(|begun| disturbs(begun.action)),
+            changed: acted.iter().any(|begun| {
+                let mut parameters = begun.action.fault.parameters.iter();
                 parameters.any(|parameter| parameter.value_type == ParameterType::Members)
             }),
             max_latency: scenario
                 .latency
                 .upper_bound()
-                .map(|it| it + scenario.excused_wait(world.queueing().0)),
+                .map(|bound| bound + scenario.excused_wait(world.queueing().0)),
             faulty_clocks,
             available: correct.len() as u32,
             largest_connected: largest_connected(world, &correct),
@@ -194,7 +194,7 @@ impl FaultAssumptions {
             max_latency: scenario
                 .latency
                 .upper_bound()
-                .map(|it| it + scenario.processing()),
+                .map(|bound| bound + scenario.processing()),
             faulty_clocks: 0,
             available,
             largest_connected: available,
@@ -435,7 +435,7 @@ fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: 
     let mut affected = Vec::new();
     for action in acted
         .iter()
-        .map(|it| it.action)
+        .map(|begun| begun.action)
         .filter(|it| it.delivers_corruption(scenario.spec))
     {
         let Some(node) = action.args.node("node") else {

@@ -86,7 +86,8 @@ impl Occasion {
         for entry in &(self.script)(scenario) {
             let action = action_from_value(entry, scenario, "").ok();
             let is_client = |node| scenario.membership.is_client(node);
-            actions.extend(action.filter(|it| !it.args.node("node").is_some_and(is_client)));
+            actions
+                .extend(action.filter(|action| !action.args.node("node").is_some_and(is_client)));
         }
         actions
     }
@@ -177,7 +178,7 @@ impl Attacks {
 
     fn occasion(&self, behaviour: &str) -> &'static Occasion {
         let mut all = self.occasions.iter();
-        let found = all.find(|it| it.behaviours.contains(&behaviour));
+        let found = all.find(|occasion| occasion.behaviours.contains(&behaviour));
         found.unwrap_or(&Occasion::NONE)
     }
 
@@ -213,7 +214,9 @@ impl Attacks {
         let mut changed = tolerance::lowered(scenario);
         let script = &mut changed.script;
         script.retain(|action| !is_initial_corruption(action, &scenario.membership));
-        if let Some(Args(args)) = corruptions(scenario).next().map(|it| &it.args)
+        if let Some(Args(args)) = corruptions(scenario)
+            .next()
+            .map(|corruption| &corruption.args)
             && let Some(Value::Name(behaviour)) = args.get("behaviour")
         {
             let occasion = self.occasion(behaviour);
@@ -295,7 +298,14 @@ impl Attacks {
         (role, count): (usize, u16),
         weight_lists: &[&'static str],
     ) -> Scenario {
-        let resize = |it: &Scenario| resized(it, it.membership.with(role, count), weight_lists).0;
+        let resize = |scenario: &Scenario| {
+            resized(
+                scenario,
+                scenario.membership.with(role, count),
+                weight_lists,
+            )
+            .0
+        };
         match self.recognize(scenario) {
             Some((traitors, behaviour)) if scenario.spec.roles[role].serves => {
                 let plain = resize(&self.without_traitors(scenario));

@@ -59,9 +59,9 @@ pub struct Cue {
     pub waits: &'static str,
     /// The sentence for a repetition; may be empty.
     pub again: &'static str,
-    /// The sentence for what the event implies; may be empty.
+    /// The change of leader that it is, for a table; may be empty.
     pub means: &'static str,
-    /// Whether a story may leave it out.
+    /// Whether it is told only where no other event of its role explains what happens.
     pub is_minor: bool,
     /// The node that a node has not heard from when its timer expires.
     pub missed: fn(&dyn World, NodeId) -> Option<NodeId>,

@@ -204,7 +204,10 @@ pub const RECOVERIES: &[Experiment] = &[
     .when(last_action_began)
     .promises("down == before.down - 1"),
     Experiment::inject(text!("Heal the network"), |scenario| {
-        let last = scenario.script.last().filter(|it| it.until.is_none())?;
+        let last = scenario
+            .script
+            .last()
+            .filter(|action| action.until.is_none())?;
         matches!(
             last.fault.name,
             names::PARTITION | names::ISOLATE | names::CUT
@@ -275,7 +278,7 @@ pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
 pub fn is_scripted(scenario: &Scenario, name: &str, role: usize) -> bool {
     let nodes = scenario.membership.nodes_of(role);
     scenario.script.iter().any(|it| {
-        it.fault.name == name && (it.args.node("node")).is_some_and(|it| nodes.contains(&it.0))
+        it.fault.name == name && (it.args.node("node")).is_some_and(|node| nodes.contains(&node.0))
     })
 }
 
@@ -305,5 +308,5 @@ pub fn last_uncrashed(scenario: &Scenario) -> Option<u16> {
 #[must_use]
 pub fn is_named(scenario: &Scenario, node: NodeId) -> bool {
     let mut script = scenario.script.iter();
-    script.any(|it| it.args.node("node") == Some(node))
+    script.any(|action| action.args.node("node") == Some(node))
 }

@@ -103,7 +103,9 @@ impl<'a> Violation<'a> {
             witness: index as u32,
         };
         let mut instant = past.iter().rev().take_while(|it| it.at == witness.at);
-        let cause = instant.find(|it| it.kind == broken).map(|it| it.cause);
+        let cause = instant
+            .find(|it| it.kind == broken)
+            .map(|instant| instant.cause);
         let end = cause.map_or(past.len(), |id| event_index(past, id + 1));
         Some(Self {
             world,
@@ -166,7 +168,7 @@ impl<'a> Violation<'a> {
     /// Whether those events begin with the run, so that what they lack has not happened.
     #[must_use]
     pub fn has_all_events(&self) -> bool {
-        self.events.first().is_some_and(|it| it.id == 0)
+        self.events.first().is_some_and(|event| event.id == 0)
     }
 
     /// The claim in which a checker found the violation, and its node.

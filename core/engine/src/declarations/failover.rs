@@ -107,7 +107,10 @@ fn until_response<E>(
 ) -> Result<Option<Traffic>, E> {
     let world = finish(scenario)?;
     let requests = world.event_log().requests.iter().flatten();
-    let Some(until) = requests.filter_map(|it| Some(it.response?.0)).min() else {
+    let Some(until) = requests
+        .filter_map(|request| Some(request.response?.0))
+        .min()
+    else {
         return Ok(None);
     };
     let shortened = Scenario {

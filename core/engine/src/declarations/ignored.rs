@@ -113,7 +113,7 @@ fn unmet(
         let is_meant = |input: &&str| {
             let rest = input
                 .strip_prefix(prefix)
-                .and_then(|it| it.strip_prefix(name));
+                .and_then(|rest| rest.strip_prefix(name));
             match (rest, value) {
                 // An argument that is a flag states nothing when it is off.
                 (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),

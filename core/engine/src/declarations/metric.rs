@@ -289,8 +289,12 @@ fn availability(world: &dyn World) -> Option<f64> {
     const OUTAGE_THRESHOLD: Span = Span::from_ms(1000);
     let now = world.now();
     let waits = || {
-        issued_requests(world)
-            .map(move |it| (it.at.0, it.response.map_or(now, |(at, _)| at.min(now)).0))
+        issued_requests(world).map(move |request| {
+            (
+                request.at.0,
+                request.response.map_or(now, |(at, _)| at.min(now)).0,
+            )
+        })
     };
     let first = waits().map(|(from, _)| from).min()?;
     let last = waits().map(|(_, to)| to).max()?;

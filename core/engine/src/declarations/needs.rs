@@ -62,7 +62,7 @@ pub(super) const OF_WORKLOADS: &[Need] = &[
                 let scripted = it
                     .script
                     .iter()
-                    .filter(|it| it.fault.family == Family::Control);
+                    .filter(|action| action.fault.family == Family::Control);
                 it.workload.number("requests").unwrap_or(0) + scripted.count() as i64
                     >= it.concurrency().into()
             },

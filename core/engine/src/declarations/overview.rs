@@ -241,10 +241,12 @@ impl Bound {
             return Self::by_formula(n, byzantine_count(scenario), factor, extra);
         }
         let servers = (0..scenario.servers()).map(NodeId);
-        let behaviours = servers.filter_map(|it| scenario.behaviour_of(it, scenario.until));
+        let behaviours = servers.filter_map(|server| scenario.behaviour_of(server, scenario.until));
         let mut faults =
             FaultAssumptions::with_byzantine(scenario, behaviours.clone().count() as u32);
-        faults.active_byzantine = behaviours.filter(|it| *it != SILENT.name).count() as u32;
+        faults.active_byzantine = behaviours
+            .filter(|behaviour| *behaviour != SILENT.name)
+            .count() as u32;
         Self::by_formula(n, faults.byzantine, factor, extra).by_quorums(&faults)
     }
 
@@ -276,7 +278,7 @@ impl Bound {
         Self {
             threshold: self
                 .threshold
-                .map(|it| it.min(present.saturating_sub(quorum))),
+                .map(|threshold| threshold.min(present.saturating_sub(quorum))),
             holds: !roll.is_short(),
             description: match self.threshold {
                 _ if roll.is_short() => too_few(left, quorum),

@@ -307,7 +307,8 @@ impl Membership {
     /// The first name that is this number after some letters, such as `N7` or `P7` for 7.
     pub fn name_with_number(&self, digits: &str) -> Option<&'static str> {
         let mut names = self.given_names().map(|(_, name)| name);
-        names.find(|name| name.trim_start_matches(|it: char| it.is_ascii_alphabetic()) == digits)
+        names
+            .find(|name| name.trim_start_matches(|sign: char| sign.is_ascii_alphabetic()) == digits)
     }
 
     /// The entries of the scenario's field `names`.
@@ -365,7 +366,7 @@ impl Membership {
     /// other nodes, are not in [`Self::total`], and pass no filter, so no action can name them.
     #[must_use]
     pub fn services(&self) -> Range<u16> {
-        let ends = self.service_names.bytes().filter(|it| *it == b'\n');
+        let ends = self.service_names.bytes().filter(|byte| *byte == b'\n');
         self.total..self.total + ends.count() as u16
     }
 

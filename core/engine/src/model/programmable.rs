@@ -205,7 +205,7 @@ impl Programmable {
 #[must_use]
 pub fn applies(scenario: &Scenario, property: &Property) -> bool {
     let system = scenario.spec.extensions().programmable;
-    system.is_some_and(|it| (it.applies)(scenario, property))
+    system.is_some_and(|system| (system.applies)(scenario, property))
 }
 
 /// The end and the description of the first request that a program has not answered.
@@ -348,8 +348,10 @@ fn with_kinds(spec: &Spec, names: Vec<&'static str>) -> &'static Spec {
 
 /// A kind whose title and letter have no character that is markup in an export format.
 fn kind(name: &'static str) -> Kind {
-    let title =
-        interned(&name.replace(|it: char| !it.is_alphanumeric() && !"-.".contains(it), "_"));
+    let title = interned(&name.replace(
+        |sign: char| !sign.is_alphanumeric() && !"-.".contains(sign),
+        "_",
+    ));
     let letter = name
         .chars()
         .find(char::is_ascii_alphanumeric)

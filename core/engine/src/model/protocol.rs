@@ -314,7 +314,7 @@ pub trait Protocol: Clone + Debug + 'static {
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
 
     /// The fraction that is left of a node's most urgent timeout, if it is not one of the
-    /// [`alarms`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for
+    /// [`timeouts`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for
     /// that of every running node in every frame.
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
 

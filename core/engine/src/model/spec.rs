@@ -419,8 +419,8 @@ impl Spec {
         let servers = self.roles.iter().enumerate().filter(|it| it.1.serves);
         servers
             .rev()
-            .max_by_key(|it| it.1.bounds.1)
-            .map_or(0, |it| it.0)
+            .max_by_key(|server| server.1.bounds.1)
+            .map_or(0, |server| server.0)
     }
 
     /// The default settings.

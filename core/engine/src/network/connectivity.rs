@@ -8,9 +8,15 @@ impl Network {
     pub(crate) fn connects(&self, one: NodeId, other: NodeId) -> bool {
         let is_intact = |from, to| {
             !self.silent(from)
-                && !self.queues.iter().any(|it| it.is_at(from, QueueAt::Egress))
-                && !self.partitions.iter().any(|it| it.separates(from, to))
-                && !self.rules.iter().any(|it| it.joins(from, to))
+                && !self
+                    .queues
+                    .iter()
+                    .any(|queue| queue.is_at(from, QueueAt::Egress))
+                && !self
+                    .partitions
+                    .iter()
+                    .any(|partition| partition.separates(from, to))
+                && !self.rules.iter().any(|rule| rule.joins(from, to))
         };
         self.fault_free || one == other || is_intact(one, other) && is_intact(other, one)
     }
@@ -72,7 +78,7 @@ impl Network {
     /// Whether no partition and no link rule tells two nodes apart.
     fn treats_alike(&self, one: NodeId, other: NodeId) -> bool {
         let names = |rule: &LinkRule, node| rule.from == Some(node) || rule.to == Some(node);
-        (self.partitions.iter()).all(|it| it.side(one) == it.side(other))
-            && !(self.rules.iter()).any(|it| names(it, one) || names(it, other))
+        (self.partitions.iter()).all(|partition| partition.side(one) == partition.side(other))
+            && !(self.rules.iter()).any(|rule| names(rule, one) || names(rule, other))
     }
 }

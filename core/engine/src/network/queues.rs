@@ -88,7 +88,7 @@ impl super::Network {
         let last = self
             .queues
             .iter()
-            .rfind(|it| it.is_at(node, QueueAt::Egress));
-        last.map_or(Span::ZERO, |it| it.backlog.left(now))
+            .rfind(|queue| queue.is_at(node, QueueAt::Egress));
+        last.map_or(Span::ZERO, |queue| queue.backlog.left(now))
     }
 }

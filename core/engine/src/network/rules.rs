@@ -42,7 +42,11 @@ impl Rules {
 
     pub(super) fn add(&mut self, seed: u64, rule: LinkRule) {
         let serial = self.all.last().map_or(0, |last| last.0 + 1);
-        match self.groups.iter_mut().find(|it| combine(&rule, &it.rule)) {
+        match self
+            .groups
+            .iter_mut()
+            .find(|group| combine(&rule, &group.rule))
+        {
             Some(group) => {
                 group.size += 1;
                 group.joined.push(rule.action);
@@ -79,7 +83,7 @@ impl Rules {
     fn remove_rule(&mut self, seed: u64, serial: u32) {
         let index = self.all.partition_point(|it| it.0 < serial);
         let (_, rule) = self.all.remove(index);
-        let has_rule = |it: &Group| it.serial == serial || combine(&rule, &it.rule);
+        let has_rule = |group: &Group| group.serial == serial || combine(&rule, &group.rule);
         let Some(place) = self.groups.iter().position(has_rule) else {
             return;
         };
@@ -107,7 +111,7 @@ impl Rules {
     pub(super) fn affect(&self, packet: &Packet) -> bool {
         self.groups
             .iter()
-            .any(|it| it.rule.hits(it.rng, packet).is_some())
+            .any(|group| group.rule.hits(group.rng, packet).is_some())
     }
 
     /// Applies all rules to a packet's fate, and removes those that affect it from `unused`.

@@ -44,10 +44,10 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
         Latency::Constant(min) | Latency::Uniform { min, .. } => *min,
         _ => Span::ZERO,
     };
-    let factor = |it: &Timeout| {
-        let span = scenario.settings.span(it.setting)?;
-        let follows = scenario.default_timeout(it.setting) == Some(Value::Span(span));
-        let wait = max.times(it.slowest) - min.times(it.fastest);
+    let factor = |timeout: &Timeout| {
+        let span = scenario.settings.span(timeout.setting)?;
+        let follows = scenario.default_timeout(timeout.setting) == Some(Value::Span(span));
+        let wait = max.times(timeout.slowest) - min.times(timeout.fastest);
         let factor = span.times(1000).0.checked_div(wait.0);
         factor.filter(|_| !follows && span > Span::ZERO)
     };
@@ -57,7 +57,7 @@ pub fn headroom(scenario: &Scenario, timeouts: &[Timeout]) -> Option<u64> {
 /// Whether no timer can expire within the time limit, so that only the script times the run.
 #[must_use]
 pub fn are_off(scenario: &Scenario, timeouts: &[Timeout]) -> bool {
-    let waiting = timeouts.iter().filter(|it| it.slowest > 0);
+    let waiting = timeouts.iter().filter(|timeout| timeout.slowest > 0);
     let shortest = waiting
         .filter_map(|it| scenario.settings.span(it.setting))
         .min();
@@ -82,7 +82,7 @@ pub fn raised(scenario: &Scenario, timeouts: &[Timeout]) -> Scenario {
 pub fn scaled(scenario: &Scenario, timeouts: &[Timeout], factor: u64) -> Scenario {
     let mut raised = scenario.clone();
     // A list of fixed timeouts times the script, so it grows only if the latency demands it.
-    let is_tight = headroom(scenario, timeouts).is_some_and(|it| it < 1000);
+    let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
     for Timeout { setting, .. } in timeouts {
         if let Some(span) = scenario.settings.span(setting) {
             let longer = Value::Span(span.times(factor).min(Span::MAX));

@@ -17,7 +17,7 @@ pub fn is_unfinished(world: &dyn World, explainer: &Explainer) -> bool {
 /// The violation of the property `progress`, if there is one.
 pub fn late_response(world: &dyn World) -> Option<&Witness> {
     let mut all = world.properties().iter();
-    all.find(|it| it.promise.name == PROGRESS.name)?
+    all.find(|status| status.promise.name == PROGRESS.name)?
         .witnesses
         .first()
 }
@@ -25,7 +25,7 @@ pub fn late_response(world: &dyn World) -> Option<&Witness> {
 /// The property that the nodes reach their decision, if the system has it.
 pub fn termination(world: &dyn World) -> Option<&PropertyStatus> {
     let mut all = world.properties().iter();
-    all.find(|it| it.promise.name == "termination")
+    all.find(|status| status.promise.name == "termination")
 }
 
 /// Whether the run ended before the nodes had decided.

@@ -116,7 +116,7 @@ impl Code {
             let file = Field::new(text, format!("{}.{}", given.path, clipped(name)));
             if name
                 .split('/')
-                .any(|it| it.trim_matches(['.', ' ']).is_empty())
+                .any(|part| part.trim_matches(['.', ' ']).is_empty())
                 || name.len() > Self::MAX_NAME_BYTES
                 || name.contains(|it: char| it.is_control() || matches!(it, '\\' | ':'))
             {

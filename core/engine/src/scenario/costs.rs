@@ -88,7 +88,7 @@ pub(super) fn check_support(document: &Value, spec: &Spec) -> Result<(), Problem
         ("workload.", &document["workload"], CONCURRENCY.name),
     ];
     for (section, object, name) in given {
-        let is_own = spec.workload.iter().any(|it| it.name == name);
+        let is_own = spec.workload.iter().any(|parameter| parameter.name == name);
         if !object[name].is_null() && !is_own && !workload::has_sizes(spec.workload) {
             let sized = registry().has_sizes.iter().filter(|it| it.1);
             let names = Vec::from_iter(sized.map(|it| it.0)).join(", ");
@@ -112,9 +112,12 @@ pub(super) fn read(scenario: &mut Scenario, from: &Object<'_>) -> Result<(), Pro
 
 /// Reads a number with up to three decimals, in thousandths.
 fn thousandths(field: &Field<'_>, least: u32) -> Result<u32, Problem> {
-    let number = field.span().ok().and_then(|it| u32::try_from(it.0).ok());
+    let number = field
+        .span()
+        .ok()
+        .and_then(|span| u32::try_from(span.0).ok());
     number
-        .filter(|it| (least..=MAX * 1000).contains(it))
+        .filter(|number| (least..=MAX * 1000).contains(number))
         .ok_or_else(|| {
             let min = ms(Span(least.into())).to_string();
             field.must_be(&t!(

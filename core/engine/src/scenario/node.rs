@@ -41,9 +41,10 @@ impl NodeParser<'_> {
         for entry in field.list(self.context.membership.total().into())? {
             for node in self.entry(&entry, true)? {
                 if taken.contains(&node) {
-                    let node = NodeArgument::decode(node)
-                        .reference()
-                        .map_or_else(|| node.to_string(), |it| quoted(it.words()[0]));
+                    let node = NodeArgument::decode(node).reference().map_or_else(
+                        || node.to_string(),
+                        |reference| quoted(reference.words()[0]),
+                    );
                     return Err(entry.refuse(t!("names node {node} a second time", node)));
                 }
                 taken.push(node);

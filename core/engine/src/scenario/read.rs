@@ -179,7 +179,9 @@ fn parameters(
                 let mut context = *context;
                 if let (ParameterType::Nodes, Some(seed)) = (parameter.value_type, seed) {
                     let mut settings = args.clone();
-                    parameters.iter().for_each(|it| settings.fill(it));
+                    parameters
+                        .iter()
+                        .for_each(|parameter| settings.fill(parameter));
                     context.membership =
                         context.spec.name_nodes(context.membership, &settings, seed);
                 }

@@ -91,8 +91,8 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
             "workload" => (spec.workload, &mut scenario.workload),
             _ => (spec.parameters, &mut scenario.settings),
         };
-        let mut names = parameters.iter().map(|it| it.name);
-        let name = names.find(|name| *name != kept && steps().any(|it| it == *name))?;
+        let mut names = parameters.iter().map(|parameter| parameter.name);
+        let name = names.find(|name| *name != kept && steps().any(|step| step == *name))?;
         match (args.0.get_mut(name), sizes) {
             (Some(Value::Numbers(list)), Some((old, new)))
                 if old != new && list.len() == usize::from(old) =>

@@ -62,7 +62,7 @@ pub fn lowered(scenario: &Scenario) -> Scenario {
     }
     // Traitors with plans of their own were written by hand, and so was the setting.
     if !plans.is_empty()
-        && plans.iter().all(|it| *it == plans[0])
+        && plans.iter().all(|plan| *plan == plans[0])
         && let Some((setting, value)) = needed(scenario, plans.len())
         && scenario.settings.0.get(setting.name) == Some(&value)
     {
@@ -78,7 +78,7 @@ pub fn following(before: &Scenario, edited: Scenario) -> Scenario {
     let count = before
         .script
         .iter()
-        .filter(|it| is_initial_corruption(it, &before.membership))
+        .filter(|action| is_initial_corruption(action, &before.membership))
         .count();
     let plain = lowered(before);
     if raised(&plain, count).is_ok_and(|it| it.settings != before.settings) {

@@ -172,7 +172,10 @@ impl TopLevelField {
     #[must_use]
     pub fn applies_to(&self, spec: &Spec) -> bool {
         match self.name {
-            AT_TOP => spec.parameters.iter().any(|it| it.name == AT_TOP),
+            AT_TOP => spec
+                .parameters
+                .iter()
+                .any(|parameter| parameter.name == AT_TOP),
             BANDWIDTH => has_sizes(spec.workload),
             super::code::FIELD => spec.is_programmable(),
             super::names::REQUESTS => spec.extensions().numbers_requests,

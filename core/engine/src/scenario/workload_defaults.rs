@@ -8,14 +8,14 @@ impl Scenario {
     /// Gives what a stored document omits the default of the version that wrote it, such as `0.8.0`.
     #[must_use]
     pub fn with_defaults_of(mut self, version: &str, document: &Value) -> Self {
-        let mut numbers = version.split('.').map_while(|it| it.parse().ok());
+        let mut numbers = version.split('.').map_while(|part| part.parse().ok());
         self.derive_workload(document, numbers.next().zip(numbers.next()));
         self
     }
 
     /// Sets the derived defaults that a document leaves open.
     pub(super) fn derive_workload(&mut self, document: &Value, version: Option<(u32, u32)>) {
-        for name in self.spec.workload.iter().map(|it| it.name) {
+        for name in self.spec.workload.iter().map(|parameter| parameter.name) {
             if let Some(value) = self.workload_default(name, version)
                 && document["workload"][name].is_null()
             {

@@ -30,7 +30,7 @@ pub fn witness(at: Time, nodes: &[NodeId], values: &[&str], description: String)
         at,
         nodes,
         sequence: 0,
-        values: values.iter().map(|it| (*it).into()).collect(),
+        values: values.iter().map(|value| (*value).into()).collect(),
         says: description,
     }
 }

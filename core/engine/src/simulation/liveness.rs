@@ -47,7 +47,7 @@ impl Uptimes<'_> {
 
 impl Reachability for Uptimes<'_> {
     fn quorum_since(&self, node: NodeId, peers: Range<u16>, count: usize) -> Option<Time> {
-        let is_honest = self.nodes.iter().all(|it| it.byzantine.is_none());
+        let is_honest = self.nodes.iter().all(|node| node.byzantine.is_none());
         let mut reached = (peers.map(NodeId)).filter(|peer| self.network.connects(node, *peer));
         let since = self.since(&mut reached, count)?;
         let own = &self.nodes[node.index()];
@@ -63,10 +63,10 @@ impl Reachability for Uptimes<'_> {
 /// certificate from each server. Faults that add messages, bunch them or change a node's speed can
 /// cause overload under any load.
 fn light_load(scenario: &Scenario) -> Option<Span> {
-    let adds_no_load = scenario.script.iter().all(|it| {
-        it.fault.family != Family::Byzantine
-            && !it.delivers_corruption(scenario.spec)
-            && matches!(effect(it), None | Some(FaultEffect::Loss))
+    let adds_no_load = scenario.script.iter().all(|action| {
+        action.fault.family != Family::Byzantine
+            && !action.delivers_corruption(scenario.spec)
+            && matches!(effect(action), None | Some(FaultEffect::Loss))
     });
     let servers = u64::from(scenario.servers());
     let multicast = |bytes: u64| match scenario.bandwidth_kbit() {
@@ -77,7 +77,7 @@ fn light_load(scenario: &Scenario) -> Option<Span> {
     let in_flight = u64::from(scenario.clients()) * u64::from(scenario.concurrency());
     let load = (request + scenario.queue_allowance()).times(in_flight.max(1));
     let is_hasty =
-        |it: &Value| matches!(it, Value::Span(timer @ Span(1..)) if timer.0 / 3 < load.0);
+        |value: &Value| matches!(value, Value::Span(timer @ Span(1..)) if timer.0 / 3 < load.0);
     let window = scenario
         .settings
         .number("window")
@@ -109,11 +109,16 @@ impl Run {
             network, channels, ..
         } = &self.state;
         // On a FIFO channel, a late message delays others after its fault has ended.
-        let backlog = channels.as_ref().map_or(Span::ZERO, |it| it.longest);
+        let backlog = channels
+            .as_ref()
+            .map_or(Span::ZERO, |channel| channel.longest);
         let within = self.bound_with_queues()? + backlog;
         let servers = self.scenario.servers();
         let mut since = self.quorate_since(nodes, &|_| true)?;
-        if self.state.nodes[servers.into()..].iter().any(|it| it.stale) {
+        if self.state.nodes[servers.into()..]
+            .iter()
+            .any(|node| node.stale)
+        {
             return Err(Unbounded::Forgotten);
         }
         let mut cut_off = Vec::new();
@@ -168,12 +173,14 @@ impl Run {
             .scenario
             .script
             .iter()
-            .flat_map(|it| it.fault.parameters);
+            .flat_map(|action| action.fault.parameters);
         let uptimes = Uptimes {
             nodes: &state.nodes,
             network: &state.network,
             // An earlier configuration may have needed a server that the present ones do not.
-            last_disturbance: match parameters.any(|it| it.value_type == ParameterType::Members) {
+            last_disturbance: match parameters
+                .any(|parameter| parameter.value_type == ParameterType::Members)
+            {
                 true => state.monitor.last_change(),
                 false => state.last_disturbance,
             },
@@ -183,7 +190,7 @@ impl Run {
             uptimes.since(&mut group.iter().copied().filter(counts), count)
         };
         let states = state.nodes[..servers.len()].iter();
-        let byzantine = states.filter(|it| it.byzantine.is_some()).count() as u32;
+        let byzantine = states.filter(|state| state.byzantine.is_some()).count() as u32;
         let groups = nodes.configurations();
         if groups.is_empty() {
             let all_but =

@@ -131,7 +131,7 @@ impl World for Simulation {
             .state
             .nodes
             .iter()
-            .any(|it| it.lossy_step.is_some())
+            .any(|node| node.lossy_step.is_some())
     }
 
     fn severed(&self, from: NodeId, to: NodeId) -> bool {
@@ -189,7 +189,7 @@ impl World for Simulation {
             }
         }
         let held = state.held.iter().map(|it| (it.envelope, it.to));
-        let blocked = state.channels.iter().flat_map(|it| &it.blocked);
+        let blocked = state.channels.iter().flat_map(|channel| &channel.blocked);
         for (envelope, to) in held.chain(blocked.map(|it| (it.envelope, it.to))) {
             if is_sampled(envelope, to, thin) {
                 show((envelope, to), Time::NEVER, None, false);
@@ -348,7 +348,7 @@ impl dyn World {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
         self.ended()
             && self.now() < self.scenario().until
-            && simulation.is_none_or(|it| it.run.state.live == 0)
+            && simulation.is_none_or(|simulation| simulation.run.state.live == 0)
     }
 
     /// The field `accountability` of an audited run's report.
@@ -430,9 +430,9 @@ impl Run {
     fn evaluate_properties(&mut self, open: &dyn Nodes) {
         self.report_effects();
         let bound = self.progress_bound(open).ok();
-        let cut_off = bound.as_ref().map_or(&[][..], |it| &it.cut_off);
+        let cut_off = bound.as_ref().map_or(&[][..], |bound| &bound.cut_off);
         let mut status = RunStatus {
-            quorate_since: bound.as_ref().map(|it| it.since),
+            quorate_since: bound.as_ref().map(|bound| bound.since),
             is_client_cut_off: !cut_off.is_empty(),
             is_over: self.is_over(),
             in_flight: self.state.envelopes.copies(),
@@ -445,7 +445,12 @@ impl Run {
             // A paused node may still have a timer or work, which is not in the queue.
             let has_paused = self.state.nodes.iter().any(|node| node.paused && node.up);
             status.is_drained = self.state.live == 0 && status.in_flight == 0 && !has_paused;
-            for envelope in self.state.envelopes.iter().filter(|it| it.copies > 0) {
+            for envelope in self
+                .state
+                .envelopes
+                .iter()
+                .filter(|envelope| envelope.copies > 0)
+            {
                 status.kinds_cut_off |= 1 << envelope.kind.min(63);
             }
         }
@@ -468,7 +473,7 @@ impl Run {
         let asked = asked.map(|(&asked, node)| if node.is_working() { asked } else { 0 });
         let mut asked: Vec<u32> = asked.collect();
         cut_off.iter().for_each(|client| asked[client.index()] = 0);
-        let bound = bound.map(|it| it.within);
+        let bound = bound.map(|bound| bound.within);
         monitor.evaluate((*now, bound, &status), (&asked, &waiting), &self.event_log);
     }
 }

@@ -288,9 +288,7 @@ impl Run {
                 (!was_up).then_some(NoEffectReason::Down)
             }
             NodeAction::Restart(node, kept) => {
-                if injection.must_act {
-                    self.end_pauses(nodes, injection);
-                }
+                self.end_pauses(nodes, injection);
                 self.restart(nodes, node, kept, args.flag("old_messages"), event);
                 None
             }
@@ -337,9 +335,8 @@ impl Run {
             } => {
                 let obeyed = self.dictate(nodes, (MessageId(message), pattern), to, choice, event);
                 if obeyed == Some(false) {
-                    self.event_log
-                        .warnings
-                        .insert(index, ActionWarning::NoAlternative);
+                    let warnings = &mut self.event_log.warnings;
+                    warnings.insert(index, ActionWarning::NoAlternative);
                 }
                 obeyed.is_none().then_some(NoEffectReason::NotIntercepted)
             }

@@ -154,7 +154,7 @@ impl Spec {
     #[must_use]
     pub fn rule_term(&self, name: &'static str) -> &'static str {
         let terms = deferred::lookup(registry().rule_terms, self.name, |it| it.rule_terms);
-        terms.and_then(|it| lookup(it, name)).map_or(name, t)
+        terms.and_then(|term| lookup(term, name)).map_or(name, t)
     }
 
     /// The translated label of a setting's value: `Power of two choices` for `two-choices`.

@@ -194,7 +194,9 @@ impl Rendered {
                 && nodes.len() > max_named
             {
                 let role = membership.role(nodes[0]).nouns();
-                let is_mixed = nodes.iter().any(|it| membership.role(*it).nouns() != role);
+                let is_mixed = nodes
+                    .iter()
+                    .any(|node| membership.role(*node).nouns() != role);
                 let noun = if is_mixed {
                     crate::text!("nodes")
                 } else {

@@ -65,7 +65,7 @@ impl RequestRecord {
         let mut earlier = all[..self.op.number as usize - 1].iter();
         let previous = earlier.rfind(|it| it.op.identity == self.op.identity);
         previous
-            .and_then(|it| it.response)
+            .and_then(|previous| previous.response)
             .map_or(self.at, |(at, _)| at.max(self.at))
     }
 }
@@ -245,7 +245,7 @@ impl SurvivingEntries {
         self.read = written;
         &self.entries[..self
             .entries
-            .partition_point(|it| it.sequence <= extent.upto)]
+            .partition_point(|entry| entry.sequence <= extent.upto)]
     }
 }
 
@@ -456,7 +456,7 @@ impl EventLog {
         /// How many operations count as recent, over all clients.
         const RECENT: usize = 20_000;
         self.events.drain(..self.events.len().div_ceil(2));
-        let first = self.events.first().map_or(0, |it| it.id);
+        let first = self.events.first().map_or(0, |event| event.id);
         self.stays.retain(|key, _| key.0 >= first);
         let requests = &self.requests;
         let clients = requests.iter().filter(|list| !list.is_empty()).count();

@@ -61,7 +61,7 @@ impl EventLog {
     #[must_use]
     pub fn waits(&self, delivery: EventId) -> Waits {
         let Some((event, EventKind::Delivered(transit))) =
-            self.event(delivery).map(|it| (it, &it.kind))
+            self.event(delivery).map(|event| (event, &event.kind))
         else {
             return Waits::default();
         };

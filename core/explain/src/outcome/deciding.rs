@@ -186,14 +186,18 @@ fn story_of(stories: &[Story], action: Option<usize>, at: Time) -> Option<&Story
     let first = match action {
         Some(index) => {
             // A fault that was just ended has two stories, and that of its repair is the news.
-            stories.iter().rposition(|it| it.actions.contains(&index))
+            stories
+                .iter()
+                .rposition(|story| story.actions.contains(&index))
         }
-        None => stories.iter().rposition(|it| it.start() <= at),
+        None => stories.iter().rposition(|story| story.start() <= at),
     }?;
-    let story = stories[first..].iter().find(|it| it.ending.is_some())?;
+    let story = stories[first..]
+        .iter()
+        .find(|story| story.ending.is_some())?;
     // A traitor's attack is told by the phases, unless it has led to a timeout by then, or leaves
     // deceived nodes behind.
-    let has_timeout = |it: &Beat| it.part == Part::Detection && it.during.start <= at;
+    let has_timeout = |beat: &Beat| beat.part == Part::Detection && beat.during.start <= at;
     let is_told = !story.is_attack || story.has_dissent || story.beats.iter().any(has_timeout);
     (is_told && (action.is_some() || at <= story.end())).then_some(story)
 }
@@ -214,28 +218,28 @@ async fn instant(
     let scenario = world.scenario();
     let starts = changes
         .iter()
-        .filter_map(|it| Some(it.action(scenario)?.at));
+        .filter_map(|change| Some(change.action(scenario)?.at));
     let from = starts.max().unwrap_or(since);
     // A traitor's first move is no reaction of the system.
     changes.retain(|it| {
         it.action(scenario)
-            .is_some_and(|it| it.fault.family != Family::Byzantine)
+            .is_some_and(|action| action.fault.family != Family::Byzantine)
     });
     // The first response from an instant on, to a request that was issued from another on.
     let served = |issued: Time, answered: Time| {
-        let requests = issued_requests(world).filter(|it| it.at >= issued);
-        let responses = requests.filter_map(|it| Some(it.response?.0));
+        let requests = issued_requests(world).filter(|request| request.at >= issued);
+        let responses = requests.filter_map(|request| Some(request.response?.0));
         responses.filter(|at| *at >= answered).min()
     };
     // When the run took the turn that its reason tells.
     let turn = match finding {
         Finding::TimeoutTooShort => run.leaders.first_needless.as_ref().map(|it| it.timer.1),
-        Finding::Recovered => run.voters.outage.as_ref().map(|it| it.to),
+        Finding::Recovered => run.voters.outage.as_ref().map(|outage| outage.to),
         _ if seen.own.is_some() => None,
         _ => (run.leaders.failover.map(|failover| failover.at))
             .or(run.leaders.disturbance.map(|disturbance| disturbance.at)),
     };
-    let failures = issued_requests(world).filter_map(|it| Some(it.failed?.0));
+    let failures = issued_requests(world).filter_map(|request| Some(request.failed?.0));
     match (finding.kind(), turn.filter(|at| *at >= since)) {
         (OutcomeKind::TimeoutTooShort, Some(timeout)) => Some(timeout),
         (OutcomeKind::RequestsFailed, _) => failures.filter(|at| *at >= since).min(),
@@ -280,12 +284,12 @@ async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
 async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
     let (alarms, mut found) = (world.scenario().spec.timeouts, None);
     replay(world, &mut |past, events| {
-        let expires = |it: &&Event| {
-            matches!(it.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))
-                && it.at >= from
-                && past.node_status(it.node).honest
+        let expires = |event: &&Event| {
+            matches!(event.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))
+                && event.at >= from
+                && past.node_status(event.node).honest
         };
-        found = events.iter().find(expires).map(|it| it.at);
+        found = events.iter().find(expires).map(|event| event.at);
         until(found.is_some())
     })
     .await;

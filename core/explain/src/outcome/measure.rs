@@ -128,7 +128,7 @@ impl Record {
 
     /// The faults that had an effect.
     pub(super) fn acted(&self) -> impl Iterator<Item = &Fault> {
-        self.faults.iter().filter(|it| it.has_acted)
+        self.faults.iter().filter(|fault| fault.has_acted)
     }
 
     /// Whether no fault has acted that the run without faults would lack.
@@ -156,27 +156,28 @@ impl Record {
 
     /// Whether a fault acted and its counterpart in a replay did not. The replay has the same script.
     pub(super) fn loses_in(&self, replay: &Self, matters: impl Fn(&Fault) -> bool) -> bool {
-        let acts = |index| replay.acted().any(|it| it.indices.contains(&index));
-        self.acted().any(|it| matters(it) && !acts(it.indices[0]))
+        let acts = |index| replay.acted().any(|begun| begun.indices.contains(&index));
+        self.acted()
+            .any(|begun| matters(begun) && !acts(begun.indices[0]))
     }
 
     /// How many faults had a target such as `leader` that named nobody.
     pub(super) fn untargeted(&self) -> usize {
         self.faults
             .iter()
-            .filter(|it| !it.action.is_resolved())
+            .filter(|fault| !fault.action.is_resolved())
             .count()
     }
 
     /// The violated properties, apart from `progress` and those that a system gives up by design,
     /// as a cache does with fresh reads.
     pub(super) fn broken(&self) -> Vec<&'static str> {
-        let violated = self.properties.iter().filter(|it| !it.holds());
-        let counts = |it: &&Property| {
-            it.name != PROGRESS.name && !super::subject::is_given_up(&self.setup, it)
+        let violated = self.properties.iter().filter(|property| !property.holds());
+        let counts = |property: &&Property| {
+            property.name != PROGRESS.name && !super::subject::is_given_up(&self.setup, property)
         };
         violated
-            .map(|it| it.promise)
+            .map(|status| status.promise)
             .filter(counts)
             .map(|it| it.name)
             .collect()
@@ -198,7 +199,7 @@ impl Record {
     }
 
     pub(super) fn exceeded_bound(&self) -> Option<&Bound> {
-        self.bound.as_ref().filter(|it| !it.holds)
+        self.bound.as_ref().filter(|bound| !bound.holds)
     }
 }
 
@@ -221,11 +222,11 @@ pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
         let has_lost_state = action
             .args
             .name("keeps")
-            .is_some_and(|it| it != "everything");
-        let is_continued = |it: &&mut Fault| match (it.action.fault.name, name) {
+            .is_some_and(|name| name != "everything");
+        let is_continued = |fault: &&mut Fault| match (fault.action.fault.name, name) {
             (names::CRASH, names::RESTART) => {
-                let is_same = it.action.args.node("node") == action.args.node("node");
-                is_same && it.has_acted && it.action.until.is_none()
+                let is_same = fault.action.args.node("node") == action.args.node("node");
+                is_same && fault.has_acted && fault.action.until.is_none()
             }
             pair => pair == (names::CORRUPT, names::DICTATE),
         };
@@ -241,8 +242,9 @@ pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
                 let status = world.node_status(*node);
                 !status.up
                     && status.crashes == 1
-                    && faults.iter().any(|it| {
-                        it.action.fault.name == names::CRASH && it.action.subjects() == [*node]
+                    && faults.iter().any(|fault| {
+                        fault.action.fault.name == names::CRASH
+                            && fault.action.subjects() == [*node]
                     })
             };
             let is_moot = name == names::ISOLATE && action.subjects().iter().all(is_down);

@@ -52,7 +52,7 @@ pub(super) fn beside<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<V
             scenario
                 .script
                 .iter()
-                .all(|it| it.kind() != ActionKind::Stress || it.at > world.now())
+                .all(|action| action.kind() != ActionKind::Stress || action.at > world.now())
         };
         violated_at(baseline.properties(), property).is_some()
             && may_yield(scenario, property)
@@ -75,7 +75,7 @@ pub(super) fn added<'a>(world: &'a dyn World, baseline: &dyn World) -> Option<Vi
 
 /// Whether a node has failed, or a fault of the network has met a message.
 fn has_failure(world: &dyn World) -> bool {
-    world.begun_actions().iter().any(|it| {
-        it.action.is_failure() && (it.has_acted || it.action.fault.family == Family::Node)
+    world.begun_actions().iter().any(|begun| {
+        begun.action.is_failure() && (begun.has_acted || begun.action.fault.family == Family::Node)
     })
 }

@@ -128,9 +128,14 @@ impl Aimed {
             programs::set_workload(&mut scenario, REQUESTS.name, Value::Number(0));
         }
         let script = plan.script(self.scale);
-        let actions = script.iter().map(|it| action_from_value(it, &scenario, ""));
+        let actions = script
+            .iter()
+            .map(|action| action_from_value(action, &scenario, ""));
         scenario.script = actions.collect::<Result<_, _>>().ok()?;
-        let ends = scenario.script.iter().map(|it| it.until.unwrap_or(it.at));
+        let ends = scenario
+            .script
+            .iter()
+            .map(|action| action.until.unwrap_or(action.at));
         let quiet = ends.max().unwrap_or(Time::ZERO);
         scenario.until = quiet + programs::settling_time(&scenario);
         self.faults.admits(&scenario).then_some(scenario)

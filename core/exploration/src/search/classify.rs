@@ -43,7 +43,7 @@ impl Claims {
         };
         let fault_free = FaultAssumptions::with_byzantine(scenario, 0);
         let all = scenario.properties();
-        let claimed = all.filter(|it| claims.basis(it, &fault_free).is_some());
+        let claimed = all.filter(|status| claims.basis(status, &fault_free).is_some());
         claims.properties = claimed.collect();
         claims
     }
@@ -54,12 +54,12 @@ impl Claims {
 
     pub(super) fn all_hold(&self, faults: &FaultAssumptions) -> bool {
         let mut all = self.properties.iter();
-        !self.properties.is_empty() && all.all(|it| self.basis(it, faults).is_some())
+        !self.properties.is_empty() && all.all(|property| self.basis(property, faults).is_some())
     }
 
     pub(super) fn any_holds(&self, faults: &FaultAssumptions) -> bool {
         let mut all = self.properties.iter();
-        all.any(|it| self.basis(it, faults).is_some())
+        all.any(|property| self.basis(property, faults).is_some())
     }
 
     /// Whether the correct protocol guarantees a property: `given` does not see removed rules.
@@ -78,11 +78,13 @@ impl Claims {
 /// The violated property of a finished run that has the strongest `Basis`. Ties go to the earliest
 /// violation, then to the most severe.
 pub(super) fn violation(search: &Search, world: &dyn World) -> Option<(&'static Property, Basis)> {
-    let violated = world.properties().iter().filter(|it| !it.holds());
-    let wanted = |name| search.property.is_none_or(|it| it.name == name);
-    let mut violated: Vec<_> = violated.filter(|it| wanted(it.promise.name)).collect();
-    violated.sort_by_key(|it| (it.witnesses[0].at, Reverse(it.promise.severity)));
-    let properties = violated.into_iter().map(|it| it.promise);
+    let violated = world.properties().iter().filter(|status| !status.holds());
+    let wanted = |name| search.property.is_none_or(|property| property.name == name);
+    let mut violated: Vec<_> = violated
+        .filter(|status| wanted(status.promise.name))
+        .collect();
+    violated.sort_by_key(|status| (status.witnesses[0].at, Reverse(status.promise.severity)));
+    let properties = violated.into_iter().map(|status| status.promise);
     let judged =
         properties.filter_map(|property| Some((property, basis(search, world, property)?)));
     judged.min_by_key(|(_, basis)| *basis)
@@ -120,7 +122,7 @@ pub(super) fn basis(search: &Search, world: &dyn World, property: &Property) -> 
 
 fn violates(world: &dyn World, property: &Property) -> bool {
     let mut all = world.properties().iter();
-    all.any(|it| it.promise.name == property.name && !it.holds())
+    all.any(|status| status.promise.name == property.name && !status.holds())
 }
 
 /// Whether the scenario removes a protocol rule, but violates the property even with the rule
@@ -129,7 +131,7 @@ fn fails_with_rule(search: &Search, scenario: &Scenario, property: &Property) ->
     removable::removed(&scenario.settings).is_some_and(|_| {
         let mut correct = scenario.clone();
         correct.settings = (scenario.spec).with(&scenario.settings, removable::SETTING, None);
-        let fails = |it: &Scenario| violates(&*execute(it, false), property);
+        let fails = |scenario: &Scenario| violates(&*execute(scenario, false), property);
         let mut longer = correct.clone();
         longer.until.0 += search.scenario.until.0 / 4;
         fails(&correct) || fails(&longer)

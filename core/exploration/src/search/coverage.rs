@@ -44,8 +44,9 @@ impl Coverage {
         self.leader_changes += u64::from(reached.leader_changes > 0);
         let has = |class: &FaultClass| {
             let mut script = scenario.script.iter();
-            script
-                .any(|it| it.at <= world.now() && FaultClass::within(it, scenario) == Some(*class))
+            script.any(|action| {
+                action.at <= world.now() && FaultClass::within(action, scenario) == Some(*class)
+            })
         };
         add(
             &mut self.faults,
@@ -54,10 +55,13 @@ impl Coverage {
         let rules = reached.counts().take(scenario.spec.rules.len());
         add(&mut self.rules, rules.map(|count| u64::from(count > 0)));
         let properties = || world.properties().iter();
-        add(&mut self.checked, properties().map(|it| it.checked.into()));
+        add(
+            &mut self.checked,
+            properties().map(|status| status.checked.into()),
+        );
         add(
             &mut self.violated,
-            properties().map(|it| (!it.holds()).into()),
+            properties().map(|status| (!status.holds()).into()),
         );
     }
 

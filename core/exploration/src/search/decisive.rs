@@ -41,7 +41,7 @@ pub(super) fn omission(
         None => latest_cause(&**run, &all, violation).or(all.last())?,
     };
     // A node that blocks progress repeats its omission; the first is the most informative.
-    let first = all.iter().find(|it| it.text == decisive.text);
+    let first = all.iter().find(|omission| omission.text == decisive.text);
     let first = first.filter(|_| violation.is_none());
     Some(first.unwrap_or(decisive).clone())
 }
@@ -86,8 +86,8 @@ fn violates(run: &Rc<dyn World>, count: usize, property: &Property, witness: &Wi
     let (_, mut replay) = Replay::open(run, count, None);
     replay.run_until(Time::NEVER, MAX_STEPS);
     let statuses = replay.properties().iter();
-    let own = statuses.filter(|it| it.promise.name == property.name);
-    own.flat_map(|it| it.witnesses.iter())
+    let own = statuses.filter(|status| status.promise.name == property.name);
+    own.flat_map(|status| status.witnesses.iter())
         .any(|it| it.sequence == witness.sequence)
 }
 

@@ -37,7 +37,7 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
         let mut schedule = Schedule {
             rng: &mut *rng,
             servers,
-            members: reconfigures.then(|| voters.map_or(servers, |it| it as u16)),
+            members: reconfigures.then(|| voters.map_or(servers, |voter| voter as u16)),
             hop,
             now: hop,
             requests: 0,

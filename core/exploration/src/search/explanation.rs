@@ -175,7 +175,7 @@ fn steps(
     let violation = world.event_log().events.iter().find(is_violation);
     let mut steps = background(&**world, witness, violation);
     steps.extend(state_changes(&**world, witness));
-    let template = rule.map(|it| it.omission).filter(|it| !it.is_empty());
+    let template = rule.map(|rule| rule.omission).filter(|it| !it.is_empty());
     let omission =
         template.and_then(|it| decisive::omission(world, it, (property, witness), violation));
     if let Some(it) = omission {
@@ -206,7 +206,7 @@ fn steps(
 /// What the servers of a user's program showed before a violation.
 fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
     let system = world.scenario().spec.extensions().programmable;
-    let changes = system.map_or(Vec::new(), |it| (it.story)(world, witness.at));
+    let changes = system.map_or(Vec::new(), |system| (system.story)(world, witness.at));
     let events = &world.event_log().events;
     let step = |(at, node, text)| {
         let later = &events[events.partition_point(|event| event.at < at)..];
@@ -262,7 +262,7 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
         _ => None,
     });
     entries.extend(rules.take(MAX_RULES));
-    entries.extend(violation.and_then(|it| contradicted(world, witness, it)));
+    entries.extend(violation.and_then(|violation| contradicted(world, witness, violation)));
     entries.retain(|(_, text)| !text.is_empty());
     entries
         .into_iter()
@@ -319,7 +319,7 @@ fn contradicted<'a>(
                 let stage = spec
                     .stages
                     .get(usize::from(*stage))
-                    .filter(|it| it.is_final)?;
+                    .filter(|stage| stage.is_final)?;
                 say(stage.description, &fields(*label).number("votes", *votes))
             }
             _ => return None,
@@ -335,7 +335,7 @@ fn names(witness: &Witness, op: Op) -> bool {
 
 fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
     let names = Operations::of(world);
-    let sent = issued_requests(world).find(|it| it.op == op)?.at;
+    let sent = issued_requests(world).find(|request| request.op == op)?.at;
     let (client, some) = (world.scenario().membership.name(op.client), names.name(op));
     let text = match names.result(op, result) {
         Some(by) => t!(

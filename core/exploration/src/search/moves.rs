@@ -192,7 +192,8 @@ fn lose_state(placement: &mut Placement<'_>) -> Vec<Value> {
 fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
     let all = placement.scenario.spec.behaviours.iter().copied();
     // The `puppet` behaviour needs interactive input.
-    let eligible = all.filter(|it| it.by != NodeFilter::Requesting && it.name != "puppet");
+    let eligible = all
+        .filter(|behaviour| behaviour.by != NodeFilter::Requesting && behaviour.name != "puppet");
     let eligible: Vec<_> = eligible.collect();
     // Prefer the first behaviours in the list, which are the classic attacks.
     let first = placement.rng.choose([1, 3, eligible.len(), eligible.len()]);

@@ -28,7 +28,7 @@ pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
         );
     }
     let system = scenario.spec.extensions().programmable;
-    if system.is_some_and(|it| (it.tolerates_crashes)(&scenario.settings)) {
+    if system.is_some_and(|system| (system.tolerates_crashes)(&scenario.settings)) {
         model.set(Crashes, (scenario.servers().saturating_sub(1) / 2).max(1));
     }
     if tolerates_traitors(scenario) {
@@ -46,7 +46,7 @@ pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
 /// Whether the scenario has a program that claims to tolerate Byzantine servers.
 pub(super) fn tolerates_traitors(scenario: &Scenario) -> bool {
     let system = scenario.spec.extensions().programmable;
-    system.is_some_and(|it| (it.tolerates_traitors)(&scenario.settings))
+    system.is_some_and(|system| (system.tolerates_traitors)(&scenario.settings))
 }
 
 /// The behaviour that runs the traitor's file, if the code has one.
@@ -54,7 +54,7 @@ pub(super) fn written_traitor(scenario: &Scenario) -> Option<&'static Behaviour>
     let code = scenario.code()?;
     code.files()
         .iter()
-        .find(|it| it.0.ends_with("traitor.js"))?;
+        .find(|file| file.0.ends_with("traitor.js"))?;
     scenario.spec.behaviour("program")
 }
 
@@ -102,7 +102,9 @@ pub(super) fn busy_period(scenario: &Scenario) -> Span {
 /// The time after the last fault within which a settled probe ends, so that liveness is checked.
 pub(super) fn settling_time(scenario: &Scenario) -> Span {
     let system = scenario.spec.extensions().programmable;
-    system.map_or(Span::ZERO, |it| (it.settling_time)(&scenario.settings)) + PROBE_INTERVAL
+    system.map_or(Span::ZERO, |system| {
+        (system.settling_time)(&scenario.settings)
+    }) + PROBE_INTERVAL
 }
 
 /// Sets a parameter of the workload, unless this type of workload would ignore it.

@@ -257,7 +257,7 @@ impl Shrinking {
         search.property = search.property.or(search.protected);
         let is_other = search
             .property
-            .is_some_and(|it| it.name != self.property.name);
+            .is_some_and(|property| property.name != self.property.name);
         (is_other || !search.faults.admits(&self.best)).then_some(search)
     }
 
@@ -278,8 +278,10 @@ impl Shrinking {
             Scope::Everything | Scope::AllButServers => simplifications(best, given),
         };
         let mut statuses = world.properties().iter();
-        let status = statuses.find(|it| it.promise.name == self.property.name);
-        let violated = status.and_then(|it| it.witnesses.first()).map(|it| it.at);
+        let status = statuses.find(|status| status.promise.name == self.property.name);
+        let violated = status
+            .and_then(|status| status.witnesses.first())
+            .map(|it| it.at);
         let end = violated.map_or(best.until, |at| Time((at.0 / 100_000 + 3) * 100_000));
         let cost = if best.spec.is_programmable() {
             super::programs::EVENT_COST
@@ -319,7 +321,9 @@ fn simplifications(best: &Scenario, given: &Scenario) -> (Vec<Scenario>, usize) 
     all.extend(as_given(best, given));
     let removals = all.len();
     all.extend(with_plainer_actions(best));
-    all.push(changed(best, |it| it.script.sort_by_key(|it| it.at)));
+    all.push(changed(best, |it| {
+        it.script.sort_by_key(|action| action.at);
+    }));
     all.push(changed(best, |it| it.seed = given.seed));
     (all, removals)
 }
@@ -333,7 +337,8 @@ fn changed(scenario: &Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario 
 /// Candidates without any clock or membership faults, or with one replaced by a forced timeout,
 /// which may have been its only effect.
 fn without_complex_faults(scenario: &Scenario) -> Vec<Scenario> {
-    let is_complex = |it: &FaultInjection| FaultClass::of(it).is_some_and(FaultClass::is_complex);
+    let is_complex =
+        |action: &FaultInjection| FaultClass::of(action).is_some_and(FaultClass::is_complex);
     let actions = scenario.script.iter().enumerate();
     let replaced = actions
         .filter(|(_, it)| is_complex(it))
@@ -343,7 +348,9 @@ fn without_complex_faults(scenario: &Scenario) -> Vec<Scenario> {
             let timeout = action_from_value(&timeout, scenario, "").ok()?;
             Some(changed(scenario, |it| it.script[index] = timeout))
         });
-    let without = changed(scenario, |it| it.script.retain(|it| !is_complex(it)));
+    let without = changed(scenario, |it| {
+        it.script.retain(|action| !is_complex(action));
+    });
     let all = std::iter::once(without).chain(replaced);
     all.filter(|it| it != scenario).collect()
 }
@@ -401,8 +408,10 @@ fn without_node(scenario: &Scenario, gone: u16) -> Scenario {
                 true
             }
             Value::Groups(groups) => {
-                groups.iter_mut().for_each(|it| it.retain_mut(renumber));
-                groups.retain(|it| !it.is_empty());
+                groups
+                    .iter_mut()
+                    .for_each(|group| group.retain_mut(renumber));
+                groups.retain(|group| !group.is_empty());
                 true
             }
             _ => true,
@@ -439,7 +448,7 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
     let latency = Some(latency)
         .filter(|_| !matches!(scenario.latency, Latency::Regions(_) | Latency::Constant(_)));
     let all = latency.into_iter().chain(reset);
-    all.filter(|it| it != scenario).collect()
+    all.filter(|latency| latency != scenario).collect()
 }
 
 /// Candidates that simplify one action: drop an option, drop its end, or round its times.

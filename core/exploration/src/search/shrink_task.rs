@@ -69,7 +69,7 @@ pub fn shrink_document(search: &Search, finding: &Finding) -> Value {
 pub fn shrink_task(document: &Value) -> Result<Task, Problem> {
     let mut search = Search::from_value(&document["search"])?;
     let mut properties = search.scenario.spec.properties.iter().copied();
-    search.protected = properties.find(|it| document["protected"] == it.name);
+    search.protected = properties.find(|property| document["protected"] == property.name);
     let finding = Finding::from_value(&document["finding"])?;
     let is_program = search.scenario.spec.is_programmable();
     Ok(sequence(move || {

@@ -217,7 +217,7 @@ impl Trial {
         let schedule = match (&mut self.views, &mut self.lone_leaders) {
             (Some(views), _) => views.draw(given, rng),
             (_, Some(lone_leaders)) => lone_leaders.draw(given, rng),
-            _ => faults.and_then(|it| elections::draw(given, &it, rng)),
+            _ => faults.and_then(|fault| elections::draw(given, &fault, rng)),
         };
         if let Some(schedule) = schedule {
             self.base = Scenario {
@@ -378,7 +378,9 @@ impl Trial {
             trigger,
             span,
         });
-        let actions = actions.iter().map(|it| action_from_value(it, scenario, ""));
+        let actions = actions
+            .iter()
+            .map(|action| action_from_value(action, scenario, ""));
         let actions: Vec<_> = actions.collect::<Result<_, _>>().ok()?;
         let mut extended = self.scenario(moves);
         extended.script.extend(actions.iter().cloned());
@@ -487,7 +489,10 @@ fn shorten(scenario: &mut Scenario, faults: &FaultModel, rng: &mut TrialRng) {
 
 /// When the script's last action begins or ends.
 fn script_end(scenario: &Scenario) -> Time {
-    let ends = scenario.script.iter().map(|it| it.until.unwrap_or(it.at));
+    let ends = scenario
+        .script
+        .iter()
+        .map(|action| action.until.unwrap_or(action.at));
     ends.max().unwrap_or(Time::ZERO)
 }
 
@@ -499,11 +504,11 @@ fn ceil_to_ms(time: Time) -> Time {
 /// Whether a request has waited for a quarter of the run. That is no verdict: it only chooses the
 /// trials that are worth a longer run.
 fn has_stalled_request(world: &dyn World) -> bool {
-    let is_open = |it: &&RequestRecord| it.response.is_none() && it.failed.is_none();
+    let is_open = |request: &&RequestRecord| request.response.is_none() && request.failed.is_none();
     let long_ago = Time(world.now().0 / 4 * 3);
     issued_requests(world)
         .filter(is_open)
-        .any(|it| it.at <= long_ago)
+        .any(|request| request.at <= long_ago)
 }
 
 /// Draws a length, clients, a workload and, if the fault model has delays, latencies.

@@ -157,7 +157,7 @@ impl Views {
         document["script"] = draft.script.clone().into();
         self.last = goes_on.then_some(draft.script);
         let scenario = Scenario::from_value(&document).ok();
-        let scenario = scenario.filter(|it| self.faults.admits(it));
+        let scenario = scenario.filter(|scenario| self.faults.admits(scenario));
         if scenario.is_none() {
             self.last = None;
         }

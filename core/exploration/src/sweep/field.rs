@@ -53,7 +53,7 @@ impl SweepField {
     pub fn find(scenario: &Scenario, path: &str) -> Result<Self, String> {
         let (all, parameters) = (fields(scenario), parameter::fields(scenario));
         let mut roles = scenario.spec.roles.iter();
-        let role = roles.position(|it| path.strip_prefix("cast.") == Some(it.plural));
+        let role = roles.position(|role| path.strip_prefix("cast.") == Some(role.plural));
         let at = |path: &str| all.iter().chain(&parameters).find(|it| it.path == path);
         let name = path.to_ascii_lowercase();
         let found = role
@@ -88,7 +88,10 @@ impl SweepField {
         ];
         let name = last(&self.document_path);
         let has = |end: &str| name == end || name.ends_with(&format!("_{end}"));
-        units.iter().find(|(end, _)| has(end)).map_or("", |it| it.1)
+        units
+            .iter()
+            .find(|(end, _)| has(end))
+            .map_or("", |unit| unit.1)
     }
 
     /// Its title with its unit, for an axis or a column.
@@ -118,7 +121,7 @@ impl SweepField {
         let parts = self
             .document_path
             .split(['.', '[', ']'])
-            .filter(|it| !it.is_empty());
+            .filter(|part| !part.is_empty());
         *parts.fold(document, |within, part| match part.parse::<usize>() {
             Ok(index) => &mut within[index],
             Err(_) => &mut within[part],
@@ -181,7 +184,7 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
         range_around("until_ms", end),
     ));
     for field in parameter::fields(scenario) {
-        if !all.iter().any(|it| it.is_same(&field)) {
+        if !all.iter().any(|count| count.is_same(&field)) {
             all.push(field);
         }
     }
@@ -202,9 +205,9 @@ fn unknown(all: &[SweepField], path: &str) -> String {
         )
         .into();
     }
-    let names: Vec<&str> = paths.iter().map(|it| last(it)).collect();
+    let names: Vec<&str> = paths.iter().map(|path| last(path)).collect();
     let by_name =
-        closest(last(path), &names).and_then(|name| paths.iter().find(|it| last(it) == name));
+        closest(last(path), &names).and_then(|name| paths.iter().find(|path| last(path) == name));
     let name = quoted(&clipped(path));
     match by_name.copied().or_else(|| closest(path, &paths)) {
         Some(meant) => t!(
@@ -312,7 +315,7 @@ fn integer_range(min: i64, max: i64) -> String {
 
 /// A range for a field whose bounds are not declared, by its name and its value.
 fn range_around(name: &str, value: &Value) -> String {
-    let given = value.as_f64().filter(|it| *it > 0.0);
+    let given = value.as_f64().filter(|number| *number > 0.0);
     match value {
         Value::Bool(_) => "false,true".into(),
         Value::String(name) => name.clone(),

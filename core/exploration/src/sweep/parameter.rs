@@ -20,12 +20,13 @@ pub(super) fn path_of(scenario: &Scenario, name: &str) -> Option<String> {
         "timeout" => spec
             .parameters
             .iter()
-            .map(|it| it.name)
+            .map(|parameter| parameter.name)
             .find(|it| it.ends_with("timeout_ms"))?,
         other => other,
     };
     let mut groups = [("settings", spec.parameters), ("workload", spec.workload)].into_iter();
-    let (group, _) = groups.find(|(_, parameters)| parameters.iter().any(|it| it.name == name))?;
+    let (group, _) =
+        groups.find(|(_, parameters)| parameters.iter().any(|parameter| parameter.name == name))?;
     Some(format!("{group}.{name}"))
 }
 
@@ -61,7 +62,12 @@ pub(super) fn fields(scenario: &Scenario) -> Vec<SweepField> {
         .unwrap_or(script.len());
     loss.document_path = format!("script[{index}].per_mille");
     let mut all = vec![latency, loss];
-    let names: Vec<&str> = scenario.spec.behaviours.iter().map(|it| it.name).collect();
+    let names: Vec<&str> = scenario
+        .spec
+        .behaviours
+        .iter()
+        .map(|behaviour| behaviour.name)
+        .collect();
     if !names.is_empty() {
         let counts = format!("0..{}", scenario.servers().div_ceil(2));
         all.extend([
@@ -99,7 +105,7 @@ impl LinkParameter {
                 if !script.iter().any(is_byzantine) {
                     script = with_byzantine(document, &1.into())?;
                 }
-                for action in script.iter_mut().filter(|it| is_byzantine(it)) {
+                for action in script.iter_mut().filter(|action| is_byzantine(action)) {
                     *action =
                         json!({ "do": "corrupt", "node": action["node"], "behaviour": value });
                 }
@@ -126,11 +132,15 @@ fn is_uniform_loss(action: &Value) -> bool {
         "at_ms" => value.as_f64() == Some(0.0),
         other => other == "per_mille",
     };
-    action.as_object().is_some_and(|it| it.iter().all(is_plain))
+    action
+        .as_object()
+        .is_some_and(|object| object.iter().all(is_plain))
 }
 
 fn per_mille(value: &Value) -> Result<u16, Problem> {
-    let is_valid = |it: &f64| (0.0..=100.0).contains(it) && libm::round(it * 10.0) / 10.0 == *it;
+    let is_valid = |number: &f64| {
+        (0.0..=100.0).contains(number) && libm::round(number * 10.0) / 10.0 == *number
+    };
     let Some(percent) = value.as_f64().filter(is_valid) else {
         let message = t!(
             "must be a percentage from 0 to 100, with one decimal at most, not {value}",
@@ -152,12 +162,12 @@ fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem
     let default = json!({ "do": "corrupt", "behaviour": default.map(|it| it.name) });
     let mut action = script
         .iter()
-        .find(|it| is_byzantine(it))
+        .find(|action| is_byzantine(action))
         .cloned()
         .unwrap_or(default);
     let nodes: Vec<_> = scenario.membership.matching(NodeFilter::Serving).collect();
     let count = Field::new(count, "f").whole(0, nodes.len() as i64)?;
-    script.retain(|it| !is_byzantine(it));
+    script.retain(|action| !is_byzantine(action));
     for node in &nodes[..count as usize] {
         action["node"] = node.0.into();
         script.push(action.clone());

@@ -149,7 +149,7 @@ impl Results {
             violating: violating().count(),
             cut_short: rows
                 .iter()
-                .filter(|it| it.status == Status::CutShort)
+                .filter(|row| row.status == Status::CutShort)
                 .count(),
             run: rows.first().map(|row| row.run),
             violating_run: violating().next().map(|row| row.run),

@@ -60,15 +60,19 @@ impl Row {
         let metrics = sweep
             .metrics
             .iter()
-            .map(|it| metric_in(world.scenario().spec, it).unwrap_or(it));
-        let values = metrics.map(|it| (it.measure)(world));
+            .map(|metric| metric_in(world.scenario().spec, metric).unwrap_or(metric));
+        let values = metrics.map(|metric| (metric.measure)(world));
         // Adding zero turns the negative zero of an empty sum into a plain one.
-        let plain = |value: Option<f64>| value.filter(|it| it.is_finite()).map(|it| it + 0.0);
-        let violated = world.properties().iter().filter(|it| !it.holds());
+        let plain = |value: Option<f64>| {
+            value
+                .filter(|value| value.is_finite())
+                .map(|value| value + 0.0)
+        };
+        let violated = world.properties().iter().filter(|status| !status.holds());
         Self {
             run,
             values: values.map(plain).collect(),
-            violated: violated.map(|it| it.promise.name).collect(),
+            violated: violated.map(|status| status.promise.name).collect(),
             status: match execution.is_cut_short() {
                 true => Status::CutShort,
                 false => Status::Complete,
@@ -79,7 +83,7 @@ impl Row {
     /// The row as JSON, to pass it between workers. Numbers are texts, which keep every digit.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let text = |value: &Option<f64>| value.map(|it| it.to_string());
+        let text = |value: &Option<f64>| value.map(|value| value.to_string());
         let values: Value = self.values.iter().map(text).collect();
         json!([self.run, values, self.violated, self.status.name()])
     }
@@ -96,7 +100,7 @@ impl Row {
                 .scenario_of(run)
                 .ok()?
                 .properties()
-                .map(|it| it.name)
+                .map(|status| status.name)
                 .find(|name| given == name)
         };
         let statuses = [Status::Complete, Status::CutShort, Status::Rejected];
@@ -104,7 +108,9 @@ impl Row {
             run,
             values: (0..sweep.metrics.len()).map(number).collect(),
             violated: violated.iter().map(known).collect::<Option<_>>()?,
-            status: statuses.into_iter().find(|it| row[3] == it.name())?,
+            status: statuses
+                .into_iter()
+                .find(|status| row[3] == status.name())?,
         })
     }
 }

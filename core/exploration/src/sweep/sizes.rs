@@ -94,7 +94,7 @@ fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
         };
         if script
             .get(actions.clone())
-            .is_some_and(|it| it.iter().zip(nodes).all(is_alike))
+            .is_some_and(|action| action.iter().zip(nodes).all(is_alike))
         {
             found.push((role, actions));
         }

@@ -77,7 +77,7 @@ fn single(item: &str) -> Result<Value, String> {
 /// Ranges are computed in whole thousandths, so that 0.1..0.3:0.1 ends at exactly 0.3.
 fn thousandths(text: &str) -> Result<i64, String> {
     let parsed = text.trim().parse::<f64>().ok();
-    let is_exact = |it: &f64| libm::round(it * 1000.0) / 1000.0 == *it;
+    let is_exact = |number: &f64| libm::round(number * 1000.0) / 1000.0 == *number;
     match parsed.filter(|it| it.abs() <= LARGEST).filter(is_exact) {
         Some(value) => Ok(libm::round(value * 1000.0) as i64),
         None => Err(t!(

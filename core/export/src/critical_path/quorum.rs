@@ -62,14 +62,14 @@ fn divide(
     let arrived = request.at(transit.to, delivery.id + 1);
     let arrived = arrived.filter(|it| {
         let question = request.run.trigger(it).and_then(delivered);
-        question.is_none_or(|it| it.sent >= since)
+        question.is_none_or(|question| question.sent >= since)
     });
     let votes = (arrived.filter_map(delivered)).filter(|it| it.kind == transit.kind && matches(it));
-    let senders = Vec::from_iter(votes.map(|it| it.from));
+    let senders = Vec::from_iter(votes.map(|vote| vote.from));
     let membership = &request.run.world.scenario().membership;
     let peers = membership.nodes_of(membership.role_index(transit.from));
-    let peers = (peers.map(NodeId)).filter(|it| *it != transit.to && may_send(*it));
-    let (heard, not_awaited) = peers.partition(|it| senders.contains(it));
+    let peers = (peers.map(NodeId)).filter(|node| *node != transit.to && may_send(*node));
+    let (heard, not_awaited) = peers.partition(|peer| senders.contains(peer));
     Quorum { heard, not_awaited }
 }
 
@@ -88,19 +88,21 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     }
     let has_voted = |node| {
         let mut sends = request.at(node, hop.delivery.id).filter_map(sent);
-        sends.any(|it| it == (vote.kind, vote.label))
+        sends.any(|send| send == (vote.kind, vote.label))
     };
     let is_unicast = |hop: &Hop<'_>| {
-        let send = run.cause(hop.delivery).map(|it| &it.kind);
+        let send = run.cause(hop.delivery).map(|cause| &cause.kind);
         matches!(send, Some(EventKind::Sent { to, .. }) if matches!(to, Recipients::One(_)))
     };
-    let proposer = previous.filter(|it| !it.is_vote).map(|it| it.transit.from);
+    let proposer = previous
+        .filter(|previous| !previous.is_vote)
+        .map(|previous| previous.transit.from);
     // An acknowledgement names no value, and covers the log up to its sequence number.
     let is_reply = about == About::Number && is_unicast(&hop) && proposer == Some(vote.to);
     let is_ack = is_reply && vote.label.digest == 0;
     // A read has no slot, and needs acknowledgements of its own round.
     let round = previous.filter(|_| is_ack && request.slot.is_none());
-    let since = round.map_or(Time::ZERO, |it| it.transit.sent);
+    let since = round.map_or(Time::ZERO, |round| round.transit.sent);
     let matches = |Transit { label, .. }: &Transit| match request.slot.filter(|_| is_ack) {
         Some((slot, _)) => label.view == vote.label.view && label.sequence >= slot,
         None if about == About::View => label.view == vote.label.view,
@@ -113,8 +115,9 @@ fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> 
     let may_send = |node| about != About::Number || proposer != Some(node) || has_voted(node);
     let quorum = divide(request, hop, since, matches, may_send);
     // A proposer that collects the votes does not send its own.
-    let is_collected =
-        is_reply && previous.is_some_and(|it| !is_unicast(it) && it.transit.label == vote.label);
+    let is_collected = is_reply
+        && previous
+            .is_some_and(|previous| !is_unicast(previous) && previous.transit.label == vote.label);
     (quorum.heard.len() > 1 || is_ack || is_collected || has_voted(vote.to)).then_some(quorum)
 }
 
@@ -131,7 +134,7 @@ fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Optio
             it.at == question.sent && sent(it) == Some((question.kind, question.label))
         }));
     let was_asked = |node| {
-        copies.iter().any(|it| match &it.kind {
+        copies.iter().any(|copy| match &copy.kind {
             EventKind::Sent { to, .. } => match to {
                 Recipients::One(one) => *one == node,
                 Recipients::These(all) => all.contains(&node),
@@ -140,7 +143,7 @@ fn of_replies(request: &Request<'_>, hop: Hop<'_>, earlier: &[Hop<'_>]) -> Optio
             _ => false,
         })
     };
-    let matches = |it: &Transit| it.label == reply.label;
+    let matches = |transit: &Transit| transit.label == reply.label;
     let quorum = divide(request, hop, question.sent, matches, was_asked);
     (quorum.heard.len() + quorum.not_awaited.len() > 1).then_some(quorum)
 }

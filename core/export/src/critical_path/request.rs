@@ -60,7 +60,7 @@ impl<'a> Request<'a> {
 
     pub(super) fn about(&self, kind: u8) -> About {
         let kind = self.run.world.kinds().get(usize::from(kind));
-        kind.map_or(About::State, |it| it.about)
+        kind.map_or(About::State, |kind| kind.about)
     }
 
     /// A node's indexed events since the request was issued, and before event `end`.
@@ -87,7 +87,7 @@ impl<'a> Request<'a> {
         let name = (label.sequence, label.digest);
         if self
             .label
-            .is_some_and(|it| (it.sequence, it.digest) == name)
+            .is_some_and(|label| (label.sequence, label.digest) == name)
         {
             return Owner::This;
         }
@@ -121,7 +121,8 @@ impl<'a> Request<'a> {
                 (self.is_job || is_request(transit.kind) || has_effect).then_some(it)
             }
             _ if self.is_job || at_client => None,
-            _ => (self.run.input(it)).filter(|it| matches!(it.kind, EventKind::WorkDone { .. })),
+            _ => (self.run.input(it))
+                .filter(|input| matches!(input.kind, EventKind::WorkDone { .. })),
         });
         let mut arrival = latest.or_else(|| at_client.then_some(self.issued))?;
         let Some(transit) = delivered(arrival).filter(|it| is_request(it.kind)) else {

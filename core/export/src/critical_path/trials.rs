@@ -46,7 +46,7 @@ impl Measured {
 pub fn running_at_start(scenario: &Scenario, nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
     let mut start = open(scenario);
     start.run_until(Time::ZERO, STEPS);
-    nodes.filter(|it| start.node_status(*it).up).collect()
+    nodes.filter(|node| start.node_status(*node).up).collect()
 }
 
 /// Runs a scenario, and measures it.
@@ -59,7 +59,7 @@ pub async fn measure(scenario: &Scenario) -> Measured {
         }
     }
     let clients = world.event_log().requests.iter();
-    let each = clients.map(|it| of_client(it, world.ended()));
+    let each = clients.map(|client| of_client(client, world.ended()));
     each.max().unwrap_or(Measured::Unknown)
 }
 
@@ -67,10 +67,12 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
     let answered = Vec::from_iter(
         requests
             .iter()
-            .filter_map(|it| Some((it.response?.0, it.at))),
+            .filter_map(|request| Some((request.response?.0, request.at))),
     );
     // A request that is still open counts as lost, unless the trial was cut short.
-    let is_lost = |it: &&RequestRecord| it.response.is_none() && (has_ended || it.failed.is_some());
+    let is_lost = |request: &&RequestRecord| {
+        request.response.is_none() && (has_ended || request.failed.is_some())
+    };
     if requests.iter().filter(is_lost).count() > answered.len() {
         return Measured::Unanswered;
     }
@@ -112,5 +114,5 @@ pub async fn first_leader(scenario: &Scenario) -> (Option<NodeId>, bool) {
 
 fn leader(world: &dyn World) -> Option<NodeId> {
     let mut servers = (0..world.scenario().servers()).map(NodeId);
-    servers.find(|it| world.summary(*it).leads && world.node_status(*it).up)
+    servers.find(|server| world.summary(*server).leads && world.node_status(*server).up)
 }

@@ -50,7 +50,7 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     /// Extends the path back to an instant.
     fn extend(&mut self, from: Time, kind: SegmentKind, subject: Subject, nodes: [NodeId; 2]) {
-        let to = (self.segments.last()).map_or(self.request.response.at, |it| it.from);
+        let to = (self.segments.last()).map_or(self.request.response.at, |segment| segment.from);
         let from = from.max(self.request.issued.at);
         if from < to {
             self.segments.push(Segment {
@@ -69,12 +69,12 @@ impl<'a> Walk<'a> {
         let (request, here) = (self.request, [event.node; 2]);
         let mut cause = request.run.cause(event);
         // A deadline that yields to a message of the same instant is set again, for no time.
-        while let Some(set) = cause
-            .filter(|it| matches!(it.kind, EventKind::TimerSet { until, .. } if until == it.at))
-        {
+        while let Some(set) = cause.filter(
+            |cause| matches!(cause.kind, EventKind::TimerSet { until, .. } if until == cause.at),
+        ) {
             cause = request.run.cause(set);
         }
-        let since = cause.map_or(Time::ZERO, |it| it.at);
+        let since = cause.map_or(Time::ZERO, |cause| cause.at);
         match event.kind {
             EventKind::Delivered(transit) => {
                 match request.owner(event) {
@@ -105,7 +105,7 @@ impl<'a> Walk<'a> {
             }
             _ => self.extend(since, Queue, Subject::Turn, here),
         }
-        let cause = cause.filter(|it| it.id >= request.issued.id);
+        let cause = cause.filter(|cause| cause.id >= request.issued.id);
         cause.unwrap_or_else(|| self.rejoin(None, event.node))
     }
 
@@ -135,7 +135,7 @@ impl<'a> Walk<'a> {
 
     /// Whether finished work only made room for the request. A job's pieces build on each other.
     fn frees_core(&self) -> bool {
-        let starts_work = |it: &Segment| matches!(it.subject, Subject::Work(_));
+        let starts_work = |segment: &Segment| matches!(segment.subject, Subject::Work(_));
         !self.request.is_job && self.segments.last().is_some_and(starts_work)
     }
 
@@ -143,7 +143,7 @@ impl<'a> Walk<'a> {
     fn arrival_while_running(&self, fired: &Event, set: Option<&Event>) -> Option<&'a Event> {
         let request = self.request;
         let input = set.and_then(|it| request.run.input(it));
-        if input.is_some_and(|it| request.is_handled_by(it)) {
+        if input.is_some_and(|input| request.is_handled_by(input)) {
             return None;
         }
         let arrival = request.arrival_before(fired)?;
@@ -156,26 +156,30 @@ impl<'a> Walk<'a> {
         let timer = self
             .segments
             .last()
-            .filter(|it| it.kind == Timer && !self.request.is_handled_by(input));
-        let (kind, subject) = timer.map_or((Queue, Subject::Turn), |it| (Timer, it.subject));
+            .filter(|segment| segment.kind == Timer && !self.request.is_handled_by(input));
+        let (kind, subject) = timer.map_or((Queue, Subject::Turn), |timer| (Timer, timer.subject));
         self.extend(Time::ZERO, kind, subject, [input.node; 2]);
         self.rejoin(self.request.arrival_before(input), input.node)
     }
 
     /// Goes on from the request's arrival at `node` or at the fork, whichever came later.
     fn rejoin(&mut self, arrival: Option<&'a Event>, node: NodeId) -> &'a Event {
-        let is_later = |fork: &Fork<'_>| arrival.is_none_or(|it| it.id < fork.arrival.id);
+        let is_later = |fork: &Fork<'_>| arrival.is_none_or(|arrival| arrival.id < fork.arrival.id);
         let fork = self.fork.take().filter(is_later);
-        let arrival = fork.map(|it| it.arrival).or(arrival);
-        let node = arrival.map_or(node, |it| it.node);
+        let arrival = fork.map(|fork| fork.arrival).or(arrival);
+        let node = arrival.map_or(node, |arrival| arrival.node);
         let arrival = arrival.unwrap_or(self.request.issued);
-        self.segments.retain(|it| it.to > arrival.at);
+        self.segments.retain(|segment| segment.to > arrival.at);
         if let Some(first) = self.segments.last_mut() {
             first.from = first.from.max(arrival.at);
         }
         // Messages that were under way anyway are not the request's: it was queued behind them.
         if let Some(Fork { kept, .. }) = fork
-            && self.segments.iter().skip(kept).all(|it| it.kind != Timer)
+            && self
+                .segments
+                .iter()
+                .skip(kept)
+                .all(|segment| segment.kind != Timer)
         {
             self.segments.truncate(kept);
         }

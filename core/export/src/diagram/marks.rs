@@ -88,8 +88,8 @@ impl Mark {
                 (mark.label, mark.says) = (String::new(), name);
             }
             let stays = scenario.spec.extensions().stays;
-            let stays = stays.filter(|it| [it.enter, it.exit].contains(&stage));
-            mark.bounds_stay = stays.map(|it| it.enter == stage);
+            let stays = stays.filter(|stay| [stay.enter, stay.exit].contains(&stage));
+            mark.bounds_stay = stays.map(|stay| stay.enter == stage);
         }
         Some(mark)
     }

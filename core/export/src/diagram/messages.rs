@@ -83,8 +83,8 @@ impl Replay {
         let (mut waiting, mut newest) = (waiting.into_iter().peekable(), None);
         loop {
             let due = world.due().filter(|due| *due <= to);
-            let is_sent = |it: &&mut Message| {
-                let transit = &it.arrow.transit;
+            let is_sent = |message: &&mut Message| {
+                let transit = &message.arrow.transit;
                 due.is_none_or(|due| transit.sent < due) || Some(transit.message) <= newest
             };
             while let Some(message) = waiting.next_if(is_sent) {
@@ -120,7 +120,7 @@ pub(super) fn of(
     let sends: BTreeMap<MessageId, EventId> = sends.collect();
     let message = |arrow: Arrow, end: Option<EventId>| {
         let transit = &arrow.transit;
-        let scripted = timeline.and_then(|it| it.send_of(transit.message));
+        let scripted = timeline.and_then(|timeline| timeline.send_of(transit.message));
         let start = scripted.map(|send| send.trigger);
         // What a fault suppresses has no record of being sent.
         let start = start.or(sends.get(&transit.message).copied()).or(end);

@@ -32,7 +32,7 @@ fn expected(diagram: &Diagram<'_>, format: &str) -> Vec<Vec<String>> {
             if is_drawn { &mark.label } else { &mark.says }.clone(),
         ]);
         let stamps = mark.timestamps.as_ref().filter(|_| format != "svg");
-        all.extend(stamps.map(|it| vec![it.vector.clone()]));
+        all.extend(stamps.map(|stamp| vec![stamp.vector.clone()]));
     }
     for message in &diagram.messages {
         let has_arrived = message.end.is_some() && message.arrow.lost.is_none();
@@ -60,7 +60,7 @@ fn every_label_mark_and_bar_of_every_preset_reaches_every_format() {
         let diagram = Diagram::of(&*world, stretch).unwrap();
         for event in arrows::events(&*world, stretch) {
             let label = stage_label(event, world.scenario()).filter(|_| diagram.timeline.is_none());
-            let is_marked = |label: String| diagram.marks.iter().any(|it| it.label == label);
+            let is_marked = |label: String| diagram.marks.iter().any(|mark| mark.label == label);
             assert!(label.is_none_or(is_marked), "{}", preset.name);
         }
         for format in ["svg", "tikz", "mermaid", "shiviz"] {
@@ -95,9 +95,14 @@ fn a_message_has_the_label_that_the_stage_shows_after_it_was_sent() {
         let diagram = Diagram::of(&*world, stretch).unwrap();
         let mut stage = open(world.scenario());
         stage.record(true);
-        let mut messages = Vec::from_iter(diagram.messages.iter().filter(|it| it.end.is_some()));
-        messages.retain(|it| diagram.timeline.is_none() && it.start < it.end);
-        messages.sort_by_key(|it| it.start);
+        let mut messages = Vec::from_iter(
+            diagram
+                .messages
+                .iter()
+                .filter(|message| message.end.is_some()),
+        );
+        messages.retain(|message| diagram.timeline.is_none() && message.start < message.end);
+        messages.sort_by_key(|message| message.start);
         for message in messages {
             while Some(stage.events()) <= message.start && stage.step() {}
             let label = stage.visuals().label(&message.arrow.transit).text.full;
@@ -119,14 +124,16 @@ fn assert_readable(svg: &str, size: Size, place: &str) {
         width <= size.pixels().0 && height <= size.pixels().1,
         "{place}"
     );
-    let fonts = tree.descendants().filter_map(|it| number(it, "font-size"));
+    let fonts = tree
+        .descendants()
+        .filter_map(|node| number(node, "font-size"));
     let least = fonts.fold(f64::MAX, f64::min) * width / view[2];
     assert!(least > size.least_type() - 0.05, "{place}: type of {least}");
     let area = |it| ["x", "y", "width", "height"].map(|name| number(it, name));
     let labels = tree
         .descendants()
-        .filter(|it| it.has_attribute("fill-opacity"));
-    let labels = Vec::from_iter(labels.map(|it| area(it).map(Option::unwrap_or_default)));
+        .filter(|node| node.has_attribute("fill-opacity"));
+    let labels = Vec::from_iter(labels.map(|label| area(label).map(Option::unwrap_or_default)));
     for (index, one) in labels.iter().enumerate() {
         let is_inside =
             |axis: usize| one[axis] >= 0.0 && one[axis] + one[axis + 2] <= view[axis + 2];

@@ -28,7 +28,8 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
         return Err(Problem::new("format", message));
     }
     let requests = world.event_log().requests.iter().flatten();
-    let answered = requests.filter(|it| it.response.is_some_and(|(at, _)| stretch.holds(at)));
+    let answered =
+        requests.filter(|request| request.response.is_some_and(|(at, _)| stretch.holds(at)));
     let paths = Paths::between(world, Time::ZERO, stretch.to);
     let mut text = String::from(HEAD);
     for record in answered {
@@ -36,7 +37,11 @@ fn write(world: &dyn World, stretch: Stretch) -> Result<String, Problem> {
             let message = format!("needs the events of {}, which are not recorded", record.op);
             Problem::new("span", message)
         })?;
-        text.extend(path.segments.iter().map(|it| row(world, path.op, it)));
+        text.extend(
+            path.segments
+                .iter()
+                .map(|segment| row(world, path.op, segment)),
+        );
     }
     Ok(text)
 }
@@ -50,7 +55,7 @@ fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
         Subject::Action => "action",
     };
     let region = |node| match &scenario.latency {
-        Latency::Regions(it) => it.names.get(it.region_of(node)).map(|it| text_cell(it)),
+        Latency::Regions(it) => it.names.get(it.region_of(node)).map(|name| text_cell(name)),
         _ => None,
     };
     let not_awaited = segment.quorum.iter().flat_map(|it| &it.not_awaited);
@@ -58,13 +63,13 @@ fn row(world: &dyn World, op: Op, segment: &Segment) -> String {
     cells
         .extend([segment.from.ms(), segment.to.ms(), segment.span().ms()].map(|it| it.to_string()));
     cells.push(text_cell(subject));
-    cells.extend(segment.nodes.map(|it| it.to_string()));
+    cells.extend(segment.nodes.map(|node| node.to_string()));
     cells.extend(
         segment
             .nodes
-            .map(|it| text_cell(&scenario.membership.short(it))),
+            .map(|node| text_cell(&scenario.membership.short(node))),
     );
-    cells.extend(segment.nodes.map(|it| region(it).unwrap_or_default()));
+    cells.extend(segment.nodes.map(|node| region(node).unwrap_or_default()));
     cells.push(Vec::from_iter(not_awaited.map(NodeId::to_string)).join(" "));
     cells.join(",") + "\r\n"
 }

@@ -9,7 +9,8 @@ use serde_json::Value;
 #[must_use]
 pub fn inert(cell: &str) -> String {
     let is_numeral = |sign: char| sign.is_ascii_digit() || sign == '.' || sign == ',';
-    if (cell.strip_prefix('-')).is_some_and(|it| !it.is_empty() && it.chars().all(is_numeral)) {
+    if (cell.strip_prefix('-')).is_some_and(|rest| !rest.is_empty() && rest.chars().all(is_numeral))
+    {
         return cell.into();
     }
     let harmless = |sign: char| match sign {

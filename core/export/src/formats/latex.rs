@@ -83,7 +83,8 @@ pub(crate) fn escape(text: &str) -> String {
 /// A formula of letters, digits, known symbols, subscripts and superscripts, written anew from what
 /// was understood. `None` for anything else, such as the text between two amounts of money.
 fn formula(source: &str) -> Option<String> {
-    let is_variable = source.len() == 1 && source.starts_with(|it: char| it.is_ascii_alphabetic());
+    let is_variable =
+        source.len() == 1 && source.starts_with(|sign: char| sign.is_ascii_alphabetic());
     if !is_variable && !source.contains(['_', '^', '\\']) || source.trim() != source {
         return None;
     }
@@ -113,7 +114,7 @@ fn formula(source: &str) -> Option<String> {
 /// Writes the first character or command of a formula, and returns the rest.
 fn token<'a>(source: &'a str, tex: &mut String) -> Option<&'a str> {
     if let Some(command) = source.strip_prefix('\\') {
-        let rest = command.trim_start_matches(|it: char| it.is_ascii_alphabetic());
+        let rest = command.trim_start_matches(|sign: char| sign.is_ascii_alphabetic());
         let name = symbols::command(&command[..command.len() - rest.len()])?;
         tex.extend(["\\", name, " "]);
         return Some(rest);

@@ -69,7 +69,7 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
                 told.insert(mark.event, says)
             }
             (None, node) => {
-                let node = node.map(|it| names::brief(world, it) + ": ");
+                let node = node.map(|node| names::brief(world, node) + ": ");
                 remarks.push((mark.at, node.unwrap_or_default() + &says));
                 None
             }
@@ -108,7 +108,7 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
     let marked = diagram
         .marks
         .iter()
-        .filter_map(|it| Some((it.event, it.node?)));
+        .filter_map(|mark| Some((mark.event, mark.node?)));
     let marked = BTreeMap::from_iter(marked);
     for event in arrows::events(world, diagram.stretch) {
         let says = match &event.kind {
@@ -165,7 +165,10 @@ fn own_entries(
 ) -> Vec<Entry> {
     let mut before = vec![0; diagram.world.nodes()];
     let all = timeline.events.iter();
-    for event in all.clone().take_while(|it| it.at < diagram.stretch.from) {
+    for event in all
+        .clone()
+        .take_while(|event| event.at < diagram.stretch.from)
+    {
         before[event.node.index()] += 1;
     }
     let entries = all.filter_map(|event| {

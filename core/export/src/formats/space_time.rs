@@ -124,7 +124,7 @@ impl Style {
             Some(size) => self.fitted(world, stretch, size, IS_EXERCISE)?,
             None => self.unbounded(world, stretch, IS_EXERCISE)?,
         };
-        let zoom = size.map_or(1.0, |it| it.least_type() / SMALL);
+        let zoom = size.map_or(1.0, |size| size.least_type() / SMALL);
         let text = match self {
             Self::Tikz => tikz::write(&picture, zoom * size.map_or(0.75, Size::points_per_pixel)),
             _ => svg::write(&picture, zoom),
@@ -180,8 +180,8 @@ impl Style {
         is_exercise: bool,
     ) -> Result<Picture, Refusal> {
         let events = arrows::events(world, stretch);
-        let mut ends = events.iter().filter(|it| Arrow::of(it).is_some());
-        let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |it| it.at);
+        let mut ends = events.iter().filter(|event| Arrow::of(event).is_some());
+        let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |end| end.at);
         let mut replay = Replay::new(world, stretch.from);
         let mut draw = |stretch: Stretch| match stretch.to < too_late {
             true => self.draw(
@@ -195,12 +195,12 @@ impl Style {
             Err(problem) if problem.path != "span" => return Err(problem.into()),
             _ => {}
         }
-        let is_drawn = |it: &&Event| {
-            matches!(it.kind, EventKind::Sent { .. } | EventKind::Scripted)
-                || Arrow::of(it).is_some()
-                || Marker::of(it, world.scenario()).is_some()
+        let is_drawn = |event: &&Event| {
+            matches!(event.kind, EventKind::Sent { .. } | EventKind::Scripted)
+                || Arrow::of(event).is_some()
+                || Marker::of(event, world.scenario()).is_some()
         };
-        let instants = events.iter().filter(is_drawn).map(|it| it.at);
+        let instants = events.iter().filter(is_drawn).map(|event| event.at);
         let instants = Vec::from_iter(instants.take_while(|at| *at < too_late));
         let mut fits = |stretch| matches!(draw(stretch), Ok(Some(_)));
         Err(refuse(size, stretch, &instants, &mut fits))
@@ -244,7 +244,11 @@ fn layouts(subject: &Subject<'_>) -> Vec<Layout> {
             all.extend(widths.iter().map(|width| layout(detail, *width, true)));
         }
         if may_spread || details == [Detail::Some] {
-            all.extend(details.iter().map(|it| layout(it, NARROWEST, false)));
+            all.extend(
+                details
+                    .iter()
+                    .map(|detail| layout(detail, NARROWEST, false)),
+            );
         }
     }
     all

@@ -48,7 +48,7 @@ fn typed(value: &Value) -> Option<String> {
         Value::String(text) => Some(text.clone()),
         Value::Array(items) => {
             let separator = if items.first()?.is_array() { "|" } else { "," };
-            let items = items.iter().map(|it| typed(it).unwrap_or_default());
+            let items = items.iter().map(|item| typed(item).unwrap_or_default());
             Some(Vec::from_iter(items).join(separator))
         }
         Value::Object(_) if value["model"] == "uniform" => {

@@ -37,7 +37,7 @@ const SYNONYMS: [(&str, &str); 5] = [
 fn aliases() -> impl Iterator<Item = (&'static str, &'static str)> {
     let fields = top_level::ALL.iter();
     fields
-        .flat_map(|it| it.aliases.iter().map(|alias| (*alias, it.words[0])))
+        .flat_map(|field| field.aliases.iter().map(|alias| (*alias, field.words[0])))
         .chain(SYNONYMS)
 }
 
@@ -55,7 +55,7 @@ fn identifiers(spec: &'static Spec) -> impl Iterator<Item = &'static str> {
     general_parameters()
         .iter()
         .copied()
-        .chain(parameters(spec).map(|it| it.1.name))
+        .chain(parameters(spec).map(|parameter| parameter.1.name))
 }
 
 /// Whether a name is that of a general parameter or of one of a system's settings.
@@ -83,22 +83,22 @@ pub(crate) fn parameter(name: &str, spec: &'static Spec) -> Option<&'static str>
     if exact.is_some() || is_of_page(name) {
         return exact;
     }
-    if let Some((_, known)) = aliases().find(|it| spells(name, it.0)) {
+    if let Some((_, known)) = aliases().find(|alias| spells(name, alias.0)) {
         return Some(known);
     }
     let role = spec
         .roles
         .iter()
-        .find(|it| spells(name, it.title) || spells(name, it.plural));
+        .find(|role| spells(name, role.title) || spells(name, role.plural));
     // Per-mille settings are not accepted by label: users could mistake the value for a percentage.
-    role.map(|it| it.plural)
+    role.map(|role| role.plural)
         .or(labelled(name, spec).filter(|it| !it.ends_with("per_mille")))
 }
 
 fn labelled(name: &str, spec: &'static Spec) -> Option<&'static str> {
     parameters(spec)
-        .find(|it| spells(name, it.1.title))
-        .map(|it| it.1.name)
+        .find(|parameter| spells(name, parameter.1.title))
+        .map(|parameter| parameter.1.name)
 }
 
 fn is_appended(name: &str) -> bool {
@@ -116,7 +116,7 @@ fn confusable_nodes(pairs: &[(String, String)], spec: &'static Spec) -> Vec<Stri
     for setting in spec
         .parameters
         .iter()
-        .filter(|it| takes_nodes(it.value_type))
+        .filter(|parameter| takes_nodes(parameter.value_type))
     {
         let given = |pair: &&(String, String)| parameter(&pair.0, spec) == Some(setting.name);
         let Some((_, text)) = pairs.iter().rfind(given) else {
@@ -141,7 +141,7 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         None => parameter(name, spec).is_some(),
     };
     let known: Vec<&str> = identifiers(spec)
-        .chain(aliases().map(|it| it.0))
+        .chain(aliases().map(|alias| alias.0))
         .chain(OF_PAGE.split(','))
         .collect();
     let sentence = |name: String| {
@@ -153,7 +153,9 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
             );
         }
         let meant = labelled(&name, spec)
-            .or(name.strip_suffix("_ms").and_then(|it| parameter(it, spec)))
+            .or(name
+                .strip_suffix("_ms")
+                .and_then(|rest| parameter(rest, spec)))
             .or(closest(&name, &known).filter(|_| name.len() > 2))
             .map(quoted);
         let name = quoted(&clipped(&name));
@@ -170,7 +172,7 @@ pub fn warnings(address: &str, spec: &'static Spec) -> Vec<String> {
         }
     };
     let pairs = query_of(address);
-    let names = pairs.iter().map(|it| it.0.to_ascii_lowercase());
+    let names = pairs.iter().map(|pair| pair.0.to_ascii_lowercase());
     let mut warnings: Vec<String> = names
         .filter(|name| !(is_known(name) || is_of_page(name) || is_appended(name)))
         .take(MAX_WARNINGS)
@@ -194,7 +196,7 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
     let given = |name| {
         pairs
             .iter()
-            .rposition(|it| parameter(&it.0, run.spec) == Some(name))
+            .rposition(|pair| parameter(&pair.0, run.spec) == Some(name))
     };
     let mut warnings = Vec::new();
     if let Some(at) = given("f")
@@ -227,10 +229,10 @@ pub(crate) fn unmet(pairs: &[(String, String)], run: &Scenario) -> Vec<(usize, S
             warnings.push((at, too_few(f.into(), count)));
         }
     }
-    let losses = run.script.iter().filter(|it| {
-        it.fault.name == names::OMIT
-            && it.at == Time::ZERO
-            && it.args.0.keys().all(|name| *name == "per_mille")
+    let losses = run.script.iter().filter(|action| {
+        action.fault.name == names::OMIT
+            && action.at == Time::ZERO
+            && action.args.0.keys().all(|name| *name == "per_mille")
     });
     if let Some(at) = given("loss")
         && losses.count() > 1
@@ -261,7 +263,7 @@ pub(crate) fn overruled(
     let given = |name| {
         pairs
             .iter()
-            .rposition(|it| parameter(&it.0, spec) == Some(name))
+            .rposition(|pair| parameter(&pair.0, spec) == Some(name))
     };
     // Alone, `f` sets up the attack of its preset again.
     let own_attack = given("preset")

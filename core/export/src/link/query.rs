@@ -49,7 +49,13 @@ pub fn general_parameters() -> &'static [&'static str] {
         for field in top_level::ALL {
             names.extend_from_slice(field.words);
         }
-        [&names[..], &WORKLOAD.map(|it| it.0), &["timeout"], &FAULTS].concat()
+        [
+            &names[..],
+            &WORKLOAD.map(|parameter| parameter.0),
+            &["timeout"],
+            &FAULTS,
+        ]
+        .concat()
     });
     &NAMES
 }
@@ -73,7 +79,7 @@ fn edit(document: &mut Value, name: &str, text: &str) -> Result<(), String> {
         "f" => traitors(document, text),
         "behaviour" => behaviour(document, text),
         "timeout" => timeout(document, number(text, "ms")?),
-        _ => match WORKLOAD.iter().find(|it| it.0 == name) {
+        _ => match WORKLOAD.iter().find(|parameter| parameter.0 == name) {
             Some((_, key)) => set(document, &["workload.", key].concat(), number(text, key)?),
             None => Ok(()),
         },
@@ -143,7 +149,9 @@ type Given<'a, 'b> = &'b dyn Fn(&str) -> Option<&'a str>;
 pub(crate) fn is_void(name: &str, given: Given<'_, '_>, document: &Value) -> bool {
     let mut script = document["script"].as_array().into_iter().flatten();
     matches!(name, "f" | "behaviour" | ATTACK) && given(ATTACK).is_some()
-        || name == "behaviour" && given("f") == Some("0") && !script.any(|it| it["do"] == "corrupt")
+        || name == "behaviour"
+            && given("f") == Some("0")
+            && !script.any(|action| action["do"] == "corrupt")
 }
 
 /// Whether `f` only changes the number of the traitors that a scenario already has.
@@ -221,7 +229,7 @@ pub(super) fn configured(scenario: &Scenario) -> Result<Scenario, Problem> {
 
 /// The system's behaviour that a text spells.
 pub(super) fn known_behaviour(text: &str, spec: &Spec) -> Result<&'static str, String> {
-    let known = Vec::from_iter(spec.behaviours.iter().map(|it| it.name));
+    let known = Vec::from_iter(spec.behaviours.iter().map(|behaviour| behaviour.name));
     spelling::find(text, &known).ok_or_else(|| unknown(text!("behaviour"), text, &known))
 }
 
@@ -238,9 +246,9 @@ pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'stat
         "timeout" => known.ends_with("timeout_ms"),
         _ => known == name && !is_general(name),
     };
-    let role = spec.roles.iter().find(|it| it.plural == name);
+    let role = spec.roles.iter().find(|role| role.plural == name);
     let top = top_level::find(name).filter(|it| it.words.contains(&name));
-    let workload = WORKLOAD.iter().find(|it| it.0 == name);
+    let workload = WORKLOAD.iter().find(|parameter| parameter.0 == name);
     let mut own = parameters(spec).map(|(section, it)| (section, it.name));
     match (top, workload) {
         (Some(field), _) => Some(("", field.name)),
@@ -250,7 +258,7 @@ pub fn field_of(name: &str, spec: &'static Spec) -> Option<(&'static str, &'stat
         }
         _ => own
             .find(|it| is_meant(it.1))
-            .or(role.map(|it| ("cast", it.plural))),
+            .or(role.map(|role| ("cast", role.plural))),
     }
 }
 
@@ -268,7 +276,10 @@ impl<'a> Reading<'a> {
     fn apply_list_length(&mut self) {
         let spec = self.scenario.spec;
         let length = |name: &str| {
-            let parameter = spec.parameters.iter().find(|it| it.name == name)?;
+            let parameter = spec
+                .parameters
+                .iter()
+                .find(|parameter| parameter.name == name)?;
             let list = values::read(parameter, spec, self.given(name)?).ok()?;
             list.as_array().map(Vec::len)
         };
@@ -282,7 +293,7 @@ impl<'a> Reading<'a> {
     /// The value of the last parameter with this name.
     fn given(&self, name: &str) -> Option<&'a str> {
         let mut pairs = self.pairs.iter();
-        let found = pairs.rfind(|it| names::parameter(&it.0, self.scenario.spec) == Some(name));
+        let found = pairs.rfind(|pair| names::parameter(&pair.0, self.scenario.spec) == Some(name));
         found.map(|(_, text)| text.as_str())
     }
 
@@ -451,7 +462,7 @@ fn loss(document: &mut Value, text: &str) -> Result<(), String> {
         )
     };
     values::numbers::check_comma(text, "")?;
-    let per_cent = number(text, "").ok().and_then(|it| it.as_f64());
+    let per_cent = number(text, "").ok().and_then(|number| number.as_f64());
     let exact = per_cent.ok_or_else(refuse)? * 10.0;
     let per_mille = libm::round(exact);
     if !(0.0..=1000.0).contains(&per_mille) || (exact - per_mille).abs() > 1e-9 {
@@ -490,13 +501,13 @@ fn traitor_count(text: &str, most: usize) -> Result<usize, String> {
 /// first `count` nodes they stay, because published links rely on the numbers of their actions.
 pub(crate) fn make_room(document: &mut Value, count: usize) -> Result<(), String> {
     let scenario = read(document)?;
-    let is_initial = |it: &FaultInjection| is_initial_corruption(it, &scenario.membership);
-    let is_extra = |it: &FaultInjection| {
+    let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
+    let is_extra = |action: &FaultInjection| {
         let mut first = scenario
             .membership
             .matching(NodeFilter::Serving)
             .take(count);
-        is_initial(it) && !first.any(|node| it.corrupts(node).is_some())
+        is_initial(action) && !first.any(|node| action.corrupts(node).is_some())
     };
     if scenario.script.iter().any(is_extra)
         && let Some(script) = document["script"].as_array_mut()

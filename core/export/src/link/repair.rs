@@ -66,7 +66,7 @@ pub fn has_stray_code(address: &str) -> bool {
     let fragment = fragment.strip_suffix(student).unwrap_or(fragment);
     let mut words = fragment.split(|c| !is_code_character(c));
     let is_mark = |word: &str| matches!(word, "s" | "S" | "l" | "L");
-    words.clone().next().is_some_and(is_mark) || words.any(|it| it.len() >= LONGER_THAN_A_WORD)
+    words.clone().next().is_some_and(is_mark) || words.any(|word| word.len() >= LONGER_THAN_A_WORD)
 }
 
 /// The query and the fragment of the link in a text, as they were written; `None` if it has no link.
@@ -142,7 +142,9 @@ fn is_bare_query(text: &str) -> bool {
 /// The link, if all are the same; one that is the beginning of another is its shortened label.
 fn only(links: &[String]) -> Result<Option<String>, Problem> {
     let run = |link: &str| link.find('#').map_or(link, |at| &link[at..]).to_owned();
-    let longest = links.iter().max_by_key(|it| (run(it).len(), it.len()));
+    let longest = links
+        .iter()
+        .max_by_key(|link| (run(link).len(), link.len()));
     let is_same = |link: &String| {
         longest.is_some_and(|it| it == link || it.contains('#') && run(it).starts_with(&run(link)))
     };
@@ -216,7 +218,7 @@ fn mark<'a>(sign: &str, text: &'a str) -> Option<(char, &'a str)> {
         .trim_start_matches(|c: char| c.is_whitespace() || c == '>');
     // Quoted-printable text writes `=` as `=3D`.
     let mut equals = ["=3D", "=", "%3D", "%3d", "%253D"].iter();
-    Some((kind, equals.find_map(|it| rest.strip_prefix(it))?))
+    Some((kind, equals.find_map(|equal| rest.strip_prefix(equal))?))
 }
 
 /// The query in the last word of a text.
@@ -248,7 +250,7 @@ fn code(text: &str, kind: char) -> Option<String> {
 /// The payload at the start of a text, if it proves to be whole.
 fn whole(text: &str, kind: char) -> Option<String> {
     let pieces = pieces(text, 0);
-    let data: String = pieces.iter().map(|it| &text[it.clone()]).collect();
+    let data: String = pieces.iter().map(|piece| &text[piece.clone()]).collect();
     let stream = Stream::of(&data);
     stream.checked(&data).or_else(|| {
         let payload = stream.unchecked(&data, &pieces)?;
@@ -305,7 +307,9 @@ fn is_run(before: &str, query: &str) -> bool {
         || file.contains(".htm")
         || address.contains("quorumscope")
         || has(|name| matches!(name, "protocol" | "preset" | "behaviour" | "embed"));
-    let is_logged = words.next().is_some_and(|it| HTTP_METHODS.contains(&it));
+    let is_logged = words
+        .next()
+        .is_some_and(|word| HTTP_METHODS.contains(&word));
     has(is_parameter) && is_page && !is_logged
 }
 

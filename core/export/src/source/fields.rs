@@ -40,7 +40,9 @@ pub(super) fn top() -> Fields {
         FieldType::Latency | FieldType::Section => Type::Section,
     };
     let fields = top_level::ALL.iter();
-    fields.map(|it| (it.name, typed(it.value_type))).collect()
+    fields
+        .map(|field| (field.name, typed(field.value_type)))
+        .collect()
 }
 
 pub(super) fn membership(spec: &Spec) -> Fields {

@@ -111,7 +111,12 @@ impl Fragment {
         at: Position,
         overlays: &[Rc<Self>],
     ) -> Result<Scenario, SourceError> {
-        let all = Vec::from_iter(overlays.iter().flat_map(|it| it.0.entries()).cloned());
+        let all = Vec::from_iter(
+            overlays
+                .iter()
+                .flat_map(|overlay| overlay.0.entries())
+                .cloned(),
+        );
         let read = |is_retry| {
             let mut document = document.clone();
             overlay::resize(&mut document, &all, is_retry);

@@ -86,11 +86,12 @@ pub(super) fn missing(
         .filter(|_| entry.is_none())?
         .split_once('.')?;
     if name == "behaviour" {
-        let names = Vec::from_iter(spec.behaviours.iter().map(|it| it.name)).join(", ");
+        let names =
+            Vec::from_iter(spec.behaviours.iter().map(|behaviour| behaviour.name)).join(", ");
         return Some(t!("is missing: choose one of {names}", names));
     }
     let fields = root.locate("script").1?.value.item(action)?.0.entries();
-    let mut stray = Vec::from_iter(fields.iter().filter(|it| it.expected.is_some()));
+    let mut stray = Vec::from_iter(fields.iter().filter(|field| field.expected.is_some()));
     if stray.len() > 1 && name.ends_with("_ms") {
         stray.retain(|it| it.key.ends_with("_ms"));
     }
@@ -132,7 +133,7 @@ fn misspelt_word(spec: &Spec, key: &str) -> Option<String> {
         .parameters
         .iter()
         .chain(spec.workload)
-        .map(|it| it.name)
+        .map(|parameter| parameter.name)
         .filter(|it| !TOP_LEVEL_FIELDS.contains(it));
     let mut words = Vec::from_iter(TOP_LEVEL_FIELDS.iter().copied().chain(own));
     words.extend(["attack", "behaviour", "loss", "preset", "traitors"]);
@@ -185,7 +186,10 @@ fn unknown_action(spec: &'static Spec, name: &str) -> Option<String> {
 
 /// The error for a number in a choice that has the name of a role.
 fn size_of_role(spec: &Spec, entry: &Entry) -> Option<String> {
-    let setting = spec.parameters.iter().find(|it| it.name == entry.key)?;
+    let setting = spec
+        .parameters
+        .iter()
+        .find(|parameter| parameter.name == entry.key)?;
     let meant = quoted(&format!("cast.{}", role(&entry.key, spec)?.plural));
     (matches!(setting.value_type, ParameterType::Choice(_)) && entry.value.to_value().is_number())
         .then(|| {

@@ -51,7 +51,7 @@ pub(super) struct Faults {
 
 /// Moves each parameter to its field, and takes out those that stand for actions.
 pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, SourceError> {
-    let is_other = |it: &mut Entry| spelling::find(&it.key, TOP_LEVEL_FIELDS).is_none();
+    let is_other = |entry: &mut Entry| spelling::find(&entry.key, TOP_LEVEL_FIELDS).is_none();
     let others = root
         .entries_mut()
         .map(|all| Vec::from_iter(all.extract_if(.., is_other)));
@@ -59,7 +59,7 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
     for mut entry in others.unwrap_or_default() {
         let word = spelling::bare(&entry.key).to_owned();
         let name = names::parameter(&word, spec);
-        if let Some(name) = name.filter(|it| FAULTS.contains(it)) {
+        if let Some(name) = name.filter(|name| FAULTS.contains(name)) {
             entry.key = name.into();
             fields.push(entry);
             continue;
@@ -67,9 +67,9 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
         let dotted = word.split_once('.');
         let dotted =
             dotted.and_then(|(section, key)| Some((spelling::find(section, &SECTIONS)?, key)));
-        let field = name.and_then(|it| query::field_of(it, spec)).or(dotted);
+        let field = name.and_then(|name| query::field_of(name, spec)).or(dotted);
         let is_moved = field
-            .and_then(|it| move_to(root, it, &entry, spec))
+            .and_then(|field| move_to(root, field, &entry, spec))
             .is_some();
         if let Some(all) = root.entries_mut().filter(|_| !is_moved) {
             all.push(entry);
@@ -95,10 +95,13 @@ pub(super) fn place(root: &mut Node, spec: &'static Spec) -> Result<Faults, Sour
 
 /// Removes those sizes from a preset's `cast` that the author gives by their shorthands.
 fn drop_replaced_sizes(root: &mut Node, spec: &Spec) {
-    let written = root.entries().iter().filter(|it| it.value.is_written());
+    let written = root
+        .entries()
+        .iter()
+        .filter(|entry| entry.value.is_written());
     let roles = written
         .filter_map(|it| top_level::find(spelling::find(&it.key, TOP_LEVEL_FIELDS)?)?.role(spec));
-    let replaced = Vec::from_iter(roles.map(|it| spec.roles[it].plural));
+    let replaced = Vec::from_iter(roles.map(|role| spec.roles[role].plural));
     if let Some(membership) = root.get_mut("cast").and_then(Node::entries_mut) {
         membership.retain(|it| it.value.is_written() || !replaced.contains(&&*it.key));
     }
@@ -111,7 +114,12 @@ fn move_to(
     entry: &Entry,
     spec: &Spec,
 ) -> Option<()> {
-    if section == "cast" && spec.roles.iter().any(|it| it.serves && it.plural == key) {
+    if section == "cast"
+        && spec
+            .roles
+            .iter()
+            .any(|role| role.serves && role.plural == key)
+    {
         root.entries_mut()?
             .retain(|it| it.key != "nodes" || it.value.is_written());
     }
@@ -119,7 +127,7 @@ fn move_to(
         "" => root.entries_mut()?,
         _ => shorthands::section(root, section)?,
     };
-    fields.retain(|it| it.key != key || it.value.is_written());
+    fields.retain(|field| field.key != key || field.value.is_written());
     fields.push(Entry::new(key.into(), entry.at, entry.value.clone()));
     Some(())
 }
@@ -134,11 +142,11 @@ impl Faults {
         let own = self
             .has_own_script
             .then(|| std::mem::replace(&mut document["script"], json!([])));
-        let field = |name: &str| self.fields.iter().find(|it| it.key == name);
+        let field = |name: &str| self.fields.iter().find(|field| field.key == name);
         let given = |name: &str| {
-            field(name).map(|it| match &it.value.content {
+            field(name).map(|field| match &field.value.content {
                 Content::List(nodes) if nodes.is_empty() => "0",
-                _ => it.value.text().map_or("[…]", spelling::bare),
+                _ => field.value.text().map_or("[…]", spelling::bare),
             })
         };
         let mut of_preset = scenario.clone();
@@ -149,10 +157,10 @@ impl Faults {
             if is_recount && entry.key == "f" || query::is_void(&entry.key, &given, &document) {
                 continue;
             }
-            let refuse = |it: Problem| {
+            let refuse = |problem: Problem| {
                 entry
                     .at
-                    .with(Problem::new(&entry.key, &it.message).lacking(it.absent))
+                    .with(Problem::new(&entry.key, &problem.message).lacking(problem.absent))
             };
             apply(&mut document, entry).map_err(refuse)?;
             let mut whole = document.clone();
@@ -174,7 +182,7 @@ impl Faults {
             query::attacked(&scenario, &given)
         };
         changed.map_err(|problem| SourceError {
-            position: field(&problem.path).map(|it| it.at),
+            position: field(&problem.path).map(|field| field.at),
             problem,
         })
     }
@@ -183,9 +191,10 @@ impl Faults {
 /// Applies a parameter as a link does. In a file, `f` may also list its nodes.
 fn apply(document: &mut Value, Entry { key, value, .. }: &Entry) -> Result<(), Problem> {
     let (Content::List(nodes), "f") = (&value.content, key.as_str()) else {
-        let text = value
-            .text()
-            .map_or_else(|| value.to_value().to_string(), |it| it.replace(" %", "%"));
+        let text = value.text().map_or_else(
+            || value.to_value().to_string(),
+            |text| text.replace(" %", "%"),
+        );
         return query::apply(document, key, spelling::bare(&text));
     };
     query::apply(document, key, &nodes.len().to_string())?;

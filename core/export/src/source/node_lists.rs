@@ -85,7 +85,7 @@ fn take_lists(
     spec: &'static Spec,
     groups: &Groups,
 ) -> Vec<(&'static str, Vec<Node>)> {
-    let name = action.get_mut("do").and_then(|it| it.text());
+    let name = action.get_mut("do").and_then(|action| action.text());
     let fault = actions::of(spec).find(|it| Some(it.name) == name);
     let has_recipients = action.get_mut("recipients").is_some();
     let (Some(fault), Content::Object(entries)) = (fault, &mut action.content) else {
@@ -93,10 +93,10 @@ fn take_lists(
     };
     let mut lists = Vec::new();
     for entry in entries {
-        let parameter = fault.parameters.iter().find(|it| {
-            it.name == entry.key
+        let parameter = fault.parameters.iter().find(|parameter| {
+            parameter.name == entry.key
                 && matches!(
-                    it.value_type,
+                    parameter.value_type,
                     ParameterType::Node(_) | ParameterType::NodeOrAll
                 )
         });
@@ -121,7 +121,7 @@ fn list_members(value: &mut Node, groups: &Groups) {
     let members = |item: &Node| {
         let names = groups.members(item.text()?)?.into_iter();
         Some(Vec::from_iter(
-            names.map(|it| Node::of(&it.into(), item.at)),
+            names.map(|name| Node::of(&name.into(), item.at)),
         ))
     };
     if let Some(all) = members(value) {

@@ -35,7 +35,7 @@ fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
         for (name, value) in fields {
             if parameters
                 .iter()
-                .any(|it| it.name == name && takes_nodes(it.value_type))
+                .any(|parameter| parameter.name == name && takes_nodes(parameter.value_type))
             {
                 nodes(value, &format!("{path}.{name}"), scenario, visitor);
             }
@@ -48,12 +48,14 @@ fn visit(document: &mut Value, scenario: &Scenario, visitor: &mut Visitor<'_>) {
     );
     for (index, action) in scenario.script.iter().enumerate() {
         let name = action.args.name("behaviour");
-        let behaviour = name.and_then(|it| scenario.spec.behaviour(it));
+        let behaviour = name.and_then(|name| scenario.spec.behaviour(name));
         for parameters in [
             action.fault.parameters,
-            behaviour.map_or(&[], |it| it.parameters),
+            behaviour.map_or(&[], |behaviour| behaviour.parameters),
         ] {
-            let entry = document.get_mut("script").and_then(|it| it.get_mut(index));
+            let entry = document
+                .get_mut("script")
+                .and_then(|document| document.get_mut(index));
             fields(entry, &format!("script[{index}]"), parameters);
         }
     }

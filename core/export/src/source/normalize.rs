@@ -46,7 +46,7 @@ pub(super) fn scenario(
     };
     let Some(spec) = spec else {
         if let Some(entries) = root.entries_mut() {
-            entries.retain(|it| matches!(&*it.key, "version" | "protocol"));
+            entries.retain(|entry| matches!(&*entry.key, "version" | "protocol"));
         }
         return Ok((None, Faults::default()));
     };
@@ -223,7 +223,9 @@ fn field_of(path: &str) -> &str {
 /// Whether the commas in a text may belong to one number, as in `1,5` or `150,300`.
 fn may_be_one_number(text: &str) -> bool {
     let parts: Vec<&str> = text.split(',').collect();
-    let is_digits = text.bytes().all(|it| it.is_ascii_digit() || it == b',');
+    let is_digits = text
+        .bytes()
+        .all(|byte| byte.is_ascii_digit() || byte == b',');
     is_digits && (parts.len() == 2 || parts.len() > 2 && numbers::are_thousands(&parts))
 }
 

@@ -31,7 +31,7 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
             end.at
                 .with(Problem::new(format!("script[{origin}].until_ms"), why))
         };
-        let until = action["until_ms"].as_f64().filter(|it| *it > at);
+        let until = action["until_ms"].as_f64().filter(|number| *number > at);
         let until =
             until.ok_or_else(|| refuse(t!("must be later than at_ms, which is {at}", at)))?;
         let mut restart = json!({ "at_ms": until, "do": "restart", "node": action["node"] });
@@ -42,7 +42,7 @@ pub(super) fn expand(script: &mut Vec<Node>, origins: &mut Vec<usize>) -> Result
         if is_member(action) || action["node"].as_str().is_some_and(is_reference) {
             if starts
                 .iter()
-                .filter(|it| (at..until).contains(&it.0))
+                .filter(|start| (at..until).contains(&start.0))
                 .count()
                 > 1
             {

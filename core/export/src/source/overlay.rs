@@ -29,7 +29,7 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     let named = root
         .entries()
         .iter()
-        .find(|it| spelling::same(&it.key, "protocol"));
+        .find(|entry| spelling::same(&entry.key, "protocol"));
     if named
         .and_then(|it| it.value.text())
         .is_some_and(|it| !spelling::same(protocols::read(it).0, system))
@@ -50,9 +50,9 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
 /// own stay.
 fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
     let field = |name| {
-        fields
-            .iter()
-            .find(|it| names::parameter(spelling::bare(&it.key), registry::first()) == Some(name))
+        fields.iter().find(|field| {
+            names::parameter(spelling::bare(&field.key), registry::first()) == Some(name)
+        })
     };
     if field(query::ATTACK).is_some() {
         return None;
@@ -64,7 +64,7 @@ fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
     let count = f
         .value
         .text()
-        .and_then(|it| spelling::bare(it).parse().ok());
+        .and_then(|text| spelling::bare(text).parse().ok());
     query::make_room(preset, count.unwrap_or(0)).ok()
 }
 
@@ -73,7 +73,7 @@ fn yield_traitors(preset: &mut Value, fields: &[Entry]) -> Option<()> {
 /// The other fields may make a size valid as it is. So this waits for the retry after an error,
 /// unless a size renumbers other nodes. It stops at an invalid size, which validation then reports.
 pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Option<()> {
-    preset.as_object().filter(|it| !it.is_empty())?;
+    preset.as_object().filter(|object| !object.is_empty())?;
     let spec = preset["protocol"]
         .as_str()
         .map_or(Some(registry::first()), registry::find)?;
@@ -85,11 +85,11 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
         fields
             .iter()
             .chain(in_cast.iter().copied())
-            .map(|it| (names::parameter(spelling::bare(&it.key), spec), it)),
+            .map(|field| (names::parameter(spelling::bare(&field.key), spec), field)),
     );
     let text = |word| named.iter().rfind(|it| it.0 == Some(word))?.1.value.text();
     let mut words = sizes::words(spec);
-    words.retain(|it| text(it.0).is_some());
+    words.retain(|word| text(word.0).is_some());
     let renumbers = |&(word, role): &(&'static str, usize)| {
         let (least, most) = spec.roles[role].bounds;
         let count = text(word).and_then(|count| spelling::bare(count).parse().ok());
@@ -117,7 +117,7 @@ pub(super) fn resize(preset: &mut Value, fields: &[Entry], is_retry: bool) -> Op
 
 /// Changes a scenario by these fields.
 pub(super) fn lay(root: &mut Node, fields: &[Entry]) -> Result<(), SourceError> {
-    let is_size = |it: &Entry| spelling::find(&it.key, &["n", "nodes"]).is_some();
+    let is_size = |entry: &Entry| spelling::find(&entry.key, &["n", "nodes"]).is_some();
     if let Some(earlier) = root.entries_mut().filter(|_| fields.iter().any(is_size)) {
         earlier.retain(|it| !is_size(it));
     }

@@ -24,8 +24,8 @@ pub(super) fn known(text: &str) -> Option<&'static str> {
     let text = text.replace(['ã', 'Ã'], "a").replace('\u{303}', "");
     let mut names = KNOWN_REGIONS.into_iter().zip(CODES);
     names
-        .find(|it| same(it.0, &text) || same(it.1, &text))
-        .map(|it| it.0)
+        .find(|name| same(name.0, &text) || same(name.1, &text))
+        .map(|name| name.0)
 }
 
 /// Fills each empty cell of a square or triangular table from its mirror image, and an empty
@@ -65,7 +65,7 @@ pub(super) fn is_padded(latency: &Latency) -> bool {
     let Latency::Regions(regions) = latency else {
         return false;
     };
-    let is_zero = |cells: &[Span]| cells.iter().all(|it| *it == Span::ZERO);
+    let is_zero = |cells: &[Span]| cells.iter().all(|cell| *cell == Span::ZERO);
     let rows = || regions.round_trip.iter().enumerate();
     rows().all(|(at, row)| is_zero(&row[..at])) != rows().all(|(at, row)| is_zero(&row[at + 1..]))
 }

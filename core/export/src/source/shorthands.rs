@@ -37,13 +37,13 @@ const FIELDS: [(&str, &str); 8] = [
 /// The fields of a section, which is added if it is missing.
 pub(super) fn section<'a>(root: &'a mut Node, name: &str) -> Option<&'a mut Vec<Entry>> {
     let (at, fields) = (root.at, root.entries_mut()?);
-    if !fields.iter().any(|it| same(&it.key, name)) {
+    if !fields.iter().any(|field| same(&field.key, name)) {
         let content = Content::Object(Vec::new());
         fields.push(Entry::new(name.into(), at, Node { at, content }));
     }
     fields
         .iter_mut()
-        .find(|it| same(&it.key, name))?
+        .find(|field| same(&field.key, name))?
         .value
         .entries_mut()
 }
@@ -66,10 +66,10 @@ pub(super) fn algorithm(root: &mut Node) -> Option<()> {
 
 /// Takes the number of nodes from a list such as `ids`, unless the file gives it.
 pub(super) fn node_count(root: &mut Node, spec: &Spec) -> Option<()> {
-    let field = |name: &str| root.entries().iter().find(|it| it.key == name);
+    let field = |name: &str| root.entries().iter().find(|entry| entry.key == name);
     let mut membership = field("cast").into_iter().flat_map(|it| it.value.entries());
     if field("nodes").is_some()
-        || membership.any(|it| fields::role(&it.key, spec).is_some_and(|it| it.serves))
+        || membership.any(|it| fields::role(&it.key, spec).is_some_and(|role| role.serves))
     {
         return None;
     }
@@ -108,10 +108,10 @@ pub(super) fn latency(latency: &mut Node) -> Option<()> {
         ("uniform", &["min_ms", "max_ms"]),
         ("normal", &["mean_ms", "sd_ms"]),
     ];
-    let has = |name: &&str| entries.iter().any(|it| same(&it.key, name));
+    let has = |name: &&str| entries.iter().any(|entry| same(&entry.key, name));
     let (model, _) = models
         .into_iter()
-        .find(|it| it.1.len() == entries.len() && it.1.iter().all(has))?;
+        .find(|model| model.1.len() == entries.len() && model.1.iter().all(has))?;
     entries.push(Entry::new("model".into(), at, Node::of(&model.into(), at)));
     Some(())
 }
@@ -123,22 +123,30 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
     };
     rename(entries, "action", "do");
     let find = |name: &str| actions::of(spec).find(|it| same(it.name, name));
-    let what = &mut entries.iter_mut().find(|it| same(&it.key, "do"))?.value;
+    let what = &mut entries
+        .iter_mut()
+        .find(|entry| same(&entry.key, "do"))?
+        .value;
     let word = what.text()?;
     let meant = || find(ACTIONS.iter().find(|it| same(it.0, word))?.1);
     let fault = find(word).or_else(meant)?;
     what.content = Content::Typed(fault.name.into());
-    let has = |name: &str| fault.parameters.iter().any(|it| it.name == name);
+    let has = |name: &str| {
+        fault
+            .parameters
+            .iter()
+            .any(|parameter| parameter.name == name)
+    };
     let of_behaviours = spec
         .behaviours
         .iter()
         .filter(|_| has("behaviour"))
-        .flat_map(|it| it.parameters);
+        .flat_map(|behaviour| behaviour.parameters);
     let parameters = Vec::from_iter(fault.parameters.iter().chain(of_behaviours));
     let parameter = |key: &str| {
         parameters
             .iter()
-            .find(|it| same(it.name, key) || is_without_unit(key, it.name))
+            .find(|parameter| same(parameter.name, key) || is_without_unit(key, parameter.name))
     };
     for Entry { key, value, .. } in entries.iter_mut() {
         let meant = FIELDS
@@ -147,14 +155,15 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
         if let Some((_, name)) = meant.filter(|_| parameter(key).is_none()) {
             *key = (*name).into();
         }
-        let is_list = parameter(key).is_some_and(|it| it.value_type == ParameterType::Kinds);
+        let is_list =
+            parameter(key).is_some_and(|parameter| parameter.value_type == ParameterType::Kinds);
         if is_list && value.text().is_some() && !value.is_null() {
             value.content = Content::List(vec![value.clone()]);
         }
     }
     if has("node") && has("to") && !has("from") {
         rename(entries, "from", "node");
-    } else if has("peer") && !entries.iter().any(|it| same(&it.key, "direction")) {
+    } else if has("peer") && !entries.iter().any(|entry| same(&entry.key, "direction")) {
         // By default, the node that loses a message is its sender.
         rename(entries, "from", "node");
         rename(entries, "to", "peer");
@@ -164,8 +173,11 @@ pub(super) fn action(action: &mut Node, spec: &'static Spec) -> Option<()> {
 
 /// Gives a field another key, unless that is taken.
 fn rename(entries: &mut [Entry], word: &str, name: &str) {
-    let is_free = !entries.iter().any(|it| same(&it.key, name));
-    if let Some(entry) = entries.iter_mut().find(|it| is_free && same(&it.key, word)) {
+    let is_free = !entries.iter().any(|entry| same(&entry.key, name));
+    if let Some(entry) = entries
+        .iter_mut()
+        .find(|entry| is_free && same(&entry.key, word))
+    {
         entry.key = name.into();
     }
 }

@@ -57,7 +57,9 @@ impl Node {
     pub(super) fn of(value: &Value, at: Position) -> Self {
         let entry = |(key, value): (&String, _)| Entry::new(key.clone(), at, Self::of(value, at));
         let content = match value {
-            Value::Array(items) => Content::List(items.iter().map(|it| Self::of(it, at)).collect()),
+            Value::Array(items) => {
+                Content::List(items.iter().map(|item| Self::of(item, at)).collect())
+            }
             Value::Object(fields) => Content::Object(fields.iter().map(entry).collect()),
             scalar => Content::Typed(scalar.clone()),
         };
@@ -69,7 +71,7 @@ impl Node {
         match &self.content {
             Content::Scalar(..) => true,
             Content::List(items) => items.iter().any(Self::is_written),
-            Content::Object(entries) => entries.iter().any(|it| it.value.is_written()),
+            Content::Object(entries) => entries.iter().any(|entry| entry.value.is_written()),
             Content::Typed(_) => false,
         }
     }
@@ -84,7 +86,9 @@ impl Node {
     /// Removes a field, however its key is spelt.
     pub(super) fn take(&mut self, key: &str) -> Option<Entry> {
         let entries = self.entries_mut()?;
-        let index = entries.iter().position(|it| spelling::same(&it.key, key))?;
+        let index = entries
+            .iter()
+            .position(|entry| spelling::same(&entry.key, key))?;
         Some(entries.remove(index))
     }
 

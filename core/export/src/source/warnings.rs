@@ -31,10 +31,12 @@ fn scenario_warnings(text: &str) -> Option<Vec<SourceError>> {
     // JSON that Quorumscope wrote has a version, and only numbers.
     let is_generated =
         detect::syntax(text) == Some(Syntax::Json) && root.get_mut("version").is_some();
-    let scalars = root
-        .entries()
-        .iter()
-        .filter_map(|it| Some((it.at, (it.key.clone(), it.value.text()?.to_owned()))));
+    let scalars = root.entries().iter().filter_map(|entry| {
+        Some((
+            entry.at,
+            (entry.key.clone(), entry.value.text()?.to_owned()),
+        ))
+    });
     let (positions, pairs): (Vec<_>, Vec<_>) = scalars.unzip();
     let scenario = validated(&mut root).ok()?;
     let overruled = names::overruled(&pairs, scenario.spec, &|| scenario.clients());

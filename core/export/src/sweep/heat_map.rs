@@ -11,12 +11,12 @@ const OPACITY: (f64, f64) = (0.05, 0.5);
 
 /// Draws the chart, and returns the position of each cell.
 pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) -> Vec<(f64, f64)> {
-    let values = figure.points.iter().filter_map(|it| it.value);
+    let values = figure.points.iter().filter_map(|point| point.value);
     let range = values.clone().reduce(f64::min).zip(values.reduce(f64::max));
     figure.heading(canvas);
     legend(figure, canvas, range);
     let (first, names) = (&figure.sweep.varied()[0], labels(second));
-    let left = names.iter().map(|it| width_of(it)).fold(0.0, f64::max) + 10.0;
+    let left = names.iter().map(|name| width_of(name)).fold(0.0, f64::max) + 10.0;
     let (top, bottom) = (canvas.top() + 4.0, figure.size.1 - 42.0);
     let width = (figure.size.0 - left) / first.values.len() as f64;
     let height = (bottom - top) / names.len() as f64;
@@ -42,8 +42,14 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
         let is_whole = most * figure.factor() >= 100.0 || value == libm::trunc(value);
         decimal(value, usize::from(!is_whole))
     };
-    let numbers = figure.points.iter().filter_map(|it| it.value.map(number));
-    let has_room = height >= 14.0 && numbers.map(|it| width_of(&it)).all(|it| it + 4.0 <= width);
+    let numbers = figure
+        .points
+        .iter()
+        .filter_map(|point| point.value.map(number));
+    let has_room = height >= 14.0
+        && numbers
+            .map(|number| width_of(&number))
+            .all(|it| it + 4.0 <= width);
     for (point, at) in figure.points.iter().zip(&places) {
         if let Some(value) = point.value {
             let part = if most > least {

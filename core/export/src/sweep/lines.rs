@@ -55,14 +55,14 @@ impl Frame {
 
     /// The height of a point; one without a value lies on the axis.
     fn height(&self, point: &Point) -> f64 {
-        point.value.map_or(self.bottom, |it| self.y(it))
+        point.value.map_or(self.bottom, |value| self.y(value))
     }
 
     /// A line through the values, with a gap where one is missing.
     fn path(&self, values: impl Iterator<Item = Option<f64>>) -> String {
         let (mut path, mut is_joined) = (String::new(), false);
         for (x, value) in self.xs.iter().zip(values) {
-            if let Some(y) = value.map(|it| self.y(it)) {
+            if let Some(y) = value.map(|value| self.y(value)) {
                 path += &match is_joined {
                     true => format!("L{x:.1} {y:.1}"),
                     false => format!("M{x:.1} {y:.1}"),
@@ -152,7 +152,11 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
     let (factor, top, bottom) = (figure.factor(), canvas.top(), figure.size.1 - 42.0);
     let count = ((bottom - top) / 40.0).clamp(2.0, 7.0);
     let ticks = ticks(least * factor, most * factor, count);
-    let left = ticks.iter().map(|it| width_of(&it.1)).fold(0.0, f64::max) + 12.0;
+    let left = ticks
+        .iter()
+        .map(|tick| width_of(&tick.1))
+        .fold(0.0, f64::max)
+        + 12.0;
     let (first, right) = (&figure.sweep.varied()[0], figure.size.0 - 4.0);
     let (positions, x) = (positions(first), |at: f64| left + at * (right - left));
     let frame = Frame {
@@ -184,7 +188,7 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
 /// Draws the spread across seeds: a band between neighbouring points, or a bar at an isolated
 /// point.
 fn band(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink) {
-    let ends = |index: usize| Some(points.get(index)?.band?.map(|it| frame.y(it)));
+    let ends = |index: usize| Some(points.get(index)?.band?.map(|band| frame.y(band)));
     let mut path = String::new();
     for (index, x) in frame.xs.iter().enumerate() {
         let Some([low, high]) = ends(index) else {
@@ -208,7 +212,7 @@ fn band(canvas: &mut Canvas, frame: &Frame, points: &[&Point], ink: Ink) {
 
 fn line(canvas: &mut Canvas, frame: &Frame, points: &[&Point], (ink, marker): (Ink, &str)) {
     if frame.is_numeric {
-        let medians = frame.path(points.iter().map(|it| it.value));
+        let medians = frame.path(points.iter().map(|point| point.value));
         canvas.stroke(&medians, ink, r#"stroke-width="2""#);
     }
     let is_sparse = frame.xs.len() <= 60 || !frame.is_numeric;

@@ -49,7 +49,7 @@ pub(super) fn positions(varied: &Varied) -> Positions {
         own: varied
             .field
             .value
-            .filter(|it| (least..=most).contains(it))
+            .filter(|value| (least..=most).contains(value))
             .map(at),
         of_values: numbers.iter().copied().map(at).collect(),
         is_numeric: true,
@@ -72,7 +72,7 @@ pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> 
     let rough = (greatest - least) / most;
     let power = libm::pow(10.0, libm::floor(libm::log10(rough)));
     let mut rounds = [1.0, 2.0, 5.0].into_iter().map(|digit| digit * power);
-    let step = rounds.find(|it| *it >= rough).unwrap_or(10.0 * power);
+    let step = rounds.find(|round| *round >= rough).unwrap_or(10.0 * power);
     let digits = (-libm::floor(libm::log10(step) + 1e-9)).max(0.0) as usize;
     let first = libm::floor(least / step) as i64;
     let last = (libm::ceil(greatest / step - 1e-9) as i64).max(first + 1);

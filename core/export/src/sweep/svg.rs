@@ -214,7 +214,7 @@ impl<'a> Figure<'a> {
                 mark.draw(canvas, at);
             }
         }
-        let valid = self.points.iter().filter(|it| it.rejected.is_none());
+        let valid = self.points.iter().filter(|point| point.rejected.is_none());
         let all = valid.clone().count() as u64 * self.sweep.seeds();
         let done: u64 = valid.map(|it| it.runs as u64).sum();
         // The page has a progress bar for this.
@@ -348,7 +348,10 @@ impl Canvas {
     pub(super) fn x_axis(&mut self, varied: &Varied, xs: &[f64], bottom: f64) {
         const MIDDLE: &str = r#"text-anchor="middle""#;
         let labels = super::scale::labels(varied);
-        let widest = labels.iter().map(|it| width_of(it)).fold(0.0, f64::max);
+        let widest = labels
+            .iter()
+            .map(|label| width_of(label))
+            .fold(0.0, f64::max);
         let mut free = f64::NEG_INFINITY;
         for (label, x) in labels.iter().zip(xs) {
             if *x >= free {

@@ -54,7 +54,7 @@ pub(super) fn scaled(number: f64, factor: f64) -> f64 {
 
 /// The factor of a unit, if a field accepts it; the field's name gives its own unit.
 fn factor(unit: &str, field: &str) -> Option<f64> {
-    let singular = unit.strip_suffix('s').filter(|it| it.len() > 1);
+    let singular = unit.strip_suffix('s').filter(|rest| rest.len() > 1);
     Some(
         match (field.rsplit('_').next()?, singular.unwrap_or(unit)) {
             (_, "") | ("ms", "ms" | "msec" | "millisecond") | ("mille", "‰") | ("percent", "%") => {

@@ -33,7 +33,8 @@ pub(crate) fn misspelt(name: &str) -> Option<String> {
     let (mut near, start) = (Vec::new(), name.to_ascii_lowercase() + "-");
     for system in declared::NAMES {
         for (aliases, _) in declared::aliases(system) {
-            let resembles = |it: &&str| it.starts_with(&start) || closest(name, &[it]).is_some();
+            let resembles =
+                |text: &&str| text.starts_with(&start) || closest(name, &[text]).is_some();
             near.extend(aliases.split(' ').filter(resembles));
         }
     }

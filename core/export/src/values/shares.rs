@@ -22,7 +22,7 @@ fn has_unit(text: &str) -> bool {
 fn is_fraction(number: &Value) -> bool {
     number
         .as_f64()
-        .is_some_and(|it| (it - libm::round(it)).abs() > 0.0)
+        .is_some_and(|number| (number - libm::round(number)).abs() > 0.0)
 }
 
 fn scale(number: &mut Value, factor: f64) {
@@ -33,7 +33,9 @@ fn scale(number: &mut Value, factor: f64) {
 
 /// The value of a number that was read from `text`: a per-mille value below 1 is a share.
 pub(crate) fn one(text: &str, mut number: Value, field: &str) -> Value {
-    let is_share = number.as_f64().is_some_and(|it| it > 0.0 && it < 1.0);
+    let is_share = number
+        .as_f64()
+        .is_some_and(|number| number > 0.0 && number < 1.0);
     if is_share && field.ends_with("per_mille") && !has_unit(text) {
         scale(&mut number, PER_MILLE);
     }
@@ -50,7 +52,7 @@ pub(crate) fn all(
     is_weights: bool,
 ) -> Result<(), String> {
     if is_weights {
-        return weights(numbers, texts.iter().any(|it| has_unit(it)));
+        return weights(numbers, texts.iter().any(|text| has_unit(text)));
     }
     let mut items = texts.iter().zip(&*numbers);
     if field.ends_with("per_mille") && items.any(|(text, it)| !has_unit(text) && is_fraction(it)) {

@@ -164,7 +164,7 @@ fn append(text: &mut String, name: &str, source: &str) {
             false => Some(line),
         };
         is_in_comment = code.is_none();
-        if let Some(code) = code.filter(|it| !it.is_empty() && !it.starts_with("//")) {
+        if let Some(code) = code.filter(|code| !code.is_empty() && !code.starts_with("//")) {
             text.extend(["\n", code]);
         }
     }

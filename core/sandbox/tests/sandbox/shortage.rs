@@ -25,7 +25,7 @@ fn run_out_of_memory() {
             .1
             .failure
             .as_ref()
-            .map(|it| it.kind)
+            .map(|failure| failure.kind)
     };
     install(Rc::new(Full));
     assert_eq!((kind(""), shortages()), (Some(FailureKind::Machine), 1));

@@ -178,8 +178,8 @@ impl BoundMap {
     pub fn runs_of(&self, cell: Cell) -> Range<usize> {
         let place = |cell: Cell| (cell.f, cell.n);
         let all = &self.attempts;
-        all.partition_point(|it| place(it.cell) < place(cell))
-            ..all.partition_point(|it| place(it.cell) <= place(cell))
+        all.partition_point(|attempt| place(attempt.cell) < place(cell))
+            ..all.partition_point(|attempt| place(attempt.cell) <= place(cell))
     }
 
     /// The most traitors that `n` servers tolerate in theory.
@@ -192,7 +192,7 @@ impl BoundMap {
             scenario.settings = scenario.spec.with(&scenario.settings, name, any);
         }
         let bound = traitor_bound(&scenario);
-        bound.and_then(|it| it.threshold).unwrap_or(0) as u16
+        bound.and_then(|bound| bound.threshold).unwrap_or(0) as u16
     }
 
     /// The scenario of a run: what the settings n, f and behaviour give. An algorithm that must be
@@ -220,7 +220,7 @@ impl BoundMap {
     pub fn into_task(self) -> Task {
         Box::new(move |number| {
             let attempt = self.attempts.get(number as usize);
-            let scenario = attempt.and_then(|it| self.scenario_of(*it).ok());
+            let scenario = attempt.and_then(|attempt| self.scenario_of(*attempt).ok());
             let mut execution = scenario.as_ref().map(Execution::new);
             Box::new(move || match &mut execution {
                 Some(execution) => execution.advance().then(|| result_of(execution)),
@@ -233,7 +233,7 @@ impl BoundMap {
     #[must_use]
     pub fn measurement(&self, result: &Value) -> Measurement {
         let mut properties = self.base.spec.properties.iter();
-        let violated = properties.find(|it| result["violated"] == it.name);
+        let violated = properties.find(|property| result["violated"] == property.name);
         let kind = (OutcomeKind::ALL.iter()).find(|it| result["kind"] == it.name());
         match (violated, kind) {
             (Some(property), _) => Measurement::Violated(property),
@@ -249,7 +249,9 @@ fn result_of(execution: &Execution) -> Value {
     let world = execution.world();
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();
-    let kind = match headroom(scenario, timeouts(scenario.spec.name)).is_some_and(|it| it < 1000) {
+    let kind = match headroom(scenario, timeouts(scenario.spec.name))
+        .is_some_and(|headroom| headroom < 1000)
+    {
         true => kind_of(world),
         false => finish(kind_within(world, &Trials::with_budget(0))),
     };

@@ -118,7 +118,7 @@ pub fn judge(audit: &Audit<'_>, witnesses: Servers, accused: Servers) -> Ruling 
 pub fn differing(one: &Audit<'_>, other: &Audit<'_>, witnesses: Servers) -> Servers {
     let log = |audit: &Audit<'_>, node| {
         let receipts = audit.transcript(node).into_iter();
-        let lines = receipts.map(|it| (it.statement, it.from, it.at));
+        let lines = receipts.map(|receipt| (receipt.statement, receipt.from, receipt.at));
         (Vec::from_iter(lines), audit.suspects(node))
     };
     let differs = |node: &NodeId| log(one, *node) != log(other, *node);

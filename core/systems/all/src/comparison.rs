@@ -120,7 +120,11 @@ impl ScriptMapper<'_> {
         let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |it| it.actions);
         if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
             let mut action = serde_json::json!({ "at_ms": order.at.ms(), "do": theirs });
-            if let Some(client) = order.args.node("node").and_then(|it| self.client_at(it)) {
+            if let Some(client) = order
+                .args
+                .node("node")
+                .and_then(|node| self.client_at(node))
+            {
                 action["client"] = client.0.into();
             }
             return action_from_value(&action, self.other, "")
@@ -266,7 +270,7 @@ impl ScriptMapper<'_> {
     fn map_byzantine_leader(&mut self, action: &mut FaultInjection, needs_leader: bool) {
         let reference = action.args.node_reference("node");
         if action.args.name("behaviour").is_some()
-            && reference.is_some_and(|it| needs_leader || it == NodeReference::Leader)
+            && reference.is_some_and(|reference| needs_leader || reference == NodeReference::Leader)
             && let Some(node) = leader(self.other, action.at, &mut self.budget)
         {
             action.args.0.insert("node", Value::Node(node));

@@ -81,7 +81,7 @@ pub fn means(system: &str, name: &str, meaning: Meaning) -> bool {
 /// The names to which a system gives this meaning.
 pub fn named(system: &str, meaning: Meaning) -> impl Iterator<Item = &'static str> + use<> {
     let rows = meanings(system).iter().filter(move |it| it.1 == meaning);
-    rows.map(|it| it.0)
+    rows.map(|row| row.0)
 }
 
 /// The settings that are [`Meaning::PerNode`], each with the length from which it sets the number

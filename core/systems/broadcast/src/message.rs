@@ -23,7 +23,7 @@ pub(super) struct Id(pub(super) u64);
 impl Id {
     pub(super) fn new(origin: NodeId, number: u32, label: Option<u64>) -> Self {
         Self(
-            label.map_or(0, |it| it + 1) * LABELS
+            label.map_or(0, |label| label + 1) * LABELS
                 + u64::from(origin.0) * ORIGINS
                 + u64::from(number),
         )

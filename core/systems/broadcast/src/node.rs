@@ -342,7 +342,7 @@ impl Node {
     /// The message with the least timestamp and origin [7].
     pub(super) fn least(&self) -> Option<&Broadcast> {
         let heads = self.held.heads().map(|(_, message)| message);
-        heads.min_by_key(|it| (it.order, it.id.origin()))
+        heads.min_by_key(|head| (head.order, head.id.origin()))
     }
 
     /// Delivers from the hold-back queue until nothing is deliverable; the first received goes first [3].

@@ -254,7 +254,7 @@ impl Origin {
         let mut puts = self.puts.iter().filter(|put| put.op.key == key);
         self.context.flawed(flaw::EARLY_ACK)
             && puts.all(|put| {
-                let blocks = |it: &&Lease| it.until > now && it.version < put.version;
+                let blocks = |lease: &&Lease| lease.until > now && lease.version < put.version;
                 held.iter().filter(blocks).all(|lease| {
                     skips!(
                         self.context,

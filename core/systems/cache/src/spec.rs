@@ -98,5 +98,5 @@ pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
         || scenario
             .script
             .iter()
-            .any(|it| it.fault.family != Family::Control)
+            .any(|action| action.fault.family != Family::Control)
 }

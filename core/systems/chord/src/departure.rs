@@ -29,7 +29,7 @@ impl Node {
         if let Some(heir) = heir {
             out.send(heir.node, notice(self.keys.keys().copied().collect()));
         }
-        if let Some(predecessor) = predecessor.filter(|it| Some(*it) != heir) {
+        if let Some(predecessor) = predecessor.filter(|predecessor| Some(*predecessor) != heir) {
             out.send(predecessor.node, notice(Vec::new()));
         }
         *self = Self {
@@ -52,10 +52,17 @@ impl Node {
             out.cancel_timer(Timer::Query);
         }
         if let Some(&heir) = successors.first() {
-            for finger in self.fingers[1..].iter_mut().filter(|it| **it == from) {
+            for finger in self.fingers[1..]
+                .iter_mut()
+                .filter(|finger| **finger == from)
+            {
                 *finger = heir;
             }
-            if let Some(index) = self.successors.iter().position(|it| *it == from) {
+            if let Some(index) = self
+                .successors
+                .iter()
+                .position(|successor| *successor == from)
+            {
                 let list = self.successors[..index].iter().chain(successors).copied();
                 self.set_successors(list.take(self.context.settings.successors).collect(), out);
             }

@@ -98,7 +98,10 @@ impl Node {
     /// The next node on the way to `key`; `None` if all successors are dead [1, 3].
     fn next_hop(&self, key: Id, dead: &[Peer]) -> Option<Hop> {
         let me = self.me.id;
-        let mut to = *self.successors.iter().find(|it| !dead.contains(it))?;
+        let mut to = *self
+            .successors
+            .iter()
+            .find(|successor| !dead.contains(successor))?;
         let is_owner = in_half_open(key, me, to.id);
         if !is_owner && self.context.settings.uses_fingers {
             for finger in &self.fingers {

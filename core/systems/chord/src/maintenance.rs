@@ -117,7 +117,7 @@ impl Node {
         };
         out.cancel_timer(Timer::Query);
         self.set_successors(self.list_from(from, successors), out);
-        let is_closer = |it: &Peer| query.to_successor && in_open(it.id, self.me.id, from.id);
+        let is_closer = |peer: &Peer| query.to_successor && in_open(peer.id, self.me.id, from.id);
         if let Some(closer) = predecessor.filter(is_closer) {
             if !skips!(
                 self.context,
@@ -176,7 +176,7 @@ impl Node {
         let me = self.me.id;
         let Some(predecessor) = self
             .predecessor
-            .filter(|it| in_open(it.id, candidate.id, me))
+            .filter(|predecessor| in_open(predecessor.id, candidate.id, me))
         else {
             return self.adopt_predecessor(candidate, out);
         };

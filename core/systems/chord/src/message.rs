@@ -142,7 +142,7 @@ impl Message for Msg {
     fn label(&self) -> Label {
         match self {
             Self::Find { request, .. } | Self::Found { request, .. } => label(request.key, None),
-            Self::Next { request, hop, .. } => label(request.key, hop.map(|it| it.to)),
+            Self::Next { request, hop, .. } => label(request.key, hop.map(|hop| hop.to)),
             Self::State { predecessor, .. } => label(0, *predecessor),
             _ => Label::default(),
         }
@@ -163,7 +163,7 @@ impl Message for Msg {
                 all
             }
             Self::Next { request, hop, .. } => {
-                let (next, is_owner) = hop.map(|it| (it.to.id, it.is_owner)).unzip();
+                let (next, is_owner) = hop.map(|hop| (hop.to.id, hop.is_owner)).unzip();
                 object!({ "key": request.key, "next": next, "is_owner": is_owner })
             }
             Self::Found {

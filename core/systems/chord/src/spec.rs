@@ -76,7 +76,10 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
 
 /// The names of nodes, in the given order.
 pub(crate) fn names(membership: &Membership, peers: &[Peer]) -> String {
-    let names: Vec<String> = peers.iter().map(|it| membership.short(it.node)).collect();
+    let names: Vec<String> = peers
+        .iter()
+        .map(|peer| membership.short(peer.node))
+        .collect();
     names.join(", ")
 }
 

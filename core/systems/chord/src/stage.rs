@@ -54,7 +54,7 @@ const MAX_KEYS: usize = 3;
 
 fn state(run: &Run<'_>, node: NodeId) -> Value {
     let node = run.node(node);
-    let record = |it: &Record| object!({ "key": it.key, "path": identifiers(&it.path), "owner": it.owner.map(|peer| peer.id), "stored": it.stored });
+    let record = |record: &Record| object!({ "key": record.key, "path": identifiers(&record.path), "owner": record.owner.map(|peer| peer.id), "stored": record.stored });
     object!({
         "identifier": node.me.id,
         "member": node.is_member(),
@@ -83,7 +83,7 @@ fn headline(run: &Run<'_>) -> Headline {
         let members = ring.live.members();
         let wrong = members
             .iter()
-            .filter(|it| ring.has_wrong_successor(**it))
+            .filter(|member| ring.has_wrong_successor(**member))
             .count();
         let hops = lookups.mean_hops().map_or("–".into(), |mean| {
             let tenths = (mean * 10.0 + 0.5) as u32;
@@ -123,7 +123,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         // A list may already end in a count of further items, such as `+3`.
         let items = |word: &str| {
             word.strip_prefix('+')
-                .and_then(|it| it.parse().ok())
+                .and_then(|rest| rest.parse().ok())
                 .unwrap_or(1)
         };
         let first = first.map(|(first, rest)| {
@@ -158,7 +158,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
             (format!("K{}", request.key), request)
         }
         Msg::Next { request, hop, .. } => (
-            hop.map_or("–".into(), |it| run.membership().short(it.to.node)),
+            hop.map_or("–".into(), |hop| run.membership().short(hop.to.node)),
             request,
         ),
         _ => return MessageLabel::faint(kind),

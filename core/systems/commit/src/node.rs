@@ -151,10 +151,10 @@ impl Protocol for Node {
             leads: self.is_coordinator(),
             leader: Some(COORDINATOR),
             phase: self.phase.name(),
-            votes: tally.map(|it| Votes {
-                kind: KINDS[it.reply.kind()].name,
-                held: it.heard.count(),
-                needed: it.needed,
+            votes: tally.map(|tally| Votes {
+                kind: KINDS[tally.reply.kind()].name,
+                held: tally.heard.count(),
+                needed: tally.needed,
             }),
             done: self.phase.is_final().into(),
             state: self.phase as u64,
@@ -357,7 +357,7 @@ impl Node {
         let has_acked = |node| {
             self.tally
                 .as_ref()
-                .is_some_and(|it| it.heard.contains(node))
+                .is_some_and(|tally| tally.heard.contains(node))
         };
         let participants = self.context.membership.nodes_of(1).map(NodeId);
         let missing = participants.filter(|node| !has_acked(*node)).collect();
@@ -443,7 +443,7 @@ impl Node {
     /// Counts a reply, and returns whether all have come.
     fn completes(&mut self, sender: AuthenticatedSender) -> bool {
         let tally = self.tally.as_mut();
-        tally.is_some_and(|it| it.heard.insert(sender) && it.heard.count() == it.needed)
+        tally.is_some_and(|tally| tally.heard.insert(sender) && tally.heard.count() == tally.needed)
     }
 
     fn wait(&mut self, timer: Timer, out: &mut Out<Self>) {

@@ -153,7 +153,7 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
 
 fn time_in_doubt(run: &Run<'_>, id: NodeId) -> Text {
     let observer = run.world.checker::<Termination>();
-    let since = observer.and_then(|it| it.in_doubt_since[id.index()]);
+    let since = observer.and_then(|observer| observer.in_doubt_since[id.index()]);
     let time = since.map(|since| duration(run.now().since(since)));
     time.map_or_else(Text::default, |time| t!("for {time}", time).into())
 }
@@ -211,8 +211,8 @@ pub(crate) const HUES: &[Hue] = {
 
 /// A row showing how many of the required replies a coordinator or its backup has received.
 fn tally(node: &Node) -> Row {
-    let counted = node.tally.as_ref().map(|it| {
-        let (kind, held, needed) = (it.reply.kind(), it.heard.count(), it.needed);
+    let counted = node.tally.as_ref().map(|tally| {
+        let (kind, held, needed) = (tally.reply.kind(), tally.heard.count(), tally.needed);
         let text = t!(
             "{title} {held} of {needed}",
             title = KINDS[kind].title,

@@ -16,7 +16,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let nodes = world.node_states::<Node>()?;
     let live = nodes
         .iter()
-        .filter(|it| Condition::of(world, it.context.id()).takes_part());
+        .filter(|node| Condition::of(world, node.context.id()).takes_part());
     let highest = live.max_by_key(|it| it.identifier)?.context.id();
     let mistaken = match nodes[first.index()].leader_identifier() {
         Some(id) => fact(first, t!("names {id} as leader", id)).or(t!("names {id}", id)),

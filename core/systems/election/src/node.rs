@@ -156,7 +156,9 @@ impl Protocol for Node {
             leader: self.leader,
             phase: self.status.name(),
             done: self.elections.into(),
-            state: self.leader_identifier().map_or(0, |it| label(it).digest),
+            state: self
+                .leader_identifier()
+                .map_or(0, |leader_identifier| label(leader_identifier).digest),
             ..NodeSummary::default()
         }
     }
@@ -165,7 +167,7 @@ impl Protocol for Node {
         let mut facts = vec![counted(text!("identifier"), u64::from(self.identifier))];
         facts.extend(
             self.leader_identifier()
-                .map(|it| counted(text!("leader"), u64::from(it))),
+                .map(|leader_identifier| counted(text!("leader"), u64::from(leader_identifier))),
         );
         NodeDetails {
             summary: self.sketch(),
@@ -195,7 +197,8 @@ impl Node {
     }
 
     pub(crate) fn leader_identifier(&self) -> Option<Identifier> {
-        self.leader.map(|it| self.context.settings.identifier(it))
+        self.leader
+            .map(|leader| self.context.settings.identifier(leader))
     }
 
     /// The identifiers of the last announced list, ascending.

@@ -95,7 +95,9 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 fn has_settled(world: &dyn World) -> bool {
     let scenario = world.scenario();
     let is_up = |node: NodeId| world.node_status(node).up;
-    let mut live = (0..scenario.servers()).map(NodeId).filter(|it| is_up(*it));
+    let mut live = (0..scenario.servers())
+        .map(NodeId)
+        .filter(|node| is_up(*node));
     let mut changes = scenario
         .script
         .iter()
@@ -109,5 +111,5 @@ fn has_probes(scenario: &Scenario) -> bool {
     scenario
         .settings
         .span("probe_ms")
-        .is_some_and(|it| it.0 > 0)
+        .is_some_and(|span| span.0 > 0)
 }

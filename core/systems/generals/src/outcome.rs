@@ -72,14 +72,15 @@ fn waiting(world: &dyn World) -> Vec<NodeId> {
 }
 
 fn achieved(world: &dyn World) -> String {
-    let has_stake =
-        |it: &General| world.node_status(it.context.id()).honest && decisions_due(world, it) > 0;
+    let has_stake = |general: &General| {
+        world.node_status(general.context.id()).honest && decisions_due(world, general) > 0
+    };
     if !generals(world).iter().any(has_stake) {
         return t!("No lieutenant is loyal, so nobody is left to mislead.").into();
     }
     let loyal = generals(world)
         .iter()
-        .filter(|it| is_bound(world, it.context.id()));
+        .filter(|general| is_bound(world, general.context.id()));
     let count = loyal.filter(|it| !it.decisions.is_empty()).count();
     t!(
         "{count:# loyal general has|# loyal generals have} decided on an order.",
@@ -195,7 +196,7 @@ fn why_they_agree(
     let has_tie = counts.all.iter().any(|it| it.is_tied);
     let all_take_default = generals(world)[0].context.settings.tie == Tie::Retreat
         && counts.all.iter().all(|it| it.is_tied);
-    let is_unanimous = |count: &Count| count.votes.iter().all(|it| it.1 == count.decision);
+    let is_unanimous = |count: &Count| count.votes.iter().all(|vote| vote.1 == count.decision);
     let is_uncontested = !counts.is_mixed && counts.all.iter().all(is_unanimous);
     let are_alike = shown.iter().all(|it| it.totals() == shown[0].totals());
     match algorithm {

@@ -113,7 +113,7 @@ fn bound(scenario: &Scenario) -> Bound {
     } else if scenario
         .latency
         .upper_bound()
-        .is_none_or(|it| it > settings.round)
+        .is_none_or(|bound| bound > settings.round)
     {
         t!(
             "Synchrony fails: a message can take longer than a round of {span}.",

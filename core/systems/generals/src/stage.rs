@@ -90,7 +90,7 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     let value = Order::named(&witness.values[index])?;
     let order = t(value.name());
     // A witness of validity names the commander first.
-    let mut validity = (world.properties().iter()).filter(|it| it.promise.name == "IC2");
+    let mut validity = (world.properties().iter()).filter(|status| status.promise.name == "IC2");
     let text = match index == 0 && validity.any(|it| it.witnesses.contains(witness)) {
         true => t!("orders {order}", order),
         false => t!("decides {order}", order),

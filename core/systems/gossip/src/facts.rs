@@ -17,7 +17,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let (world, nodes) = (violation.world, violation.world.node_states::<Node>()?);
             let live = nodes
                 .iter()
-                .filter(|it| world.node_status(it.context.id()).up);
+                .filter(|node| world.node_status(node.context.id()).up);
             let fullest = live.max_by_key(|it| it.state.seen.len())?;
             let id = nodes[node.index()]
                 .state

@@ -45,12 +45,12 @@ impl Message for Msg {
     }
 
     fn label(&self) -> Label {
-        self.state().map(|it| it.label()).unwrap_or_default()
+        self.state().map(|state| state.label()).unwrap_or_default()
     }
 
     fn contents(&self) -> Value {
         self.state()
-            .map_or_else(|| Map::new().into(), |it| it.to_json())
+            .map_or_else(|| Map::new().into(), |state| state.to_json())
     }
 }
 

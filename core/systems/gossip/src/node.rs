@@ -225,7 +225,7 @@ impl Node {
         let seen_before = self.state.seen.len();
         if let Some(merged) = msg
             .state()
-            .and_then(|it| self.state.merged(it, &self.context))
+            .and_then(|state| self.state.merged(state, &self.context))
         {
             self.adopt(merged, Cause::Merge(from), moment, out);
         }

@@ -85,5 +85,5 @@ fn has_rounds(scenario: &Scenario) -> bool {
     scenario
         .settings
         .span("period_ms")
-        .is_some_and(|it| it.0 > 0)
+        .is_some_and(|span| span.0 > 0)
 }

@@ -105,7 +105,7 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let [sender, recipient] = [transit.from, transit.to].map(|it| &run.node(it).state);
     let brings_news = msg
         .state()
-        .is_some_and(|it| recipient.missing_from(it).is_some());
+        .is_some_and(|state| recipient.missing_from(state).is_some());
     let finds_news =
         matches!(msg, Msg::Pull | Msg::PushPull(_)) && sender.missing_from(recipient).is_some();
     let kind = t(run.world.kinds()[usize::from(transit.kind)].title);

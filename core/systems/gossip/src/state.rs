@@ -261,11 +261,11 @@ impl State {
 
 impl Payload {
     fn value(&self) -> Value {
-        let sum = |entries: &Entries| entries.iter().map(|it| it.1).sum::<i64>();
+        let sum = |entries: &Entries| entries.iter().map(|entry| entry.1).sum::<i64>();
         match self {
             Self::Counter(up, down) => Value::Count(sum(up) - sum(down)),
             Self::Register(held) => Value::Register(held.map(|it| it.element)),
-            Self::MvRegister(versions) => Value::set(versions.iter().map(|it| it.1)),
+            Self::MvRegister(versions) => Value::set(versions.iter().map(|version| version.1)),
             Self::OrSet(tags) => {
                 let present = tags.iter().filter(|(_, it)| !it.has_tombstone);
                 Value::set(present.map(|(_, it)| it.element))

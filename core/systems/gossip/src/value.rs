@@ -50,7 +50,8 @@ impl Element {
 
     /// The number that it is. Digits that JSON would change, such as 007, are a text.
     fn number(self) -> Option<i64> {
-        let is_exact = |it: &i64| it.to_string() == self.0 && it.unsigned_abs() <= 1 << 53;
+        let is_exact =
+            |number: &i64| number.to_string() == self.0 && number.unsigned_abs() <= 1 << 53;
         self.0.parse().ok().filter(is_exact)
     }
 
@@ -105,7 +106,9 @@ impl Value {
     }
 
     fn hashed(&self, variant: u64, elements: &[Element]) -> u64 {
-        let bytes = elements.iter().flat_map(|it| it.0.bytes().chain([0]));
+        let bytes = elements
+            .iter()
+            .flat_map(|element| element.0.bytes().chain([0]));
         let digest = bytes.fold(mix(variant), |hash, byte| mix(hash ^ u64::from(byte))) << 3 | 4;
         names()
             .entry(digest)
@@ -133,7 +136,7 @@ impl Value {
         match self {
             Self::Count(count) => (*count).into(),
             Self::Register(element) => element.map(Element::to_json).into(),
-            Self::Set(elements) => elements.iter().map(|it| it.to_json()).collect(),
+            Self::Set(elements) => elements.iter().map(|element| element.to_json()).collect(),
         }
     }
 
@@ -150,7 +153,9 @@ impl Value {
             Self::Register(element) => return element.map_or("⊥", Element::name).into(),
             Self::Set(ref elements) => elements,
         };
-        let has_words = elements.iter().any(|it| it.letter_index().is_none());
+        let has_words = elements
+            .iter()
+            .any(|element| element.letter_index().is_none());
         let mut list = String::new();
         for element in elements {
             if !list.is_empty() {

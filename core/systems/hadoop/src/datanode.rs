@@ -276,7 +276,7 @@ impl DataNode {
         match *msg {
             Msg::Fetch { attempt, map } => self.on_fetch(from, attempt, map, out),
             Msg::OutputLocation { job, map, to } => {
-                self.on_output_location((job, map), to, now, out)
+                self.on_output_location((job, map), to, now, out);
             }
             Msg::AddBlockReply {
                 file,

@@ -36,9 +36,9 @@ fn missing_block(violation: &Violation<'_>) -> Option<Facts> {
     let reporter = |stage| {
         let cause = violation
             .cause()
-            .filter(|it| matches!(it.1, Claim::Reached { stage: own, .. } if *own == stage));
+            .filter(|cause| matches!(cause.1, Claim::Reached { stage: own, .. } if *own == stage));
         let earlier = || violation.reached(stage).find(|it| block_in(&it.1) == slot);
-        (cause.map(|it| it.0)).or_else(|| Some(earlier()?.0.node))
+        (cause.map(|cause| cause.0)).or_else(|| Some(earlier()?.0.node))
     };
     let lost = match violation.node(0) {
         Some(holder) => fact(holder, t!("crashed with block {slot}", slot)),

@@ -278,7 +278,7 @@ impl NameNode {
             }
             _ if !self.is_active() => {}
             Msg::ReportBadBlocks { block, at } => {
-                self.on_bad_replica(*block, *at, now, moment, out)
+                self.on_bad_replica(*block, *at, now, moment, out);
             }
             Msg::AddBlock {
                 file,
@@ -387,7 +387,7 @@ impl NameNode {
         let last = self
             .namespace
             .input(op_id)
-            .and_then(|it| it.last().copied());
+            .and_then(|input| input.last().copied());
         let is_known = self.allocations.remove(&File::Input(op_id)).is_some()
             || last.is_some_and(|block| self.replicas.count(block) > 0);
         if is_known {

@@ -128,7 +128,8 @@ impl Block {
 
     /// This block and its ancestors, as far as they are above a height.
     pub(crate) fn branch_above(self: &Rc<Self>, height: u64) -> impl Iterator<Item = &Rc<Self>> {
-        successors(Some(self), |block| block.parent()).take_while(move |it| it.height > height)
+        successors(Some(self), |block| block.parent())
+            .take_while(move |successor| successor.height > height)
     }
 
     /// Its view, its height and the digest of its requests.

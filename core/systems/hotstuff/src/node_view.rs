@@ -58,7 +58,10 @@ fn collected(replica: &Replica) -> Option<Votes> {
         true => block.view + 1 >= view && block.view > replica.high_qc.view(),
         false => block.view == view,
     };
-    let current = replica.tallies.iter().filter(|it| is_current(&it.block));
+    let current = replica
+        .tallies
+        .iter()
+        .filter(|tally| is_current(&tally.block));
     let tally = current.max_by_key(|it| (it.block.view, it.phase, it.voters.count()))?;
     votes(kinds::vote(tally.phase), tally.voters.count())
 }
@@ -119,7 +122,10 @@ pub(crate) fn stage(replica: &Replica, block: &Rc<Block>) -> u8 {
 }
 
 fn cell(replica: &Replica, block: &Block, stage: u8) -> Cell {
-    let tallies = replica.tallies.iter().filter(|it| it.block.id == block.id);
+    let tallies = replica
+        .tallies
+        .iter()
+        .filter(|tally| tally.block.id == block.id);
     let votes = tallies.map(|tally| {
         let voters = tally.voters.iter().map(|voter| (voter, block.digest));
         (KINDS[kinds::vote(tally.phase)].name, voters.collect())

@@ -24,7 +24,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     slots: Some(Slots {
         of: |_| 0,
         highest_round: |world| {
-            let correct = replicas(world).filter(|it| world.node_status(it.id()).honest);
+            let correct = replicas(world).filter(|replica| world.node_status(replica.id()).honest);
             correct.map(|it| it.pacemaker.asked).max()
         },
     }),
@@ -71,8 +71,8 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
 
 /// What the busy replicas wait for, if a faulty leader or a doubled timeout explains it.
 fn awaited(world: &dyn World) -> Option<String> {
-    let busy =
-        replicas(world).filter(|it| Condition::of(world, it.id()).is_correct() && it.is_busy());
+    let busy = replicas(world)
+        .filter(|replica| Condition::of(world, replica.id()).is_correct() && replica.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;
     let (leader, has_doubled) = (foremost.leader(), foremost.pacemaker.doublings() > 0);
     let is_interrupted = foremost.pacemaker.failures > 0

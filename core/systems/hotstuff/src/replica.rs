@@ -201,7 +201,7 @@ impl Replica {
             return self.lock.height == 0 || branch.any(|it| it.id == self.lock.id);
         }
         let parent = block.parent();
-        parent.is_some_and(|it| it.id == self.lock.id || it.view > self.lock.view)
+        parent.is_some_and(|parent| parent.id == self.lock.id || parent.view > self.lock.view)
     }
 
     #[cold]

@@ -68,8 +68,10 @@ fn block_name(world: &dyn World, block: &Block) -> String {
 /// The block's latest ancestor that holds requests, if one is near.
 fn last_with_requests(block: &Block) -> Option<&Block> {
     const DEPTH: usize = 8;
-    let ancestors = std::iter::successors(Some(block), |it| it.parent().map(|it| &**it));
-    ancestors.take(DEPTH).find(|it| !it.batch.is_empty())
+    let ancestors = std::iter::successors(Some(block), |it| it.parent().map(|parent| &**parent));
+    ancestors
+        .take(DEPTH)
+        .find(|ancestor| !ancestor.batch.is_empty())
 }
 
 /// A name that tells the empty blocks of two branches apart: `m3`, `no-op after m3`.

@@ -67,9 +67,9 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 /// Whether node 0 is still to send or receive a message, or the nodes send at random.
 fn has_message_left(world: &dyn World) -> bool {
     let script = &world.scenario().script;
-    let is_left = |it: &FaultInjection| {
-        let ends = [it.args.node("node"), it.args.node("to")];
-        it.at > world.now() && ends[1].is_some() && ends.contains(&Some(NodeId(0)))
+    let is_left = |action: &FaultInjection| {
+        let ends = [action.args.node("node"), action.args.node("to")];
+        action.at > world.now() && ends[1].is_some() && ends.contains(&Some(NodeId(0)))
     };
     script.is_empty() || script.iter().any(is_left)
 }

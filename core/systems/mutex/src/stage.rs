@@ -68,8 +68,8 @@ fn state(run: &Run<'_>, id: NodeId) -> Value {
             let writes = node
                 .writes
                 .iter()
-                .filter(|it| it.is_accepted == is_accepted);
-            state[field] = writes.map(|it| json!(it.token)).collect();
+                .filter(|write| write.is_accepted == is_accepted);
+            state[field] = writes.map(|write| json!(write.token)).collect();
         }
     }
     state
@@ -89,7 +89,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let (entries, most) = record(run.world).map_or((0, 0), |it| (it.entries.len(), it.most_inside));
+    let (entries, most) =
+        record(run.world).map_or((0, 0), |record| (record.entries.len(), record.most_inside));
     let cost = messages_per_entry(run.world).map_or("–".into(), |it| Unit::Count.shown(it));
     // Until the end, it includes the messages of requests that are still waiting.
     let cost_label = match run.world.ended() {

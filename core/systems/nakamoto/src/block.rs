@@ -94,7 +94,11 @@ struct Link {
 impl Drop for Link {
     /// Frees the ancestors in a loop, because recursion would overflow the stack on a long chain.
     fn drop(&mut self) {
-        while let Some(mut parent) = self.parent.take().and_then(|it| Rc::into_inner(it.0)) {
+        while let Some(mut parent) = self
+            .parent
+            .take()
+            .and_then(|parent| Rc::into_inner(parent.0))
+        {
             self.parent = parent.parent.take();
         }
     }

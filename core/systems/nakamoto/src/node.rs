@@ -83,7 +83,9 @@ impl Protocol for Node {
     }
 
     fn strategy_has_deviated(&self) -> bool {
-        self.attacker.as_ref().is_some_and(|it| it.has_withheld)
+        self.attacker
+            .as_ref()
+            .is_some_and(|attacker| attacker.has_withheld)
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {
@@ -142,7 +144,9 @@ impl Node {
     }
 
     pub(crate) fn withheld(&self) -> usize {
-        self.attacker.as_ref().map_or(0, |it| it.withheld.len())
+        self.attacker
+            .as_ref()
+            .map_or(0, |attacker| attacker.withheld.len())
     }
 
     /// Draws the time to its next block. Mining is memoryless, so a new tip needs no new draw [1].

@@ -125,7 +125,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 /// The fields of a run with random mining, whose only fault is this attacker.
 fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
     let node = attackers_miner(scenario).0;
-    let interval = scenario.settings.span("block_ms").filter(|it| it.0 > 0);
+    let interval = scenario.settings.span("block_ms").filter(|span| span.0 > 0);
     let block_ms = interval.unwrap_or(Span::from_ms(1000)).ms();
     json!({ "settings": { "attacker_percent": percent, "block_ms": block_ms },
         "script": [{ "do": "corrupt", "node": node, "behaviour": behaviour }] })
@@ -136,7 +136,7 @@ fn honest_majority(scenario: &Scenario) -> Bound {
     let share = Settings::of(scenario).share(attackers());
     let holds = share < 0.5;
     let node = attackers_miner(scenario);
-    let description = if holds && attackers().all(|it| it != node) {
+    let description = if holds && attackers().all(|attacker| attacker != node) {
         let node = scenario.membership.name(node);
         t!("That power belongs to {node}, which is honest.", node)
     } else if holds {

@@ -154,7 +154,7 @@ impl Protocol for Node {
 
     fn strategy_has_deviated(&self) -> bool {
         let traitor = self.server().and_then(|it| it.traitor.as_ref());
-        traitor.is_some_and(|it| it.has_deviated)
+        traitor.is_some_and(|traitor| traitor.has_deviated)
     }
 
     fn become_twin(&mut self, index: u8) {
@@ -176,7 +176,10 @@ impl Protocol for Node {
             }
             _ => Vec::new(),
         };
-        events.into_iter().map(|it| Box::new(it) as _).collect()
+        events
+            .into_iter()
+            .map(|event| Box::new(event) as _)
+            .collect()
     }
 
     fn rebooted(&self, kept: DiskState) -> Self {

@@ -141,7 +141,7 @@ impl Server {
     /// Becomes a traitor that runs this file, or else the main one. Another file starts afresh.
     pub(crate) fn corrupt(&mut self, context: &Context, file: Option<&'static str>) {
         let has_started = self.process.is_some();
-        if self.traitor.as_ref().and_then(|it| it.file()) != file {
+        if self.traitor.as_ref().and_then(|traitor| traitor.file()) != file {
             *self = self.rebooted(context, DiskState::Everything);
         }
         self.traitor = Some(Traitor::new(context, file, has_started).into());
@@ -168,7 +168,7 @@ impl Server {
             _ => None,
         });
         let error = step.failure.as_ref().filter(|_| !twin.has_failed);
-        for line in lines.chain(error.map(|it| it.message.as_str())) {
+        for line in lines.chain(error.map(|error| error.message.as_str())) {
             let text = format!("[twin {}] {line}", traitor.twin + 1).into();
             self.log.push(LogLine { at, node, text });
         }
@@ -208,7 +208,10 @@ impl Server {
 
     fn start(&mut self, context: &Context) -> Start {
         let (settings, servers) = (&context.settings, context.membership.servers().into());
-        let other = self.traitor.as_ref().and_then(|it| it.program.as_ref());
+        let other = self
+            .traitor
+            .as_ref()
+            .and_then(|traitor| traitor.program.as_ref());
         self.process = Some(Process::new(other.map_or(&settings.program, |it| &it.1)));
         self.starts += 1;
         Start {
@@ -266,7 +269,9 @@ impl Server {
     /// client. That is not sent, because it would displace the reply of a correct server.
     fn is_foreign_reply(&self, context: &Context, client: u32, msg: &Msg) -> bool {
         let to = node_at(&context.membership, Address::Client(client));
-        self.traitor.as_ref().is_some_and(|it| it.program.is_some())
+        self.traitor
+            .as_ref()
+            .is_some_and(|traitor| traitor.program.is_some())
             && to.0 % context.membership.servers() != context.id().0
             && (self.requests.get(client, &parsed(&msg.body)["in_reply_to"])).is_none()
     }

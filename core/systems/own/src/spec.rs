@@ -72,7 +72,8 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
 fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
     let all = metrics::operations(world.node_states::<Node>()?);
     let traitors = Vec::from_iter(world.scenario().byzantine_by(world.now()));
-    let counted = all.filter(|it| !it.is_probe && !traitors.contains(&it.server));
+    let counted =
+        all.filter(|operation| !operation.is_probe && !traitors.contains(&operation.server));
     let unanswered = counted.filter(|it| !it.is_answered());
     let first = unanswered.min_by_key(|it| it.at)?;
     Some((first.ended.min(world.now()), first.describe()))

@@ -100,7 +100,11 @@ fn with_services(run: &Run<'_>) -> Arrangement {
         label: String::new(),
     };
     let clients = servers..total;
-    let mut links = Vec::from_iter(clients.clone().map(|it| link(it, (it - servers) % servers)));
+    let mut links = Vec::from_iter(
+        clients
+            .clone()
+            .map(|client| link(client, (client - servers) % servers)),
+    );
     links.extend((membership.services()).flat_map(|to| (0..servers).map(move |it| link(it, to))));
     let clients = match total - servers > MAX_SEPARATE {
         true => Group::shared(clients, 130),
@@ -121,13 +125,13 @@ fn headline(run: &Run<'_>) -> Headline {
         headline.figures[0].value = format!("{done} / {asked}").into();
     }
     let servers = run.nodes.iter().filter_map(Node::server);
-    let sent: u64 = servers.map(|it| it.sent_to_servers).sum();
+    let sent: u64 = servers.map(|server| server.sent_to_servers).sum();
     // The cost of a program says more than its messages in flight.
     let cost = Figure::new(t!("between servers"), sent.to_string());
     headline.figures.insert(headline.figures.len() - 1, cost);
     if !run.membership().services().is_empty() {
         let servers = run.nodes.iter().filter_map(Node::server);
-        let sent: u64 = servers.map(|it| it.sent_to_services).sum();
+        let sent: u64 = servers.map(|server| server.sent_to_services).sum();
         (headline.figures).push(Figure::new(t!("to services"), sent.to_string()));
     }
     if let Some(broadcast) = tallies::figure(run) {
@@ -226,7 +230,7 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
         .map(|line| &*line.text)
         .collect();
     let error = server.errors.last().map(
-        |it| json!({ "kind": it.kind, "file": it.file, "line": it.line, "message": it.message }),
+        |error| json!({ "kind": error.kind, "file": error.file, "line": error.line, "message": error.message }),
     );
     json!({ "shown": object(&server.shown), "disk": object(&server.disk), "log": log, "error": error })
 }

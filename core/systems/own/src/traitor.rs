@@ -120,9 +120,9 @@ impl Traitor {
     /// program would. To stop with an error is no attack.
     pub(crate) fn compare(&mut self, input: &Input, now: Now, step: &Step) {
         fn acts(step: &Step) -> impl Iterator<Item = &Output> {
-            let is_act = |it: &&Output| {
+            let is_act = |output: &&Output| {
                 matches!(
-                    it,
+                    output,
                     Output::Send { .. } | Output::Forward { .. } | Output::SetTimer { .. }
                 )
             };

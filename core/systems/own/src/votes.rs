@@ -125,7 +125,7 @@ impl Poll {
         let all = &mut self.tallies;
         let known = all
             .iter()
-            .position(|it| it.kind == kind && it.message == message);
+            .position(|tally| tally.kind == kind && tally.message == message);
         let index = known.unwrap_or(all.len());
         if known.is_none() && index < MAX_TALLIES {
             all.push(Tally {
@@ -142,13 +142,17 @@ impl Poll {
     pub(crate) fn describe(&self, server: Address, rounds: &[&str]) -> String {
         let mut tallies = Vec::from_iter(&self.tallies);
         tallies.sort_by_key(|tally| ROUNDS.iter().position(|it| *it == tally.kind));
-        let received = tallies.iter().filter(|it| it.received() > 0);
+        let received = tallies.iter().filter(|tally| tally.received() > 0);
         let received = Vec::from_iter(received.map(|it| it.describe_received()));
-        tallies.retain(|it| it.sent.is_some());
-        let mut sent = Vec::from_iter(tallies.iter().map(|it| t!("“{vote}”", vote = it.vote())));
+        tallies.retain(|tally| tally.sent.is_some());
+        let mut sent = Vec::from_iter(
+            tallies
+                .iter()
+                .map(|tally| t!("“{vote}”", vote = tally.vote())),
+        );
         let skipped = rounds
             .iter()
-            .filter(|round| tallies.iter().all(|it| it.kind != **round));
+            .filter(|round| tallies.iter().all(|tally| tally.kind != **round));
         sent.extend(skipped.map(|round| t!("no “{message_name}”", message_name = *round)));
         let listed = |parts: Vec<String>, separator| match parts.is_empty() {
             true => t!("nothing").into(),

@@ -78,8 +78,9 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
         }
         EventKind::RuleApplied(rule, label) if rule.name == rules::RETRY.name => {
             let mut proposers = past.scenario().membership.nodes_of(PROPOSERS).map(NodeId);
-            let is_preempted =
-                proposers.any(|it| it != event.node && past.summary(it).round >= label.view);
+            let is_preempted = proposers.any(|proposer| {
+                proposer != event.node && past.summary(proposer).round >= label.view
+            });
             let mut is_under_way = false;
             past.in_flight(&mut |it| {
                 let is_own = [it.transit.from, it.transit.to].contains(&event.node);
@@ -107,16 +108,18 @@ fn awaited(world: &dyn World) -> Option<String> {
     let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
     // If the timeout is shorter than a ballot, a single proposer fails too.
-    let is_delayed = (world.impairments().iter()).any(|it| it.kind == LinkFaultKind::Slow);
-    let has_time = !is_delayed && headroom(scenario, TIMEOUTS).is_none_or(|it| it >= 1000);
+    let is_delayed =
+        (world.impairments().iter()).any(|impairment| impairment.kind == LinkFaultKind::Slow);
+    let has_time =
+        !is_delayed && headroom(scenario, TIMEOUTS).is_none_or(|headroom| headroom >= 1000);
     let is_duel = has_time && proposers.len() > 1 && ballots > proposers.len() as u64;
     is_duel.then(|| say(template, &fields(world).number("count", ballots)).text)
 }
 
 fn achieved(world: &dyn World) -> String {
     let checker = world.checker::<Agreement>();
-    let (count, ballots) = checker.map_or((0, 0), |it| (it.chosen, it.ballots));
-    match checker.and_then(|it| it.first_value) {
+    let (count, ballots) = checker.map_or((0, 0), |checker| (checker.chosen, checker.ballots));
+    match checker.and_then(|checker| checker.first_value) {
         Some(value) if count == 1 => t!(
             "{some} was chosen, and no other value in {ballots:# ballot|# ballots}.",
             some = value.shown(),
@@ -205,7 +208,7 @@ fn accept(
     proposal: Proposal,
     acceptor: NodeId,
 ) -> &(Proposal, Vec<NodeId>) {
-    let known = tallies.iter().position(|it| it.0 == proposal);
+    let known = tallies.iter().position(|tally| tally.0 == proposal);
     let index = known.unwrap_or_else(|| {
         tallies.push((proposal, Vec::new()));
         tallies.len() - 1

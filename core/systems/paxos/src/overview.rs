@@ -61,13 +61,15 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         let ballots = scenario
             .script
             .iter()
-            .filter_map(|it| it.args.number("ballot"));
+            .filter_map(|action| action.args.number("ballot"));
         if let Some(highest) = ballots.max() {
             action["ballot"] = (highest + 1).into();
         }
         let document = scenario.to_value();
         let mut script = document["script"].as_array()?.iter();
-        script.all(|it| it["value"] != "Z").then_some(action)
+        script
+            .all(|action| action["value"] != "Z")
+            .then_some(action)
     })
     .when(|world| world.checker::<Agreement>().is_some_and(|it| it.chosen > 0))
     .promises("chosen == 1 and (rule(name = adopt, node = target) or before.chosen == 0)"),

@@ -154,7 +154,7 @@ impl Proposer {
             slot: None,
             accept_to: accept_to.clone(),
         });
-        let is_new_ballot = !multi || number.is_some_and(|it| it > self.last_number());
+        let is_new_ballot = !multi || number.is_some_and(|number| number > self.last_number());
         if is_new_ballot || self.next_slot.is_none() && self.preparing.is_none() {
             self.prepare(step, number, (prepare_to, accept_to), out);
         } else if self.preparing.is_none() {
@@ -261,8 +261,9 @@ impl Proposer {
                 *best = prefer(context, *best, report);
             }
         }
-        let has_quorum =
-            |it: &mut Preparing| it.promises.count() >= context.settings.quorums.prepare;
+        let has_quorum = |preparing: &mut Preparing| {
+            preparing.promises.count() >= context.settings.quorums.prepare
+        };
         let Some(prepared) = self.preparing.take_if(has_quorum) else {
             return;
         };

@@ -56,8 +56,11 @@ fn state(run: &Run<'_>, node: NodeId) -> Json {
         let accepted: Vec<Json> = accepted(it.table()).map(Proposal::to_value).collect();
         return object!({ "promised": it.promised().map(Ballot::pair), "accepted": accepted });
     }
-    let slots = node.decisions().into_iter().flat_map(|it| it.slots.iter());
-    let decided: Vec<Option<&str>> = slots.map(|it| it.map(Value::name)).collect();
+    let slots = node
+        .decisions()
+        .into_iter()
+        .flat_map(|decision| decision.slots.iter());
+    let decided: Vec<Option<&str>> = slots.map(|slot| slot.map(Value::name)).collect();
     object!({ "decided": decided })
 }
 
@@ -79,7 +82,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 
 fn headline(run: &Run<'_>) -> Headline {
     let observer = run.world.checker::<Agreement>();
-    let latest = observer.and_then(|it| it.latest);
+    let latest = observer.and_then(|observer| observer.latest);
     let chosen = observer.zip(latest).map(|(observer, (it, at))| {
         let all = || observer.votes.chosen(it.slot, quorums(run).accept);
         let other = all().find(|other| other.value != it.value);
@@ -153,7 +156,7 @@ fn quorum_figure(quorums: Quorums) -> Figure {
 fn stalled(run: &Run<'_>) -> Option<Text> {
     let running = |role| {
         let nodes = run.membership().nodes_of(role).map(NodeId);
-        nodes.filter(|it| run.world.node_status(*it).up)
+        nodes.filter(|node| run.world.node_status(*node).up)
     };
     let is_prepared = |node| match &run.node(node).role {
         Role::Proposer(it) => it.next_slot.is_some() || !it.open.is_empty(),
@@ -177,9 +180,9 @@ fn stalled(run: &Run<'_>) -> Option<Text> {
 }
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
-    let placed = |it: &Proposal| match is_multi(run) {
-        true => format!("{}@{}", it.value.shown(), it.slot),
-        false => it.value.shown().into(),
+    let placed = |proposal: &Proposal| match is_multi(run) {
+        true => format!("{}@{}", proposal.value.shown(), proposal.slot),
+        false => proposal.value.shown().into(),
     };
     let inner = match msg {
         Msg::Prepare(ballot) | Msg::Nack(ballot) => ballot.number.to_string(),
@@ -187,7 +190,7 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             let mut reports = accepted(table).rev();
             let last = reports
                 .next()
-                .map(|it| format!(", {}:{}", it.ballot.number, placed(&it)));
+                .map(|report| format!(", {}:{}", report.ballot.number, placed(&report)));
             let more = reports.next().map_or("", |_| ", …");
             format!("{}{more}{}", ballot.number, last.unwrap_or_default())
         }

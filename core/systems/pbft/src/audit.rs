@@ -86,7 +86,7 @@ fn hides_certificate(commit: &Statement, change: &Statement) -> bool {
         let mut labels = change.prepared.iter().map(Prepared::label);
         change.view > commit.view
             && change.stable.sequence() < commit.sequence
-            && !labels.any(|it| it.sequence == commit.sequence && it.view >= commit.view)
+            && !labels.any(|label| label.sequence == commit.sequence && label.view >= commit.view)
     })
 }
 

@@ -30,7 +30,8 @@ fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
     });
     let holders = Vec::from_iter(claims.chain([node]));
     let mut replicas = (0..world.scenario().servers()).map(NodeId);
-    let lacking = replicas.find(|it| world.node_status(*it).honest && !holders.contains(it));
+    let lacking =
+        replicas.find(|replica| world.node_status(*replica).honest && !holders.contains(replica));
     Some(match lacking.filter(|_| violation.has_all_events()) {
         Some(other) => {
             let lacks = fact(other, t!("had not prepared it")).or(t!("unprepared"));

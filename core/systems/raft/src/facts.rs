@@ -55,7 +55,7 @@ fn of_election(violation: &Violation<'_>) -> Option<Facts> {
         "election-safety" => led(first).and(led(second)),
         "one-vote" => voted(first).but(voted(second)),
         _ => {
-            let mut own = violation.claims().filter(|it| it.0.node == node);
+            let mut own = violation.claims().filter(|claim| claim.0.node == node);
             let back = fact(node, t!("back in term {round}", round));
             reached(own.find_map(|entry| term_of(entry.1))?).and(back.or(reached(round).text.full))
         }

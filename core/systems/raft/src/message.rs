@@ -215,7 +215,7 @@ impl Message for Msg {
                 let entries = (append.prev_log_index + 1..=append.log.last_index())
                     .filter_map(|it| append.log.get(it));
                 entries
-                    .map(|it| RECORD + sizes.requests(it.ops.len()))
+                    .map(|entry| RECORD + sizes.requests(entry.ops.len()))
                     .sum()
             }
             Self::InstallSnapshot { snapshot, .. } => RECORD * snapshot.machine.records(),

@@ -70,7 +70,7 @@ fn awaited(world: &dyn World) -> Option<String> {
     // A traitor can prevent elections at any latency.
     let is_attacked = scenario.byzantine_by(world.now()).next().is_some();
     let round_trip =
-        (scenario.latency.upper_bound().filter(|_| !is_attacked)).map(|it| it.times(2));
+        (scenario.latency.upper_bound().filter(|_| !is_attacked)).map(|bound| bound.times(2));
     let fields = (fields(world).number("round", term))
         .text("timeout", duration(timeout))
         .maybe("trip", round_trip.filter(|it| *it > timeout).map(duration));
@@ -122,7 +122,7 @@ async fn two_leaders(
             counted.extend((it.forged || granted.contains(&vote)).then_some(vote));
         }
         EventKind::Claimed(Claim::Entered { round, leader }) if leader == Some(event.node) => {
-            if let Some(side) = leaders.iter().position(|it| *it == event.node) {
+            if let Some(side) = leaders.iter().position(|leader| *leader == event.node) {
                 let own = counted
                     .iter()
                     .filter(|it| (it.0, it.2) == (round, event.node));
@@ -184,7 +184,12 @@ async fn two_entries(
                 true => t!("no-op").into(),
                 false => Operations::of(world).compact(&value_name(ops)),
             };
-            applied.push((event.node, *label, name, distinct(holders.map(|it| it.1))));
+            applied.push((
+                event.node,
+                *label,
+                name,
+                distinct(holders.map(|holder| holder.1)),
+            ));
         }
         _ => {}
     })

@@ -83,10 +83,10 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 fn has_unharmed_leader(world: &dyn World) -> bool {
     let scenario = world.scenario();
     (0..scenario.servers()).map(NodeId).any(|node| {
-        let is_doomed = scenario.script.iter().any(|it| {
-            matches!(it.fault.name, names::CRASH | names::ISOLATE)
-                && it.at >= world.now()
-                && it.args.node("node") == Some(node)
+        let is_doomed = scenario.script.iter().any(|action| {
+            matches!(action.fault.name, names::CRASH | names::ISOLATE)
+                && action.at >= world.now()
+                && action.args.node("node") == Some(node)
         });
         let status = world.node_status(node);
         let reached = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));

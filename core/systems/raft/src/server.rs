@@ -136,14 +136,14 @@ impl Server {
         match input {
             Input::Message { from, msg } => match msg {
                 Msg::AppendEntries(append) => {
-                    self.on_append_entries(from.sender(), append, moment, out)
+                    self.on_append_entries(from.sender(), append, moment, out);
                 }
                 Msg::AppendEntriesReply(appended) => {
                     self.on_append_reply(from.sender(), appended, moment, out);
                 }
                 Msg::Request(op) => self.on_client_request(from.sender(), *op, moment, out),
                 Msg::RequestVote(request) => {
-                    self.on_request_vote(from.sender(), request, moment, out)
+                    self.on_request_vote(from.sender(), request, moment, out);
                 }
                 Msg::RequestVoteReply(vote) => self.on_vote_reply(from, vote, moment, out),
                 Msg::InstallSnapshot {
@@ -160,7 +160,7 @@ impl Server {
                     );
                 }
                 Msg::TimeoutNow { term } if *term == self.term => {
-                    self.start_election(true, moment, out)
+                    self.start_election(true, moment, out);
                 }
                 _ => {}
             },

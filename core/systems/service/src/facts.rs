@@ -35,8 +35,8 @@ fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
     let earlier = violation.claims().filter(|(_, claim)| {
         matches!(claim, Claim::Worked { op } if (op.client, op.number) == (wanted.client, wanted.number))
     });
-    let servers = Vec::from_iter(earlier.map(|it| it.0.node));
-    let first = *(servers.iter().find(|it| **it == node)).or(servers.last())?;
+    let servers = Vec::from_iter(earlier.map(|claim| claim.0.node));
+    let first = *(servers.iter().find(|server| **server == node)).or(servers.last())?;
     let op = violation.op_name(wanted);
     let again = fact(node, t!("processed it again")).or(t!("again"));
     Some(fact(first, t!("processed {op}", op)).or(op).and(again))

@@ -79,7 +79,10 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
 
 /// The fields of an experiment that retries remote procedure calls with these settings.
 fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
-    let attempts = scenario.settings.number("attempts").filter(|it| *it > 1);
+    let attempts = scenario
+        .settings
+        .number("attempts")
+        .filter(|number| *number > 1);
     is_rpc(scenario).then(|| {
         json!({ "settings": { "attempts": attempts.unwrap_or(3), "procedure": procedure,
             "duplicate_table": table } })

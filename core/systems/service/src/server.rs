@@ -265,7 +265,7 @@ impl Server {
                     self.share_update(job.op, true, out);
                 }
                 self.call_provider_or_reply(job, now, out);
-                while let Some(index) = self.retries.iter().position(|it| it.op == job.op) {
+                while let Some(index) = self.retries.iter().position(|retry| retry.op == job.op) {
                     let retry = self.retries.remove(index);
                     self.resend_reply(retry, now, out);
                 }

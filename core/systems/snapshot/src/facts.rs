@@ -94,7 +94,8 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
         }
     }
     let mut all = transfers.iter();
-    let (&(from, _), transfer) = all.find(|it| it.1.credits != u32::from(it.1.is_debited))?;
+    let (&(from, _), transfer) =
+        all.find(|transfer| transfer.1.credits != u32::from(transfer.1.is_debited))?;
     let some = money(transfer.amount);
     let sent = fact(from, t!("sent {some}", some));
     Some(match (transfer.is_debited, transfer.credits) {

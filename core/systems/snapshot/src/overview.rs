@@ -56,7 +56,10 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     .promises("count(delivered(kind = transfer)) == before.count(delivered(kind = transfer)) + 1"),
     Experiment::inject(text!("Take another snapshot"), |scenario| {
         // With a number that is in use, the node would only join that snapshot.
-        let ids = scenario.script.iter().filter_map(|it| it.args.number("id"));
+        let ids = scenario
+            .script
+            .iter()
+            .filter_map(|action| action.args.number("id"));
         let id = ids.max().unwrap_or(1) + 1;
         Some(json!({ "do": "snapshot", "node": last_uncrashed(scenario)?, "id": id }))
     })

@@ -80,7 +80,8 @@ fn headline(run: &Run<'_>) -> Headline {
     run.world
         .in_flight(&mut |it| present += amount_in(it.transit.label));
     let observer = run.world.checker::<Conservation>();
-    let snapshot = observer.and_then(|it| Some((it.snapshots.get(&it.latest?)?, it.total)));
+    let snapshot = observer
+        .and_then(|observer| Some((observer.snapshots.get(&observer.latest?)?, observer.total)));
     let [mut recorded, mut in_channels] = ["–", "–"].map(Text::from);
     let (mut some, all) = (0, run.nodes.len());
     if let Some((snapshot, total)) = snapshot {
@@ -123,8 +124,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         Some(false) => Text::from(t!("recording")).toned(Tone::Active),
         Some(true) => Text::from(t(text!("snapshot" | "complete"))).toned(Tone::Good),
     };
-    let recorded = recording.map_or(t!("not recorded").into(), |it| {
-        let some = money(it.balance);
+    let recorded = recording.map_or(t!("not recorded").into(), |recording| {
+        let some = money(recording.balance);
         Text::from(t!("recorded {some}", some))
             .or(some)
             .toned(Tone::Active)
@@ -146,12 +147,12 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
 
 /// An incoming channel: not recorded yet, being recorded, or closed by its marker.
 fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
-    let amounts = recording.map_or(&[][..], |it| &it.channels[from.index()]);
+    let amounts = recording.map_or(&[][..], |recording| &recording.channels[from.index()]);
     let sum = money(amounts.iter().sum());
     let listed: Vec<String> = amounts
         .iter()
         .take(MAX_AMOUNTS)
-        .map(|it| money(*it))
+        .map(|amount| money(*amount))
         .collect();
     let some = if amounts.len() > MAX_AMOUNTS {
         sum.clone()
@@ -162,8 +163,10 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
         run.membership().name(from),
         Text::from(some.as_str()).or(sum),
     );
-    let (text, fill, description) = match (recording.map(|it| it.is_open(from)), amounts.is_empty())
-    {
+    let (text, fill, description) = match (
+        recording.map(|recording| recording.is_open(from)),
+        amounts.is_empty(),
+    ) {
         (None, _) => (
             " ".into(),
             Fill::Empty,
@@ -222,7 +225,10 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     let Some(recording) = shown(run).and_then(|it| node.recordings.get(&it)) else {
         return Principal::plain(money(node.balance()));
     };
-    let open = node.senders().filter(|it| recording.is_open(*it)).count();
+    let open = node
+        .senders()
+        .filter(|sender| recording.is_open(*sender))
+        .count();
     let some = money(recording.balance);
     Principal::new(
         Text::from(t!("recorded {some}", some)).or(some),

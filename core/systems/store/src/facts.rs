@@ -13,7 +13,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let (world, write) = (violation.world, violation.op(0)?);
             // Only the replicas of the highest epoch count.
             let replicas = (0..world.scenario().servers()).rev().map(NodeId);
-            let current = replicas.max_by_key(|it| world.summary(*it).round)?;
+            let current = replicas.max_by_key(|replica| world.summary(*replica).round)?;
             let value = violation.op_name(write);
             let written = fact(write.client, t!("wrote {value}", value)).or(value);
             Some(written.but(lacks(current)))

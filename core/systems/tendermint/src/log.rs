@@ -51,7 +51,7 @@ impl Tally {
 
     #[inline]
     fn voters_mut(&mut self, digest: u64) -> &mut Voters {
-        let known = self.values.iter().position(|it| it.0 == digest);
+        let known = self.values.iter().position(|value| value.0 == digest);
         let index = known.unwrap_or_else(|| {
             self.values.push((digest, Voters::default()));
             self.values.len() - 1
@@ -62,7 +62,10 @@ impl Tally {
     /// The voters for a digest, or for nil.
     #[inline]
     pub(crate) fn voters(&self, digest: u64) -> Option<&Voters> {
-        self.values.iter().find(|it| it.0 == digest).map(|it| &it.1)
+        self.values
+            .iter()
+            .find(|value| value.0 == digest)
+            .map(|value| &value.1)
     }
 
     #[inline]
@@ -73,7 +76,7 @@ impl Tally {
     /// The most votes for one value other than nil.
     pub(crate) fn best(&self) -> u32 {
         let values = self.iter().filter(|it| it.0 != NIL);
-        values.map(|it| it.1.count()).max().unwrap_or(0)
+        values.map(|value| value.1.count()).max().unwrap_or(0)
     }
 
     /// Each digest, or nil, with its voters.

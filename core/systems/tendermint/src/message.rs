@@ -64,8 +64,10 @@ impl Gossip {
         };
         let parts = self.rounds.iter().flat_map(|(_, round)| {
             let votes = round.prevotes.iter().chain(round.precommits.iter());
-            let proposals = round.proposals().map(|it| it.size(has_values, sizes));
-            votes.map(|it| sizes.certificate(it.1)).chain(proposals)
+            let proposals = round
+                .proposals()
+                .map(|proposal| proposal.size(has_values, sizes));
+            votes.map(|vote| sizes.certificate(vote.1)).chain(proposals)
         });
         SIGNED + receipts + parts.sum::<u64>()
     }
@@ -138,11 +140,14 @@ impl Proposal {
     }
 
     pub(crate) fn valid_round(&self) -> Option<u32> {
-        self.polka.as_ref().map(|it| it.0)
+        self.polka.as_ref().map(|polka| polka.0)
     }
 
     fn size(&self, has_value: bool, sizes: &Sizes) -> u64 {
-        let polka = self.polka.as_ref().map_or(0, |it| sizes.certificate(&it.1));
+        let polka = self
+            .polka
+            .as_ref()
+            .map_or(0, |polka| sizes.certificate(&polka.1));
         SIGNED + u64::from(has_value) * sizes.requests(self.value.batch.len()) + polka
     }
 
@@ -277,6 +282,6 @@ fn describe_round((number, round): (u32, &Round)) -> Json {
 
 fn describe_decision(decided: &Decided) -> Json {
     let mut all = decided.proposal.body().describe();
-    all["precommits"] = decided.voters.iter().map(|it| it.0).collect();
+    all["precommits"] = decided.voters.iter().map(|voter| voter.0).collect();
     all
 }

@@ -25,8 +25,8 @@ pub(crate) fn summary(validator: &Validator) -> NodeSummary {
         Step::Prevote => Some(VoteKind::Prevote),
         Step::Precommit => Some(VoteKind::Precommit),
     };
-    let has_timed_out =
-        round.is_some_and(|it| matches!(it.why_nil, Some(WhyNil::Timeout | WhyNil::FalsePolka)));
+    let has_timed_out = round
+        .is_some_and(|round| matches!(round.why_nil, Some(WhyNil::Timeout | WhyNil::FalsePolka)));
     NodeSummary {
         leads: validator.is_proposer(),
         phase: validator.step.name(),
@@ -38,7 +38,7 @@ pub(crate) fn summary(validator: &Validator) -> NodeSummary {
         },
         votes: awaited.map(|kind| Votes {
             kind: name(kind),
-            held: round.map_or(0, |it| it.votes(kind).best()),
+            held: round.map_or(0, |round| round.votes(kind).best()),
             needed: validator.quorum(),
         }),
         done: validator.height - 1,
@@ -56,7 +56,7 @@ pub(crate) fn details(validator: &Validator) -> NodeDetails {
     let round = |polka: &Option<Polka>| {
         polka
             .as_ref()
-            .map_or_else(|| t!("none").into(), |it| it.round.to_string())
+            .map_or_else(|| t!("none").into(), |polka| polka.round.to_string())
     };
     let decided = validator
         .decisions
@@ -110,7 +110,10 @@ fn decided_cell(decided: &Decided) -> Cell {
 fn open_cell(validator: &Validator) -> Option<Cell> {
     let round = validator.current()?;
     let locked = validator.locked.as_ref().map(|it| (LOCKED, &it.value));
-    let proposed = round.proposals().next().map(|it| (PROPOSED, &it.value));
+    let proposed = round
+        .proposals()
+        .next()
+        .map(|proposal| (PROPOSED, &proposal.value));
     let row = |kind| (name(kind), votes(round.votes(kind)));
     Some(Cell {
         votes: vec![row(VoteKind::Prevote), row(VoteKind::Precommit)],
@@ -122,7 +125,7 @@ fn open_cell(validator: &Validator) -> Option<Cell> {
 fn votes(tally: &Tally) -> Vec<(NodeId, u64)> {
     let of = |signer| {
         let own = tally.iter().filter(move |it| it.1.contains(signer));
-        own.map(move |it| (signer, it.0))
+        own.map(move |tally| (signer, tally.0))
     };
     tally.signers.iter().flat_map(of).collect()
 }

@@ -68,9 +68,9 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
     if rule.name == rules::START_ROUND.name {
         let proposer = proposer(label.sequence, label.view, past.scenario().servers().into());
         // A traitor can vote in any round.
-        let present = validators(past).filter(|it| {
-            it.height == label.sequence && it.round >= label.view
-                || !past.node_status(it.context.id()).honest
+        let present = validators(past).filter(|validator| {
+            validator.height == label.sequence && validator.round >= label.view
+                || !past.node_status(validator.context.id()).honest
         });
         let has_begun =
             label.view == 0 || present.count() >= past.scenario().votes().quorum as usize;
@@ -83,14 +83,15 @@ fn leadership(past: &dyn World, event: &Event) -> Option<Leadership> {
 
 /// What the foremost validator waits for, if its round has a faulty proposer or is not the first.
 fn awaited(world: &dyn World) -> Option<String> {
-    let working = validators(world)
-        .filter(|it| Condition::of(world, it.context.id()).is_correct() && it.step != Step::Idle);
+    let working = validators(world).filter(|validator| {
+        Condition::of(world, validator.context.id()).is_correct() && validator.step != Step::Idle
+    });
     let foremost = working.clone().max_by_key(|it| (it.height, it.round))?;
     let peers = working.filter(|it| it.height == foremost.height);
-    let mut locks = peers.filter_map(|it| Some(it.locked.as_ref()?.value.digest));
+    let mut locks = peers.filter_map(|peer| Some(peer.locked.as_ref()?.value.digest));
     let is_split = locks
         .next()
-        .is_some_and(|first| locks.any(|it| it != first));
+        .is_some_and(|first| locks.any(|lock| lock != first));
     let (status, step) = (
         world.node_status(foremost.proposer()),
         foremost.context.settings.timeout_step,

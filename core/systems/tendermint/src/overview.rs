@@ -85,5 +85,5 @@ fn is_about_to_propose(world: &dyn World) -> bool {
     let servers = (0..world.scenario().servers()).map(NodeId);
     let running = servers.filter(|node| world.node_status(*node).up);
     let mut summaries = running.map(|node| world.summary(node));
-    has_leader(world) && summaries.all(|it| !it.leads || it.phase == "idle")
+    has_leader(world) && summaries.all(|summary| !summary.leads || summary.phase == "idle")
 }

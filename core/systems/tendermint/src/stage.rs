@@ -71,8 +71,8 @@ fn state(run: &Run<'_>, node: NodeId) -> Json {
     let Some(validator) = run.node(node).validator() else {
         return object!({ "answered": run.world.summary(node).done });
     };
-    let round = |polka: &Option<Polka>| reported(polka.as_ref().map(|it| it.round));
-    let value = |polka: &Option<Polka>| polka.as_ref().map(|it| it.value.name());
+    let round = |polka: &Option<Polka>| reported(polka.as_ref().map(|polka| polka.round));
+    let value = |polka: &Option<Polka>| polka.as_ref().map(|polka| polka.value.name());
     object!({
         "height": validator.height,
         "round": validator.round,
@@ -123,7 +123,7 @@ fn voted_for(run: &Run<'_>, sender: NodeId, vote: Label) -> (String, Hue) {
     let mut proposals = round_at(run, sender, vote)
         .into_iter()
         .flat_map(Round::proposals);
-    match proposals.find(|it| it.value.digest == vote.digest) {
+    match proposals.find(|proposal| proposal.value.digest == vote.digest) {
         Some(proposal) => name_and_hue(run.world, &proposal.value.batch),
         None => digest_name_and_hue(run.world, vote.digest),
     }

@@ -225,7 +225,7 @@ impl Validator {
             Some(self.later.get_or_insert_with(height, Rounds::default))
         } else {
             let previous = self.previous.as_mut().filter(|_| height + 1 == self.height);
-            previous.map(|it| &mut it.log)
+            previous.map(|previous| &mut previous.log)
         }
     }
 
@@ -278,7 +278,7 @@ impl Validator {
     }
 
     fn assert_invariants(&self) {
-        let round_of = |polka: &Option<Polka>| polka.as_ref().map(|it| it.round);
+        let round_of = |polka: &Option<Polka>| polka.as_ref().map(|polka| polka.round);
         debug_assert_eq!(self.decisions.len() as u64 + 1, self.height);
         debug_assert!(round_of(&self.locked) <= round_of(&self.valid));
         debug_assert!(round_of(&self.valid) <= Some(self.round));

@@ -88,7 +88,11 @@ fn headline(run: &Run<'_>) -> Headline {
         value => t!("only {value}", value).into(),
     };
     let is_followed = followed(run.world);
-    let voters = || run.nodes.iter().filter(|it| is_followed(it.context.id()));
+    let voters = || {
+        run.nodes
+            .iter()
+            .filter(|node| is_followed(node.context.id()))
+    };
     let round = voters().map(Voter::last_round).max().unwrap_or(0);
     let decided = voters().filter(|voter| voter.decided.is_some());
     let (some, all) = (decided.count(), voters().count());

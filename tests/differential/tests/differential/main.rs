@@ -139,7 +139,7 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         seen += events.len();
         let responds = events
             .iter()
-            .any(|it| matches!(it.kind, EventKind::Sent { .. }));
+            .any(|event| matches!(event.kind, EventKind::Sent { .. }));
         for event in events {
             cluster.replay(event, responds, world);
         }

@@ -190,7 +190,7 @@ impl Reference {
                 return;
             }
         }
-        let end = |it: &Message| it.index + it.entries.len() as u64;
+        let end = |message: &Message| message.index + message.entries.len() as u64;
         let mut matched = end(message);
         while !response.reject && held.first().is_some_and(|it| it.index <= matched) {
             matched = matched.max(end(&held[0]));

@@ -143,7 +143,9 @@ fn tables_have_the_names_and_no_formula() {
             }
             let lists_first_node = match format {
                 "charts-csv" => false,
-                "critical-path-csv" => table.lines().any(|it| it.split(',').nth(6) == Some("0")),
+                "critical-path-csv" => table
+                    .lines()
+                    .any(|line| line.split(',').nth(6) == Some("0")),
                 _ => true,
             };
             assert!(!lists_first_node || table.contains(",'=1+1"), "{table}");

@@ -72,7 +72,7 @@ pub(super) fn amnesiacs(statements: &[Value], scenario: &Scenario) -> Servers {
     let mut by_height: BTreeMap<_, BTreeMap<String, &Value>> = BTreeMap::new();
     for it in statements
         .iter()
-        .filter(|it| it["kind"] == "prevote" || it["kind"] == "precommit")
+        .filter(|statement| statement["kind"] == "prevote" || statement["kind"] == "precommit")
     {
         let signer = number(&it["signer"]);
         let own = by_height
@@ -90,18 +90,18 @@ pub(super) fn amnesiacs(statements: &[Value], scenario: &Scenario) -> Servers {
     let is_amnesia = |precommit: &Value, prevote: &Value| {
         let mut rounds = number(&precommit["view"])..number(&prevote["view"]);
         changes_vote(precommit, prevote)
-            && !rounds.any(|it| voters.contains_key(&vote(prevote, it)))
+            && !rounds.any(|round| voters.contains_key(&vote(prevote, round)))
     };
     by_height.retain(|_, own| {
         own.values()
             .any(|one| own.values().any(|other| is_amnesia(one, other)))
     });
-    by_height.keys().map(|it| NodeId(it.0 as u16)).collect()
+    by_height.keys().map(|key| NodeId(key.0 as u16)).collect()
 }
 
 fn hides(commit: &Value, change: &Value) -> bool {
-    let covers = |it: &Value| {
-        it["sequence"] == commit["sequence"] && number(&it["view"]) >= number(&commit["view"])
+    let covers = |value: &Value| {
+        value["sequence"] == commit["sequence"] && number(&value["view"]) >= number(&commit["view"])
     };
     change["view"].as_i64() > commit["view"].as_i64()
         && number(&change["checkpoint"]) < number(&commit["sequence"])
@@ -111,29 +111,39 @@ fn hides(commit: &Value, change: &Value) -> bool {
 /// Whether a NEW-VIEW has a quorum of VIEW-CHANGEs, and proposes what they prescribe.
 fn follows(new: &Value, scenario: &Scenario) -> bool {
     let changes = list(&new["view_changes"]);
-    let for_view = changes.iter().filter(|it| it["view"] == new["view"]);
+    let for_view = changes
+        .iter()
+        .filter(|change| change["view"] == new["view"]);
     let signers: BTreeSet<_> = for_view.map(|it| number(&it["signer"])).collect();
-    let low = changes.iter().map(|it| number(&it["checkpoint"])).max();
+    let low = changes
+        .iter()
+        .map(|change| number(&change["checkpoint"]))
+        .max();
     let low = low.unwrap_or(0);
     let certificates: Vec<_> = changes
         .iter()
-        .flat_map(|it| list(&it["certificates"]))
+        .flat_map(|change| list(&change["certificates"]))
         .collect();
-    let high = certificates.iter().map(|it| number(&it["sequence"])).max();
+    let high = certificates
+        .iter()
+        .map(|certificate| number(&certificate["sequence"]))
+        .max();
     let proposals = list(&new["proposals"]);
     let is_prescribed = |proposal: &Value| {
         let rivals = certificates.iter();
-        let rivals = rivals.filter(|it| it["sequence"] == proposal["sequence"]);
-        match rivals.clone().map(|it| number(&it["view"])).max() {
+        let rivals = rivals.filter(|rival| rival["sequence"] == proposal["sequence"]);
+        match rivals.clone().map(|rival| number(&rival["view"])).max() {
             None => proposal["value"] == "null",
             // Of several in the newest view, the first counts.
             Some(view) => {
-                let mut newest = rivals.filter(|it| it["view"] == view);
+                let mut newest = rivals.filter(|rival| rival["view"] == view);
                 newest.next().unwrap()["digest"] == proposal["digest"]
             }
         }
     };
-    let numbers = proposals.iter().map(|it| number(&it["sequence"]));
+    let numbers = proposals
+        .iter()
+        .map(|proposal| number(&proposal["sequence"]));
     signers.len() >= scenario.votes().quorum as usize
         && numbers.eq(low + 1..=high.unwrap_or(low))
         && proposals.iter().all(is_prescribed)
@@ -158,5 +168,5 @@ pub(super) fn offenders(statements: impl Iterator<Item = Value>, scenario: &Scen
                 || others.any(|other| offence(&[one.clone(), other.clone()], scenario).is_some())
         })
     });
-    by_signer.keys().map(|it| NodeId(*it as u16)).collect()
+    by_signer.keys().map(|key| NodeId(*key as u16)).collect()
 }

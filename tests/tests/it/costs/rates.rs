@@ -11,7 +11,8 @@ use quorumscope_tests::{broken, run};
 fn rate(scenario: &Scenario, from: usize, to: usize) -> f64 {
     let world = run(scenario);
     assert_eq!(broken(&*world), [""; 0]);
-    let mut times = Vec::from_iter(issued_requests(&*world).filter_map(|it| Some(it.response?.0)));
+    let mut times =
+        Vec::from_iter(issued_requests(&*world).filter_map(|request| Some(request.response?.0)));
     times.sort();
     (to - from) as f64 * 1000.0 / times[to].since(times[from]).ms()
 }

@@ -31,7 +31,7 @@ fn no_rate_depends_on_the_time_limit() {
         let long = longer(&short, 2);
         let responses = |it| {
             issued_requests(&*run(it))
-                .filter(|it| it.response.is_some())
+                .filter(|request| request.response.is_some())
                 .count()
         };
         if responses(&short) > 0 && responses(&short) == responses(&long) {

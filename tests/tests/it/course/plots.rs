@@ -13,7 +13,7 @@ const TOLERANCES: [f64; 2] = [0.03, 1.0];
 fn every_plot_is_complete_and_follows_its_closed_form() {
     let (mut predicted, mut far) = (Vec::new(), Vec::new());
     for step in steps() {
-        let Some(sweep) = step.plot.as_ref().map(|it| it.sweep().unwrap()) else {
+        let Some(sweep) = step.plot.as_ref().map(|plot| plot.sweep().unwrap()) else {
             continue;
         };
         let mut results = Results::new(&sweep, closed_forms(sweep.scenario().spec.name)).unwrap();

@@ -12,7 +12,10 @@ fn broken_by_labels(scenario: &Scenario) -> Vec<String> {
     let n = scenario.servers();
     if scenario.spec.behaviour("delay").is_none()
         || n > 10
-        || scenario.script.iter().any(|it| it.fault.name == "corrupt")
+        || scenario
+            .script
+            .iter()
+            .any(|action| action.fault.name == "corrupt")
     {
         return Vec::new();
     }
@@ -52,7 +55,7 @@ fn traitors_that_do_not_deviate_break_nothing() {
         .map(|it| (it.spec.name, Scenario::of(it.spec)));
     let presets = sample::presets()
         .into_iter()
-        .map(|it| (it.name, it.scenario()));
+        .map(|preset| (preset.name, preset.scenario()));
     let all = defaults
         .chain(presets)
         .map(|(name, it)| (name, broken_by_labels(&it)));

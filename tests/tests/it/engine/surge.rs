@@ -12,7 +12,7 @@ fn arrivals(document: &Value, script: Value) -> Vec<u64> {
     document["script"] = script;
     let world = run(&read(&document));
     let requests = world.event_log().requests.iter().flatten();
-    requests.map(|it| it.at.0).collect()
+    requests.map(|request| request.at.0).collect()
 }
 
 fn surge(per_mille: u64) -> Value {

@@ -32,15 +32,15 @@ fn path(document: &Value, request: &str) -> Vec<String> {
 
 fn path_in(world: &dyn World, request: &str) -> Vec<String> {
     let table = whole(FORMAT, world);
-    let rows = table.lines().map(|it| Vec::from_iter(it.split(',')));
+    let rows = table.lines().map(|line| Vec::from_iter(line.split(',')));
     let line = |it: Vec<&str>| {
         format!(
             "{} {} {} {}>{} {}",
             it[1], it[4], it[5], it[6], it[7], it[12]
         )
     };
-    let own = rows.filter(|it| it[0] == request);
-    own.map(|it| line(it).trim().into()).collect()
+    let own = rows.filter(|row| row[0] == request);
+    own.map(|row| line(row).trim().into()).collect()
 }
 
 /// Asserts that a request's path has these segments in a row, with both sides of each quorum.
@@ -214,7 +214,13 @@ fn the_second_copy_of_a_proposal_waits_for_the_uplink() {
         .of(record)
         .unwrap();
     // A copy takes 50 ms, and a little more for its header.
-    let outline = |it: &Segment| (it.kind.name(), it.span().0 / 1000, it.nodes.map(|it| it.0));
+    let outline = |it: &Segment| {
+        (
+            it.kind.name(),
+            it.span().0 / 1000,
+            it.nodes.map(|node| node.0),
+        )
+    };
     let proposal = Vec::from_iter(path.segments[1..3].iter().map(outline));
     assert_eq!(proposal, [("queue", 50, [0, 0]), ("network", 60, [0, 2])]);
 }
@@ -239,7 +245,7 @@ fn eviction_removes_a_path_or_leaves_it_unchanged() {
     short.set_event_limit(500);
     let paths = |world: &dyn World| {
         let paths = Paths::between(world, Time::ZERO, Time::NEVER);
-        Vec::from_iter(issued_requests(world).filter_map(|it| paths.of(it)))
+        Vec::from_iter(issued_requests(world).filter_map(|request| paths.of(request)))
     };
     let kept = paths(&*short);
     assert!((1..20).contains(&kept.len()) && paths(&*full).ends_with(&kept));
@@ -250,21 +256,21 @@ fn eviction_removes_a_path_or_leaves_it_unchanged() {
 /// Whether the log has the event that ends a segment, and the segment lies within what it names.
 fn is_recorded(world: &dyn World, segment: &Segment) -> bool {
     let log = world.event_log();
-    let later = log.events[log.events.partition_point(|it| it.at < segment.to)..].iter();
+    let later = log.events[log.events.partition_point(|event| event.at < segment.to)..].iter();
     let mut ends = later
-        .take_while(|it| it.at == segment.to)
-        .filter(|it| it.node == segment.nodes[1]);
+        .take_while(|event| event.at == segment.to)
+        .filter(|event| event.node == segment.nodes[1]);
     match (segment.kind, segment.subject) {
-        (_, Subject::Message(transit, id)) => log.event(id).is_some_and(|it| {
-            it.kind == EventKind::Delivered(transit)
+        (_, Subject::Message(transit, id)) => log.event(id).is_some_and(|event| {
+            event.kind == EventKind::Delivered(transit)
                 && transit.sent <= segment.from
-                && segment.to <= it.at
+                && segment.to <= event.at
         }),
         (SegmentKind::Timer, Subject::Timer(timer)) => {
-            ends.any(|it| it.kind == EventKind::TimerFired { timer })
+            ends.any(|end| end.kind == EventKind::TimerFired { timer })
         }
         (SegmentKind::Processing, Subject::Work(piece)) => {
-            ends.any(|it| it.kind == EventKind::WorkDone { piece })
+            ends.any(|end| end.kind == EventKind::WorkDone { piece })
         }
         (SegmentKind::Queue, Subject::Work(_) | Subject::Turn) => ends.next().is_some(),
         (SegmentKind::Timer, Subject::Action) => !world.scenario().script.is_empty(),
@@ -292,7 +298,7 @@ fn assert_covered(scenario: &Scenario) -> usize {
             );
             end = segment.to;
         }
-        let response = record.response.map(|it| it.0);
+        let response = record.response.map(|response| response.0);
         assert_eq!(path.as_ref().map(|_| end), response, "{}", context());
         // The page indexes only the time of one request.
         if let Some(at) = response.filter(|_| count < 10) {
@@ -316,7 +322,7 @@ fn segments_cover_every_latency_exactly() {
         };
         let presets = systems::presets_of(spec.name).iter().take(presets);
         let random = (0..seeds).map(|seed| soak::scenario(Plan::Given, &[spec], seed));
-        let all = presets.map(|it| it.scenario()).chain(random);
+        let all = presets.map(|preset| preset.scenario()).chain(random);
         let paths: usize = all.map(|it| assert_covered(&it)).sum();
         assert!(paths >= 10, "{}: {paths} paths", spec.name);
     }

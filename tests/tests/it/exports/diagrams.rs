@@ -65,7 +65,7 @@ fn the_diagram_has_a_bar_for_each_stay_in_the_critical_section() {
     let requests = scenario
         .script
         .iter()
-        .filter(|it| it.fault.name == "acquire");
+        .filter(|action| action.fault.name == "acquire");
     let image = svg(&scenario);
     assert_eq!(image.matches("class=\"stay\"").count(), requests.count());
     assert!(image.contains(">in the critical section<") && !image.contains("with another node"));

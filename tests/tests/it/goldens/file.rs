@@ -7,9 +7,9 @@ use std::path::Path;
 pub(crate) fn difference(name: &str, actual: &str) -> Option<String> {
     let mut folders = Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
-        .map(|it| it.join("tests/goldens"));
+        .map(|ancestor| ancestor.join("tests/goldens"));
     let path = folders
-        .find(|it| it.is_dir())
+        .find(|folder| folder.is_dir())
         .expect("a checkout")
         .join(format!("{name}.txt"));
     if std::env::var_os("UPDATE_GOLDENS").is_some() {

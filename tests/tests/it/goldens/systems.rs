@@ -41,7 +41,8 @@ fn reason(world: &dyn World) -> Vec<String> {
 
 fn slowest_path(world: &dyn World) -> Vec<String> {
     let has_paths = export::supports(world.scenario().spec, "critical-path-csv");
-    let answered = issued_requests(world).filter_map(|it| Some((it, it.response?.0)));
+    let answered =
+        issued_requests(world).filter_map(|request| Some((request, request.response?.0)));
     let slowest = answered.min_by_key(|(it, end)| Reverse(end.since(it.at)));
     let Some((record, end)) = slowest.filter(|_| has_paths) else {
         return Vec::new();
@@ -56,9 +57,9 @@ fn slowest_path(world: &dyn World) -> Vec<String> {
     )];
     let segments = path.expect("the run is recorded").segments;
     let mut spans = Vec::from_iter(segments.iter().map(Segment::span));
-    spans.sort_unstable_by_key(|it| Reverse(*it));
+    spans.sort_unstable_by_key(|span| Reverse(*span));
     let limit = spans.get(LONGEST).filter(|_| spans.len() > MAX_SEGMENTS);
-    let is_short = |it: &Segment| limit.is_some_and(|limit| it.span() <= *limit);
+    let is_short = |segment: &Segment| limit.is_some_and(|limit| segment.span() <= *limit);
     let groups = segments.chunk_by(|one, next| is_short(one) && is_short(next));
     lines.extend(groups.map(|group| match group {
         [one] => segment(world, one),
@@ -71,13 +72,13 @@ fn summary(segments: &[Segment]) -> String {
     let total = |kind: Option<SegmentKind>| {
         let own = segments
             .iter()
-            .filter(|it| kind.is_none_or(|kind| it.kind == kind));
-        Span(own.map(|it| it.span().0).sum()).ms()
+            .filter(|segment| kind.is_none_or(|kind| segment.kind == kind));
+        Span(own.map(|segment| segment.span().0).sum()).ms()
     };
     let kinds = SegmentKind::ALL
         .into_iter()
         .filter(|it| total(Some(*it)) > 0.0);
-    let kinds = Vec::from_iter(kinds.map(|it| format!("{} {}", it.name(), total(Some(it)))));
+    let kinds = Vec::from_iter(kinds.map(|kind| format!("{} {}", kind.name(), total(Some(kind)))));
     format!(
         "{:9.3} in {} segments: {}",
         total(None),
@@ -103,7 +104,11 @@ fn segment(world: &dyn World, segment: &Segment) -> String {
         [from, to] if from == to => format!("at {}", name(to)),
         [from, to] => format!("{} -> {}", name(from), name(to)),
     };
-    let quorum = match segment.quorum.as_ref().map(|it| &it.not_awaited[..]) {
+    let quorum = match segment
+        .quorum
+        .as_ref()
+        .map(|quorum| &quorum.not_awaited[..])
+    {
         None => String::new(),
         Some([]) => ", all awaited".into(),
         Some(nodes) if nodes.len() > MAX_NAMES => format!(", not awaited: {} nodes", nodes.len()),
@@ -119,7 +124,7 @@ fn segment(world: &dyn World, segment: &Segment) -> String {
 fn entry(preset: &Preset) -> String {
     let world = recorded(&preset.scenario());
     let mut sections = Vec::from_iter(SECTIONS.iter().map(|it| it(&*world).join("\n  ")));
-    sections.retain(|it| !it.is_empty());
+    sections.retain(|section| !section.is_empty());
     format!("# {}\n{}\n", preset.name, sections.join("\n"))
 }
 

@@ -34,16 +34,16 @@ pub(super) fn variants_of(spec: &'static Spec) -> Vec<(&'static str, Value)> {
     for setting in spec
         .parameters
         .iter()
-        .filter(|it| it.voids_guarantees.is_empty())
+        .filter(|parameter| parameter.voids_guarantees.is_empty())
     {
         let values = match setting.value_type {
             ParameterType::Flag => vec![json!(false), json!(true)],
-            ParameterType::Choice(names) => names.iter().map(|it| json!(it)).collect(),
+            ParameterType::Choice(names) => names.iter().map(|name| json!(name)).collect(),
             ParameterType::Number { min, max } if max == min + 1 => vec![json!(min), json!(max)],
             _ => Vec::new(),
         };
         let others = values.into_iter();
-        let others = others.filter(|it| *it != defaults["settings"][setting.name]);
+        let others = others.filter(|value| *value != defaults["settings"][setting.name]);
         all.extend(others.map(|value| (setting.name, value)));
     }
     all
@@ -52,7 +52,7 @@ pub(super) fn variants_of(spec: &'static Spec) -> Vec<(&'static str, Value)> {
 pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
     let mut all = Vec::new();
     let mut add = |place, parameter: Option<&'static Parameter>| {
-        let choices = match parameter.filter(|it| it.name == removable::SETTING) {
+        let choices = match parameter.filter(|parameter| parameter.name == removable::SETTING) {
             Some(rules) => spec.names(rules.value_type).into_iter().map(Some).collect(),
             None => vec![None],
         };
@@ -65,7 +65,10 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
     };
     for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         // A demo acts on the page, whose tests hold it to that.
-        for parameter in parameters.iter().filter(|it| it.name != demo::SETTING) {
+        for parameter in parameters
+            .iter()
+            .filter(|parameter| parameter.name != demo::SETTING)
+        {
             add(Place::Section(section), Some(parameter));
         }
     }
@@ -73,7 +76,7 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
         if fault
             .parameters
             .iter()
-            .any(|it| it.value_type == ParameterType::Behaviour)
+            .any(|parameter| parameter.value_type == ParameterType::Behaviour)
         {
             for &behaviour in spec.behaviours {
                 let place = Place::Action(fault, Some(behaviour));
@@ -82,13 +85,14 @@ pub(super) fn inputs_of(spec: &'static Spec) -> Vec<Input> {
                 let arguments = behaviour
                     .parameters
                     .iter()
-                    .filter(|it| !matches!(it.name, "kinds" | "to" | "per_mille"));
-                arguments.for_each(|it| add(place, Some(it)));
+                    .filter(|parameter| !matches!(parameter.name, "kinds" | "to" | "per_mille"));
+                arguments.for_each(|argument| add(place, Some(argument)));
             }
         } else if is_up_to_the_system(fault, spec) {
             let arguments = fault.parameters.iter();
-            let arguments = arguments.filter(|it| it.name != "old_messages");
-            for argument in arguments.filter(|it| !matches!(it.value_type, ParameterType::Node(_)))
+            let arguments = arguments.filter(|argument| argument.name != "old_messages");
+            for argument in
+                arguments.filter(|argument| !matches!(argument.value_type, ParameterType::Node(_)))
             {
                 add(Place::Action(fault, None), Some(argument));
             }
@@ -131,7 +135,7 @@ impl Input {
 
     pub(super) fn is_rule(&self) -> bool {
         self.parameter
-            .is_some_and(|it| it.name == removable::SETTING)
+            .is_some_and(|parameter| parameter.name == removable::SETTING)
     }
 
     pub(super) const fn is_of_action(&self) -> bool {
@@ -153,7 +157,9 @@ impl Input {
 
     /// The paths under which a warning may name it.
     pub(super) fn path(&self, scenario: &Scenario) -> Vec<String> {
-        let name = self.parameter.map_or("behaviour", |it| it.name);
+        let name = self
+            .parameter
+            .map_or("behaviour", |parameter| parameter.name);
         match self.place {
             Place::Section(section) => vec![format!("{section}.{name}"), name.into()],
             Place::Action(..) => vec![format!("script[{}].{name}", scenario.script.len() - 1)],
@@ -170,13 +176,18 @@ impl Input {
             (None, Some(parameter)) => self.samples(parameter, &scenario),
             (None, None) => vec![Value::Null],
         };
-        let (name, mut all) = (self.parameter.map_or("", |it| it.name), Vec::new());
+        let (name, mut all) = (
+            self.parameter.map_or("", |parameter| parameter.name),
+            Vec::new(),
+        );
         let Place::Action(fault, behaviour) = self.place else {
             let Place::Section(section) = self.place else {
                 unreachable!()
             };
             let mut without = base.clone();
-            without[section].as_object_mut().map(|it| it.remove(name));
+            without[section]
+                .as_object_mut()
+                .map(|object| object.remove(name));
             without.as_object_mut().unwrap().remove(name);
             without
                 .as_object_mut()
@@ -211,7 +222,7 @@ impl Input {
 
     /// The action with its required arguments, at several nodes and times.
     fn actions(&self, fault: &Fault, behaviour: Option<&Behaviour>, of: &Scenario) -> Vec<Value> {
-        let own = behaviour.map_or(&[][..], |it| it.parameters);
+        let own = behaviour.map_or(&[][..], |behaviour| behaviour.parameters);
         let mut all = Vec::new();
         for (turn, at) in TIMES_MS.into_iter().cycle().take(6).enumerate() {
             let mut action = json!({ "do": fault.name, "at_ms": at });
@@ -219,7 +230,7 @@ impl Input {
                 .parameters
                 .iter()
                 .chain(own)
-                .filter(|it| it.is_required());
+                .filter(|parameter| parameter.is_required());
             for (place, parameter) in required.enumerate() {
                 let values = self.samples(parameter, of);
                 let value = values.get((turn / 2 + place) % values.len().max(1));

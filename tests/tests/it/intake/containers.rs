@@ -10,7 +10,7 @@ fn packed(parts: &Parts) -> Vec<u8> {
     zipped(
         &parts
             .iter()
-            .map(|it| (it.0, it.1.as_bytes()))
+            .map(|part| (part.0, part.1.as_bytes()))
             .collect::<Vec<_>>(),
     )
 }

@@ -17,7 +17,7 @@ const SELFISH: &str = "const node = require('quorumscope');
 
 /// The traitor's lab with a program of these files, the first of which is the main one.
 fn with_files(files: &[(&str, &str)]) -> Scenario {
-    let texts = files.iter().map(|it| (it.0.into(), it.1.into()));
+    let texts = files.iter().map(|file| (file.0.into(), file.1.into()));
     let starter = labs::scenario("traitor").expect("it is a lab");
     let code = Code::new(files[0].0, texts.collect());
     starter.with_code(&code).expect("a valid program")

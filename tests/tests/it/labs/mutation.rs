@@ -102,7 +102,7 @@ impl Program {
 /// The descriptions of the programs whose result is not as `expected`.
 fn surprises(mut programs: Vec<Program>, expected: fn(Option<&str>) -> bool) -> Vec<String> {
     let only = std::env::var("ONLY").unwrap_or_default();
-    programs.retain(|it| it.description.contains(&only));
+    programs.retain(|program| program.description.contains(&only));
     let all = programs.into_par_iter().with_max_len(1);
     let surprising = all.filter(|it| !expected(it.failure().as_deref()));
     surprising.map(|it| it.description).collect()
@@ -112,7 +112,7 @@ fn surprises(mut programs: Vec<Program>, expected: fn(Option<&str>) -> bool) -> 
 fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
     let all = solutions();
     for name in labs::names() {
-        let own: Vec<_> = all.iter().filter(|it| it.lab == name).collect();
+        let own: Vec<_> = all.iter().filter(|solution| solution.lab == name).collect();
         assert!(own.len() >= 2, "{name}");
         assert!(own.iter().any(|it| it.timeouts.len() >= 2), "{name}");
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../course");
@@ -131,14 +131,14 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
 fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
     let (all, mut labs) = (solutions(), BTreeSet::new());
     let programs = all.iter().flat_map(|it| it.programs(None));
-    programs.partition(|it| labs.insert(it.lab.clone()))
+    programs.partition(|program| labs.insert(program.lab.clone()))
 }
 
 /// The first mutant of each lab, which the gate samples, and the others.
 fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
     let (all, mut labs) = (solutions(), BTreeSet::new());
     let mutants = all.iter().flat_map(|it| it.mutants(&it.bugs));
-    mutants.partition(|it| labs.insert(it.lab.clone()))
+    mutants.partition(|mutant| labs.insert(mutant.lab.clone()))
 }
 
 /// An edit that merely breaks the syntax or a name would prove nothing.
@@ -180,6 +180,9 @@ fn each_lab_rejects_its_other_bugs() {
 #[ignore = "slow tier"]
 fn the_bugs_that_the_notes_name_still_pass() {
     let all = solutions();
-    let programs = all.iter().flat_map(|it| it.mutants(&it.missed)).collect();
+    let programs = all
+        .iter()
+        .flat_map(|solution| solution.mutants(&solution.missed))
+        .collect();
     assert_eq!(surprises(programs, |why| why.is_none()), [""; 0]);
 }

@@ -26,7 +26,7 @@ fn a_course_lists_built_in_chapters_and_files_and_names_what_is_missing() {
     let listed: Vec<_> = course
         .lessons
         .iter()
-        .map(|it| (it.lesson.id.as_str(), it.part.as_deref()))
+        .map(|lesson| (lesson.lesson.id.as_str(), lesson.part.as_deref()))
         .collect();
     assert_eq!(listed, [("one-service", Some("Week 1")), ("a", None)]);
     assert_eq!(bundle.missing_images(), ["week 1/c.png"]);

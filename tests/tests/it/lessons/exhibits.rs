@@ -56,7 +56,10 @@ fn a_comparison_measures_both_runs_unless_a_query_fixes_its_run() {
             "```run four\n{RUN}\n```\n```run seven\nlike: four\nnodes: 7\n```\n\
             ```task\nfigures: {{ n: servers }}\nshow: {{ label: It, figure: {query} }}\n```\n"
         )));
-        Vec::from_iter(all.iter().map(|it| (it.run, it.number.unwrap())))
+        Vec::from_iter(
+            all.iter()
+                .map(|exhibit| (exhibit.run, exhibit.number.unwrap())),
+        )
     };
     assert_eq!(measured("servers"), [(Some(0), 4.0), (Some(1), 7.0)]);
     assert_eq!(measured("n"), [(Some(0), 4.0)]);

@@ -13,11 +13,11 @@ fn parsed(file: &str) -> Lesson {
 fn findings(file: &str) -> Vec<String> {
     let found = check::lesson(&parsed(file), 0).into_iter();
     found
-        .map(|it| {
+        .map(|lesson| {
             format!(
                 "{} {}",
-                it.error.position.map_or(0, |at| at.line),
-                it.message()
+                lesson.error.position.map_or(0, |at| at.line),
+                lesson.message()
             )
         })
         .collect()
@@ -229,7 +229,7 @@ fn text_that_is_hidden_exposed_or_not_understood_gets_a_warning() {
 fn headings_keep_their_text_and_identifiers() {
     let lesson =
         parsed("# On $a*b*c$ {x, y}\n## Set {3, 4}\n### More\na\n## Key points {z}\n## B {-}");
-    let steps = lesson.steps.iter().map(|it| [&it.name, &it.title]);
+    let steps = lesson.steps.iter().map(|step| [&step.name, &step.title]);
     assert_eq!(
         steps.collect::<Vec<_>>(),
         [["on-abc.1", "Set {3, 4}"], ["on-abc.2", "B"]]
@@ -279,7 +279,7 @@ fn a_step_may_have_no_run_and_an_error_names_an_inherited_one() {
     let lesson = parsed(&text(
         "```run\n```\n## A {.no-run}\n## References\n## References\n```task\nclaims: servers == 9\n```",
     ));
-    let runs = lesson.steps.iter().map(|it| it.runs.len());
+    let runs = lesson.steps.iter().map(|step| step.runs.len());
     assert_eq!(runs.collect::<Vec<_>>(), [1, 0, 0, 1]);
     assert_only(
         &checked(&lesson.steps[3]),

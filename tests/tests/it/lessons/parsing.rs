@@ -33,7 +33,7 @@ fn a_lesson_has_its_parts() {
     let steps: Vec<_> = lesson
         .steps
         .iter()
-        .map(|it| format!("{} {}", it.name, it.task.name()))
+        .map(|step| format!("{} {}", step.name, step.task.name()))
         .collect();
     assert_eq!(
         steps,
@@ -63,7 +63,7 @@ fn options_read_alike_in_tight_loose_and_numbered_lists() {
         };
         let read: Vec<_> = options
             .iter()
-            .map(|it| (plain(&it.text), plain(&it.reply), it.correct))
+            .map(|option| (plain(&option.text), plain(&option.reply), option.correct))
             .collect();
         assert_eq!(
             read,
@@ -125,7 +125,10 @@ fn comments_are_left_out_and_likely_slips_get_warnings() {
     ))
     .unwrap();
     assert_eq!(plain(&lesson.steps[0].question), "Ask");
-    let lines = lesson.warnings.iter().map(|it| it.position.unwrap().line);
+    let lines = lesson
+        .warnings
+        .iter()
+        .map(|warning| warning.position.unwrap().line);
     assert_eq!(lines.collect::<Vec<_>>(), [6, 10]);
 }
 

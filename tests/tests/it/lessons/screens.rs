@@ -28,7 +28,7 @@ fn each_text_of_the_tour_is_short() {
         // An index without a result gives the whole explanation.
         let whole = step.explanation.plain(&none);
         let results = (0..6).map(|it| step.result_text(Some(it)).plain(&none));
-        let results = results.filter(|it| *it != whole);
+        let results = results.filter(|result| *result != whole);
         for text in results.chain([step.question.plain(&none)]) {
             assert!(text.split(' ').count() <= 28, "{text}");
             count += 1;
@@ -102,7 +102,8 @@ fn only_votes_for_requests_with_crashes_and_lasting_traitors_have_cards() {
         lesson.steps[0].has_cards()
     };
     let systems = quorumscope_systems::LISTED.iter();
-    let fitting = systems.filter(|it| has_cards(&format!("protocol: {}", it.name), "seed: 2"));
+    let fitting =
+        systems.filter(|system| has_cards(&format!("protocol: {}", system.name), "seed: 2"));
     assert_eq!(fitting.count(), 3, "those that the guide names");
     for (change, fits) in [
         ("f: 1", true),

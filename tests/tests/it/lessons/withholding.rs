@@ -14,11 +14,11 @@ fn questions(text: &str) -> Vec<String> {
     let question = |step: &Step| {
         let mut texts = vec![&step.heading, &step.question];
         if let Task::Choice(options) = &step.task {
-            texts.extend(options.iter().map(|it| &it.text));
+            texts.extend(options.iter().map(|option| &option.text));
         }
         let texts: Vec<_> = texts
             .iter()
-            .map(|it| it.plain(&Figures::default()))
+            .map(|text| text.plain(&Figures::default()))
             .collect();
         format!(
             "{} {} {} {} {texts:?}",
@@ -32,7 +32,7 @@ fn questions(text: &str) -> Vec<String> {
         .expect("a lesson")
         .steps
         .iter()
-        .map(|it| question(it))
+        .map(|step| question(step))
         .collect()
 }
 

@@ -44,7 +44,7 @@ fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
         "and the crash of replica 1. Without any fault",
     );
     assert_eq!(report_on(&document)["no_effect"], json!([]));
-    let holds = |it: &Value| outcome::bound(&*run(&read(it))).unwrap().holds;
+    let holds = |value: &Value| outcome::bound(&*run(&read(value))).unwrap().holds;
     assert!(!holds(&document));
     assert!(holds(
         &json!({ "script": [traitor(3, "silent"), crash(3, 0)] })

@@ -86,15 +86,19 @@ impl<'a> Trace<'a> {
     }
 
     fn count(&self, test: impl Fn(&EventKind) -> bool) -> u64 {
-        self.events.iter().filter(|it| test(&it.kind)).count() as u64
+        self.events.iter().filter(|event| test(&event.kind)).count() as u64
     }
 
     fn check_kind(&self, kind: OutcomeKind) -> Checked {
         let properties = self.world.properties();
-        let is_unsafe = (properties.iter()).any(|it| !it.holds() && it.promise.name != "progress");
+        let is_unsafe = (properties.iter())
+            .any(|property| !property.holds() && property.promise.name != "progress");
         ensure(is_unsafe == (kind == OutcomeKind::Violated), "violated")?;
-        let waits = issued_requests(self.world).any(|it| it.response.is_none());
-        let traitors = self.voters().filter(|it| !self.is_correct(*it)).count();
+        let waits = issued_requests(self.world).any(|request| request.response.is_none());
+        let traitors = self
+            .voters()
+            .filter(|voter| !self.is_correct(*voter))
+            .count();
         let has_lied = self.delivered().any(|(_, it)| it.forged);
         let withheld = self.count(|it| matches!(it, EventKind::Dropped(_, DropReason::Withheld)));
         match kind {
@@ -132,17 +136,17 @@ impl<'a> Trace<'a> {
     }
 
     pub(crate) fn check_votes(&self, table: &VoteTable) -> Checked {
-        let traitors = Vec::from_iter(self.voters().filter(|it| !self.is_correct(*it)));
+        let traitors = Vec::from_iter(self.voters().filter(|voter| !self.is_correct(*voter)));
         ensure(table.traitors == traitors, "the traitors")?;
         let kinds = self.world.kinds();
-        let is_by_kind = kinds.iter().any(|it| it.title == table.values[0]);
+        let is_by_kind = kinds.iter().any(|kind| kind.title == table.values[0]);
         let supporters = self.supporters();
         for row in &table.rows {
             if is_by_kind {
                 // The generals' votes are recursive majorities, so the decision is checked instead.
                 let name = row.heading.rsplit(' ').next().unwrap_or_default();
                 let membership = self.world.scenario().membership;
-                let general = self.voters().find(|it| membership.short(*it) == name);
+                let general = self.voters().find(|voter| membership.short(*voter) == name);
                 let state = self
                     .world
                     .visuals()
@@ -151,8 +155,10 @@ impl<'a> Trace<'a> {
                 ensure(row.result.ends_with(decision), "another decision")?;
                 continue;
             }
-            let voters = BTreeSet::from_iter(row.votes.iter().map(|it| it.0));
-            let is_backed = supporters.iter().any(|it| it.is_superset(&voters));
+            let voters = BTreeSet::from_iter(row.votes.iter().map(|vote| vote.0));
+            let is_backed = supporters
+                .iter()
+                .any(|supporter| supporter.is_superset(&voters));
             ensure(
                 is_backed,
                 format!("{voters:?} did not all vote for one value"),
@@ -166,7 +172,7 @@ impl<'a> Trace<'a> {
     fn check_roll(&self, roll: &Roll, kind: OutcomeKind) -> Checked {
         ensure(roll.needed as u64 == self.quorum(), "the quorum")?;
         ensure(
-            roll.members.iter().map(|it| it.0).eq(self.voters()),
+            roll.members.iter().map(|member| member.0).eq(self.voters()),
             "the voters",
         )?;
         for (node, presence) in &roll.members {
@@ -188,7 +194,7 @@ impl<'a> Trace<'a> {
     }
 
     fn check_timeline(&self, timeline: &Timeline) -> Checked {
-        let has_event = |at: Time| self.events.iter().any(|it| it.at == at);
+        let has_event = |at: Time| self.events.iter().any(|event| event.at == at);
         let end = self.world.now();
         ensure(
             has_event(timeline.deadline) || timeline.deadline == end,
@@ -196,7 +202,7 @@ impl<'a> Trace<'a> {
         )?;
         let mut bars = timeline.bars.iter();
         ensure(
-            bars.all(|it| has_event(it.from) && (has_event(it.to) || it.to >= end)),
+            bars.all(|bar| has_event(bar.from) && (has_event(bar.to) || bar.to >= end)),
             "a bar",
         )
     }
@@ -229,12 +235,15 @@ impl<'a> Trace<'a> {
         // Where round 0 is entered, each slot counts its rounds anew.
         let has_slots = self
             .claims()
-            .any(|it| matches!(it.1, Claim::Entered { round: 0, .. }));
+            .any(|claim| matches!(claim.1, Claim::Entered { round: 0, .. }));
         let mut slots = BTreeMap::new();
         let mut places = BTreeMap::new();
         let scenario = self.world.scenario();
         let (mut leaders, mut last) = (Vec::new(), None);
-        leaders.extend(self.voters().find(|it| leads_at_first(self.world, *it)));
+        leaders.extend(
+            self.voters()
+                .find(|voter| leads_at_first(self.world, *voter)),
+        );
         for (node, claim) in entered {
             let (round, leader) = match *claim {
                 Claim::Entered {
@@ -270,7 +279,10 @@ impl<'a> Trace<'a> {
             }
         }
         leaders.pop();
-        let correct = leaders.iter().filter(|it| self.is_correct(**it)).count() as u64;
+        let correct = leaders
+            .iter()
+            .filter(|leader| self.is_correct(**leader))
+            .count() as u64;
         match scenario.script.is_empty() && scenario.quorums().is_some() {
             true => vec![correct],
             false => (1..=correct + self.failed_rotations()).collect(),

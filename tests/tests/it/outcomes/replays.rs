@@ -78,22 +78,22 @@ fn measure(world: &dyn World) -> Measured {
     // The clients of a program may give up by design.
     let may_fail = world.scenario().spec.is_programmable();
     let requests = || issued_requests(world);
-    let latencies = || requests().filter_map(|it| Some(it.response?.0.since(it.at)));
+    let latencies = || requests().filter_map(|request| Some(request.response?.0.since(request.at)));
     let servers = (0..world.scenario().servers()).map(NodeId);
-    let correct = servers.filter(|it| world.node_status(*it).honest);
+    let correct = servers.filter(|server| world.node_status(*server).honest);
     Measured {
         violated: Vec::from_iter(
             world
                 .properties()
                 .iter()
-                .filter_map(|it| Some((it.promise.name, it.witnesses.first()?.at)))
+                .filter_map(|status| Some((status.promise.name, status.witnesses.first()?.at)))
                 .filter(|it| it.0 != "progress"),
         ),
         answered: latencies().count(),
         failed: requests()
-            .filter(|it| it.failed.is_some() && !may_fail)
+            .filter(|request| request.failed.is_some() && !may_fail)
             .count(),
-        waits: requests().any(|it| it.response.is_none() && it.failed.is_none()),
+        waits: requests().any(|request| request.response.is_none() && request.failed.is_none()),
         round: correct.map(|it| world.summary(it).round).max().unwrap_or(0),
         sent: world.stats().total_sent(),
         slowest: latencies().max(),
@@ -111,7 +111,7 @@ pub(crate) fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
     let (mut other, mut indices) = (scenario.clone(), (0..).map(Cause::Action));
     other
         .script
-        .retain(|_| indices.next().is_some_and(|it| !causes.contains(&it)));
+        .retain(|_| indices.next().is_some_and(|index| !causes.contains(&index)));
     let mut document = other.canonical();
     for cause in causes {
         if let Cause::Setting(path) = cause {
@@ -119,7 +119,9 @@ pub(crate) fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
                 Some((section, name)) => (&mut document[section], name),
                 None => (&mut document, path.as_str()),
             };
-            let removed = section.as_object_mut().and_then(|it| it.remove(name));
+            let removed = section
+                .as_object_mut()
+                .and_then(|object| object.remove(name));
             assert!(removed.is_some(), "{path} is not set");
         }
     }
@@ -162,10 +164,12 @@ fn causes_matter(scenario: &Scenario, seen: &Measured, outcome: &Outcome) -> boo
     }
     let other = measure(&*run(&without(scenario, outcome.remedy())));
     match outcome.kind() {
-        OutcomeKind::Violated => seen
-            .violated
-            .iter()
-            .any(|(name, at)| other.violated.iter().all(|it| it.0 != *name || it.1 > *at)),
+        OutcomeKind::Violated => seen.violated.iter().any(|(name, at)| {
+            other
+                .violated
+                .iter()
+                .all(|status| status.0 != *name || status.1 > *at)
+        }),
         OutcomeKind::RequestsFailed => other.failed < seen.failed,
         // With a quorum, timeouts that are too short may still keep the work from being done.
         OutcomeKind::NoQuorum if without(scenario, outcome.remedy()).script.is_empty() => true,

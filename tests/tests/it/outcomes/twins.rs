@@ -13,10 +13,10 @@ fn faulty_openings() -> Vec<(Value, u64)> {
         let mut opening = opening(system.spec);
         opening
             .script
-            .retain(|it| !it.fault.has_duration && it.fault.name != "heal");
+            .retain(|action| !action.fault.has_duration && action.fault.name != "heal");
         let at = run(&opening).now().ms() as u64 / 5 + 1;
         // At one instant, a time limit comes before other actions, and `heal` after them.
-        let is_free = |ms: &u64| opening.script.iter().all(|it| it.at.0 != ms * 1000);
+        let is_free = |ms: &u64| opening.script.iter().all(|action| action.at.0 != ms * 1000);
         let end = (3 * at..u64::MAX).find(is_free).expect("an instant");
         let others = Vec::from_iter((0..opening.total_nodes()).filter(|it| *it != 1));
         for mut fault in [

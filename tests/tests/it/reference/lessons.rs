@@ -18,7 +18,11 @@ const TASK_TABLES: [&str; 6] = [
 ];
 
 fn lesson_page() -> String {
-    let audited = systems_where(|spec| spec.parameters.iter().any(|it| it.name == "audit"));
+    let audited = systems_where(|spec| {
+        spec.parameters
+            .iter()
+            .any(|parameter| parameter.name == "audit")
+    });
     from_template("lesson", &[("audited", audited)])
 }
 
@@ -34,7 +38,10 @@ fn source(module: &str) -> String {
 fn list(module: &str, marker: &str) -> BTreeSet<String> {
     let text = source(module);
     let (_, rest) = text.split_once(marker).expect(marker);
-    let items = rest.split(']').find(|it| it.contains('"')).expect(marker);
+    let items = rest
+        .split(']')
+        .find(|part| part.contains('"'))
+        .expect(marker);
     items
         .split('"')
         .skip(1)
@@ -54,7 +61,9 @@ fn functions(module: &str) -> BTreeSet<String> {
 
 #[track_caller]
 fn assert_lists(page: &str, headings: &[&str], column: usize, real: &BTreeSet<String>) {
-    let described = headings.iter().flat_map(|it| names_under(page, it, column));
+    let described = headings
+        .iter()
+        .flat_map(|heading| names_under(page, heading, column));
     let problems = differences(headings[0], &described.collect(), real);
     assert!(problems.is_empty(), "{problems:#?}");
 }

@@ -84,7 +84,7 @@ fn check_states(system: &System, general: &mut Paths) -> Vec<String> {
     let opaque = expected(system.spec.name).opaque_state;
     let mut by_role: BTreeMap<&String, Paths> = BTreeMap::new();
     for mut report in reports(system, &description.scenarios) {
-        for role in description.states.iter().flat_map(|it| &it.roles) {
+        for role in description.states.iter().flat_map(|state| &state.roles) {
             let nodes = report.as_object_mut().expect("an object").remove(role);
             for node in nodes.iter().filter_map(Value::as_array).flatten() {
                 collect(node, NODE, &OPAQUE, general);

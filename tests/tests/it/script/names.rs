@@ -71,7 +71,7 @@ fn an_identifier_is_never_taken_for_a_node_number() {
 #[test]
 fn random_identifiers_are_named_again_after_a_change_of_seed() {
     let ring = |seed: u64| read(&json!({ "protocol": "chord", "seed": seed }));
-    let names = |it: &Scenario| it.membership.given_names().collect::<Vec<_>>();
+    let names = |scenario: &Scenario| scenario.membership.given_names().collect::<Vec<_>>();
     let world = open(&Scenario { seed: 2, ..ring(1) });
     assert_eq!(names(world.scenario()), names(&ring(2)));
     assert_ne!(names(&ring(1)), names(&ring(2)));

@@ -185,7 +185,10 @@ fn isolation_and_a_single_group_cut_a_node_off_from_all_others() {
 
 #[test]
 fn a_reference_carries_over_to_a_system_that_has_it() {
-    for from in systems().iter().filter(|it| it.words.leads.is_some()) {
+    for from in systems()
+        .iter()
+        .filter(|system| system.words.leads.is_some())
+    {
         let document = json!({ "protocol": from.name, "until_ms": 8000, "script": two_crashes() });
         let world = run(&read(&document));
         for to in systems() {

@@ -20,11 +20,11 @@ fn a_role_equals_the_list_of_its_nodes_in_every_system() {
         if !spec
             .roles
             .iter()
-            .any(|it| [it.plural, it.nouns()].contains(&"servers"))
+            .any(|role| [role.plural, role.nouns()].contains(&"servers"))
         {
             groups.push(("servers", 0..scenario.servers()));
         }
-        for (name, nodes) in groups.into_iter().filter(|it| !it.1.is_empty()) {
+        for (name, nodes) in groups.into_iter().filter(|group| !group.1.is_empty()) {
             for action in [
                 "restart, node",
                 "wear, mttf: 9 s, mttr: 1 s, node",
@@ -64,8 +64,9 @@ fn followers_are_all_servers_but_the_leader_of_that_moment() {
                 .scenario()
                 .script
                 .iter()
-                .filter(|it| it.at == scenario.script[0].at);
-            let mut nodes = Vec::from_iter(script.filter_map(|it| it.args.fixed_node("node")));
+                .filter(|action| action.at == scenario.script[0].at);
+            let mut nodes =
+                Vec::from_iter(script.filter_map(|action| action.args.fixed_node("node")));
             nodes.sort_unstable();
             assert_eq!(
                 nodes,

@@ -16,7 +16,7 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
         words.extend(
             spec.roles
                 .iter()
-                .map(|it| format!("{}={}", it.plural, it.default_count + 1)),
+                .map(|role| format!("{}={}", role.plural, role.default_count + 1)),
         );
         words.extend(
             spec.behaviours
@@ -29,7 +29,11 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
             .filter_map(|it| document[it].as_object())
             .flatten()
         {
-            words.extend(value.as_i64().map(|it| format!("{name}={}", it + 1)));
+            words.extend(
+                value
+                    .as_i64()
+                    .map(|number| format!("{name}={}", number + 1)),
+            );
             words.extend(value.as_bool().map(|it| format!("{name}={}", !it)));
             words.extend(
                 value
@@ -39,7 +43,10 @@ fn a_file_and_a_link_agree_on_every_word_in_every_system() {
         }
         let mut queries =
             Vec::from_iter(words.iter().map(|it| format!("system={}&{it}", spec.name)));
-        if let Some(preset) = systems::presets_of(spec.name).first().map(|it| it.name) {
+        if let Some(preset) = systems::presets_of(spec.name)
+            .first()
+            .map(|preset| preset.name)
+        {
             queries.extend(words[..6].iter().map(|it| format!("preset={preset}&{it}")));
         }
         for query in queries {
@@ -122,7 +129,7 @@ fn all_mistakes_are_reported_in_order_and_none_that_only_follows() {
         "n: 5",
     ] {
         let errors = source::errors(text);
-        let lines = errors.iter().map(|it| it.position.unwrap().line);
+        let lines = errors.iter().map(|error| error.position.unwrap().line);
         let marked = (1..)
             .zip(text.lines())
             .filter(|it| it.1.ends_with('#'))

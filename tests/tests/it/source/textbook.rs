@@ -14,7 +14,8 @@ const REFUSED: &str = "# refused: ";
 fn every_exercise_runs_or_is_told_what_to_change() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         let mut exercises = EXERCISES.split("=== ");
-        let found = exercises.find_map(|it| it.strip_prefix(spec.name)?.strip_prefix('\n'));
+        let found =
+            exercises.find_map(|exercise| exercise.strip_prefix(spec.name)?.strip_prefix('\n'));
         let mut parts = found.expect(spec.name).split(REFUSED);
         let mut text = String::from(parts.next().unwrap());
         for correction in parts {

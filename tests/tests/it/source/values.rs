@@ -177,11 +177,11 @@ fn every_algorithm_has_a_name_as_a_protocol() {
         let choices = spec
             .parameters
             .iter()
-            .filter(|it| matches!(it.name, "algorithm" | "mode"));
+            .filter(|parameter| matches!(parameter.name, "algorithm" | "mode"));
         for parameter in choices {
             for choice in spec.names(parameter.value_type) {
                 let setting = format!("{}={choice}", parameter.name);
-                let is_named = aliases.iter().any(|it| it.1 == setting);
+                let is_named = aliases.iter().any(|alias| alias.1 == setting);
                 assert!(is_named || matches!(choice, "none" | "naive"), "{setting}");
             }
         }

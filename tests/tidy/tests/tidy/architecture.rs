@@ -174,7 +174,7 @@ fn the_rules_see_the_code_after_a_test_module() {
             path: "a.rs".into(),
             text: format!("#[cfg(test)]\n{tests}\npub(crate) const fn d() {{}}"),
         };
-        let code = Vec::from_iter(source.code().filter(|it| !it.starts_with('#')));
+        let code = Vec::from_iter(source.code().filter(|code| !code.starts_with('#')));
         assert_eq!(code, ["pub(crate) const fn d() {}"]);
     }
 }

@@ -46,8 +46,8 @@ fn ancestors(path: &str) -> Vec<(String, &str)> {
     let (mut found, mut rest) = (Vec::new(), path.trim_end_matches(".rs"));
     while let Some((folder, child)) = rest.rsplit_once('/') {
         let files = [".rs", "/mod.rs", "/lib.rs", "/main.rs"].map(|it| format!("{folder}{it}"));
-        let parent = files.iter().find(|it| root().join(it).exists());
-        found.extend(parent.map(|it| (read(it), child)));
+        let parent = files.iter().find(|file| root().join(file).exists());
+        found.extend(parent.map(|parent| (read(parent), child)));
         rest = folder;
     }
     found
@@ -55,16 +55,18 @@ fn ancestors(path: &str) -> Vec<(String, &str)> {
 
 fn is_test_file(path: &str) -> bool {
     path.split('/')
-        .any(|it| ["tests", "testkit", "benches"].contains(&it))
+        .any(|part| ["tests", "testkit", "benches"].contains(&part))
         || ancestors(path).iter().any(|(text, child)| {
             items(text)
                 .iter()
-                .any(|it| it.is_test && it.name == Some(child))
+                .any(|item| item.is_test && item.name == Some(child))
         })
 }
 
 fn header(text: &str) -> String {
-    text.lines().take_while(|it| it.starts_with("//")).collect()
+    text.lines()
+        .take_while(|line| line.starts_with("//"))
+        .collect()
 }
 
 fn is_for_system(path: &str, system: &str) -> bool {
@@ -75,7 +77,7 @@ fn is_for_system(path: &str, system: &str) -> bool {
 /// The pieces of a line between two quotes. They include each string literal that is one word.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
     let pieces = line.split(['"', '\'']).skip(1);
-    pieces.map(|it| it.trim_end_matches('\\'))
+    pieces.map(|piece| piece.trim_end_matches('\\'))
 }
 
 /// Whether the line with this number, or the list that it is in, is marked as naming no system.
@@ -95,7 +97,7 @@ fn is_homonym(text: &str, number: usize) -> bool {
 
 /// Where an item names a system, in a path or a string literal.
 fn named_systems(path: &str, text: &str, item: &Item<'_>, systems: &[String]) -> Vec<String> {
-    let code = String::from_iter(item.lines.iter().map(|it| it.1));
+    let code = String::from_iter(item.lines.iter().map(|line| line.1));
     let imported = imports(&code, "systems")
         .into_iter()
         .map(|name| (item.lines[0].0, name));
@@ -105,7 +107,7 @@ fn named_systems(path: &str, text: &str, item: &Item<'_>, systems: &[String]) ->
         .flat_map(|&(number, line)| quoted(line).map(move |it| (number, it)));
     imported
         .chain(literals)
-        .filter(|(_, name)| systems.iter().any(|it| it == name))
+        .filter(|(_, name)| systems.iter().any(|system| system == name))
         .filter(|(number, name)| !is_homonym(text, *number) && !is_for_system(path, name))
         .map(|(number, name)| format!("{path}:{number}: {name}"))
         .collect()
@@ -120,7 +122,7 @@ fn in_generic_code(find: impl Fn(&str, &str, &Item<'_>) -> Vec<String>) -> Vec<S
         let is_content = |item: &Item<'_>| path.starts_with("core/course/") && item.is_constant();
         let code = items(&text)
             .into_iter()
-            .filter(|it| !it.is_test && !is_content(it));
+            .filter(|item| !item.is_test && !is_content(item));
         let here = Vec::from_iter(code.flat_map(|it| find(&path, &text, &it)));
         if !here.is_empty() && !is_test_file(&path) {
             found.extend(here);
@@ -223,7 +225,7 @@ fn a_test_of_all_systems_names_none() {
         let text = read(&path);
         if REGISTRY.iter().any(|it| text.contains(it)) {
             let (is_test, mut tests) = (is_test_file(&path), items(&text));
-            tests.retain(|it| is_test || it.is_test);
+            tests.retain(|test| is_test || test.is_test);
             for item in generic_items(tests) {
                 found.extend(named_systems(&path, &text, &item, &systems));
             }

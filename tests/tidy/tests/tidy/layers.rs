@@ -139,7 +139,7 @@ fn no_feature_imports_another() {
     let folder = "web/src/features";
     let all = sources(&[folder]);
     let roots = all.iter().filter(|it| it.name() == "mod");
-    let features = BTreeSet::from_iter(roots.map(|it| module(it, folder)));
+    let features = BTreeSet::from_iter(roots.map(|root| module(root, folder)));
     assert!(features.contains("share"), "{features:?}");
     for source in &all {
         let code = code(source);
@@ -262,13 +262,17 @@ fn only_the_visibility_decides_what_is_hidden() {
         "src/view/interface.rs",
     ];
     for source in sources(&["web/model", "web/src", "cli/src"]) {
-        if owners.iter().any(|it| source.path.contains(it)) {
+        if owners.iter().any(|owner| source.path.contains(owner)) {
             continue;
         }
         // The formatter may break a chain of fields over several lines.
         let code = String::from_iter(source.code().map(str::trim));
-        let is_read = |flag: &str| code.split(flag).skip(1).any(|it| !it.starts_with(" = "));
-        let read = flags.iter().find(|it| is_read(it));
+        let is_read = |flag: &str| {
+            code.split(flag)
+                .skip(1)
+                .any(|part| !part.starts_with(" = "))
+        };
+        let read = flags.iter().find(|flag| is_read(flag));
         assert_eq!(read, None, "{} must ask `Visibility`", source.path);
     }
 }

@@ -82,7 +82,11 @@ fn every_link_anchor_and_picture_resolves() {
     let documents = documents();
     let mut broken = Vec::new();
     for (path, document) in &documents {
-        for target in document.targets.iter().filter(|it| !it.contains("://")) {
+        for target in document
+            .targets
+            .iter()
+            .filter(|target| !target.contains("://"))
+        {
             let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
             let found = match file {
                 "" => Ok(path.clone()),

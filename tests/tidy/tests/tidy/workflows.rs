@@ -18,7 +18,7 @@ fn workflows_only_install_packages_and_call_tasks_on_pinned_runners() {
         assert!(!text.contains("-latest"), "{file}: pin the runner");
         for command in after(&text, "run: ") {
             let programs = ["cargo xtask ", "sudo apt-get ", "shellcheck "];
-            let allowed = programs.iter().any(|it| command.starts_with(it));
+            let allowed = programs.iter().any(|program| command.starts_with(program));
             assert!(allowed, "{file}: {command}");
         }
     }
@@ -44,7 +44,7 @@ fn the_gate_skips_only_the_tests_that_it_names() {
     let entries = after(section, "\"")
         .into_iter()
         .filter(|it| !it.contains("\": "));
-    let listed = BTreeSet::from_iter(entries.map(|it| it.trim_end_matches(['"', ','])));
+    let listed = BTreeSet::from_iter(entries.map(|entry| entry.trim_end_matches(['"', ','])));
     let all = sources(&["cli", "core", "tests/tests", "web"]);
     let ignored = all.iter().flat_map(|it| it.text.split("#[ignore").skip(1));
     let names = ignored.filter_map(|it| it.split_once("fn ")?.1.split('(').next());

@@ -236,18 +236,18 @@ fn sweep(view: &View) -> Command {
         .dialogs
         .sweep
         .clone()
-        .filter(|it| it.scenario == view.scenario);
+        .filter(|sweep| sweep.scenario == view.scenario);
     let request = last.unwrap_or_else(|| {
         let roles: Vec<_> = view
             .scenario
             .spec
             .roles
             .iter()
-            .filter(|it| it.serves)
+            .filter(|role| role.serves)
             .collect();
         let largest = roles
             .iter()
-            .max_by_key(|it| it.bounds.1)
+            .max_by_key(|role| role.bounds.1)
             .filter(|_| roles.len() > 1);
         let field = largest.map_or("nodes".into(), |it| format!("cast.{}", it.plural));
         SweepRequest::new(

@@ -188,7 +188,7 @@ impl LinkView {
         };
         (
             self.selected.filter(exists),
-            self.tabs.viewpoint.filter(|it| it.0 < nodes),
+            self.tabs.viewpoint.filter(|viewpoint| viewpoint.0 < nodes),
         )
     }
 

@@ -92,7 +92,8 @@ fn repair(
     title: &'static str,
     description: &str,
 ) -> Option<Offer> {
-    let is_own = |it: &FaultInjection| names.contains(&it.fault.name) && it.subjects() == [node];
+    let is_own =
+        |action: &FaultInjection| names.contains(&action.fault.name) && action.subjects() == [node];
     let own = in_effect(world, is_own);
     (!own.is_empty()).then(|| Offer {
         fault: names[0],
@@ -113,7 +114,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     }
     let repair = |names, title, description| repair(world?, (node, names), title, description);
     let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node, scenario));
-    let is_up = world.is_none_or(|it| it.node_status(node).up);
+    let is_up = world.is_none_or(|world| world.node_status(node).up);
     all.extend(if is_up {
         fault(NodeFault::Crash)
     } else {
@@ -172,7 +173,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
 /// were added, so the only repair of a lasting fault is the action that ends them all.
 #[must_use]
 pub fn in_lesson(mut offers: Vec<Offer>) -> Vec<Offer> {
-    let ends = |it: &Offer| matches!(it.intervention, Intervention::End(_));
+    let ends = |offer: &Offer| matches!(offer.intervention, Intervention::End(_));
     let heal = offer(
         t!("Ends every partition, loss and delay."),
         json!({ "do": "heal" }),
@@ -376,8 +377,8 @@ pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
         .script
         .iter()
         .filter(is_request)
-        .filter(|it| it.at >= at);
-    let open = issued_requests(world).filter(|it| it.is_open_at(at));
+        .filter(|action| action.at >= at);
+    let open = issued_requests(world).filter(|request| request.is_open_at(at));
     let planned = unissued(world) + scripted.count() + open.count();
     // A steady load goes on while the run has later requests.
     let asked = world.event_log().requests.iter().flatten();
@@ -475,8 +476,9 @@ pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
 #[must_use]
 pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
     let (scenario, log) = (world.scenario(), world.event_log());
-    let is_sent = |it: &&Event| {
-        matches!(it.kind, EventKind::Sent { .. }) && (nodes.is_empty() || nodes.contains(&it.node))
+    let is_sent = |event: &&Event| {
+        matches!(event.kind, EventKind::Sent { .. })
+            && (nodes.is_empty() || nodes.contains(&event.node))
     };
     let mut sent = log.events.iter().filter(is_sent);
     let has_clients = scenario
@@ -491,7 +493,7 @@ pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<
         let causes = std::iter::successors(Some(*it), |it| log.event(it.cause));
         causes
             .take_while(|cause| cause.at == it.at)
-            .any(|it| matches!(it.kind, EventKind::Delivered(_)))
+            .any(|cause| matches!(cause.kind, EventKind::Delivered(_)))
     };
     let lead = scenario.latency.sampled_mean().0 / 2;
     let at = sent

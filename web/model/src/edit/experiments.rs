@@ -28,7 +28,7 @@ mod tests {
     fn overviews_name_only_what_their_systems_have() {
         for system in systems::ALL {
             let (spec, overview) = (system.spec, systems::overview(system.spec.name));
-            for kind in overview.phases.iter().flat_map(|it| it.kinds) {
+            for kind in overview.phases.iter().flat_map(|phase| phase.kinds) {
                 let is_rule = spec
                     .rules
                     .iter()

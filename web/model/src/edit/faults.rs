@@ -123,6 +123,6 @@ pub fn grouped(all: &[&'static Fault]) -> Vec<(&'static str, Vec<&'static Fault>
             .filter(|it| it.family == family && !COMMON.contains(&it.name));
         groups.push((title, own.copied().collect::<Vec<_>>()));
     }
-    groups.retain(|it| !it.1.is_empty());
+    groups.retain(|group| !group.1.is_empty());
     groups
 }

@@ -121,18 +121,18 @@ pub(crate) fn apply_target(
     let has_both = fault
         .parameters
         .iter()
-        .filter(|it| it.is_required() && ["node", "to"].contains(&it.name))
+        .filter(|parameter| parameter.is_required() && ["node", "to"].contains(&parameter.name))
         .count()
         == 2;
     // It never fills a third party, such as the member through which the node joins.
     let has_node = fault
         .parameters
         .iter()
-        .any(|it| it.is_required() && it.name == "node");
-    let is_third_party = |it: &Parameter| {
+        .any(|parameter| parameter.is_required() && parameter.name == "node");
+    let is_third_party = |parameter: &Parameter| {
         has_node
-            && matches!(it.value_type, ParameterType::Node(_))
-            && !["node", "to"].contains(&it.name)
+            && matches!(parameter.value_type, ParameterType::Node(_))
+            && !["node", "to"].contains(&parameter.name)
     };
     for parameter in fault
         .parameters
@@ -178,7 +178,7 @@ fn halves(membership: &Membership) -> String {
             Some(name)
                 if !name
                     .chars()
-                    .all(|it| it.is_alphabetic() || it.is_ascii_digit()) =>
+                    .all(|sign| sign.is_alphabetic() || sign.is_ascii_digit()) =>
             {
                 node.to_string()
             }
@@ -379,7 +379,7 @@ mod tests {
                     }
                 }
                 Err((parameter, _)) => {
-                    assert!(fault.parameters.iter().any(|k| k.name == parameter))
+                    assert!(fault.parameters.iter().any(|k| k.name == parameter));
                 }
             }
         }

@@ -45,7 +45,7 @@ fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
     let resizes = solution.is_some()
         && fields
             .iter()
-            .any(|it| it.sizes_the_cluster(spec) && is_needed(*it));
+            .any(|field| field.sizes_the_cluster(spec) && is_needed(*field));
     let score = step.goal().map_or("", |goal| goal.score_query());
     fields.retain(|field| {
         let is_scored = |path: &String| score.contains(&format!("\"{path}\""));
@@ -87,13 +87,13 @@ mod tests {
     fn names(step: &Step) -> Vec<&'static str> {
         let given = &step.scenarios().expect("valid runs")[0];
         let fields = goal_fields(step, given);
-        fields.iter().map(|it| it.name(given.spec)).collect()
+        fields.iter().map(|field| field.name(given.spec)).collect()
     }
 
     #[test]
     fn the_controls_of_every_goal_suffice_for_its_solution() {
         let mut count = 0;
-        for step in library::lessons().flat_map(|it| it.steps.clone()) {
+        for step in library::lessons().flat_map(|lesson| lesson.steps.clone()) {
             if !step.goal().is_some_and(Goal::allows_settings) {
                 continue;
             }

@@ -95,7 +95,12 @@ impl LessonDraft {
     pub fn course(random: u32) -> Self {
         let (title, part) = (t!("My course"), t!("Week 1"));
         let first = library::course().lessons.into_iter().next();
-        let link = first.map(|it| format!("- [{}](chapter:{})\n", it.lesson.title, it.lesson.id));
+        let link = first.map(|lesson| {
+            format!(
+                "- [{}](chapter:{})\n",
+                lesson.lesson.title, lesson.lesson.id
+            )
+        });
         let (link, own) = (link.unwrap_or_default(), t!("My lesson"));
         let text = format!(
             "---\ncourse: 1\nid: my-course\ntitle: {title}\n---\n\n## {part}\n\n{link}- [{own}](my-lesson.md)\n"

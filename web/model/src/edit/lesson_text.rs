@@ -75,7 +75,11 @@ impl TextEdit {
     /// Inserts a block between empty lines, and selects the first occurrence of `selected` in it.
     fn block(text: &str, at: usize, block: &str, selected: &str) -> Self {
         let (before, after) = text.split_at(at);
-        let ends = before.bytes().rev().take_while(|it| *it == b'\n').count();
+        let ends = before
+            .bytes()
+            .rev()
+            .take_while(|byte| *byte == b'\n')
+            .count();
         let lead = match before.is_empty() {
             true => "",
             false => &"\n\n"[ends.min(2)..],

@@ -93,7 +93,7 @@ pub async fn next_step(scenario: &Scenario, outcome: &Outcome) -> Option<NextSte
     let has_faulty_cause = outcome
         .causes()
         .iter()
-        .any(|it| it.action(scenario).is_some());
+        .any(|cause| cause.action(scenario).is_some());
     let sources: &[Candidates] = match outcome.kind() {
         _ if !outcome.is_confirmed() => return None,
         // Other timing can make an attack miss, which is no cure for it.
@@ -215,8 +215,8 @@ fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
             membership: scenario.membership.with(0, *n),
             ..scenario.clone()
         };
-        let bound = bound(&larger).filter(|it| it.setting == "byzantine");
-        bound.is_none_or(|it| it.threshold >= Some(traitors))
+        let bound = bound(&larger).filter(|bound| bound.setting == "byzantine");
+        bound.is_none_or(|bound| bound.threshold >= Some(traitors))
     });
     let step = |n| {
         NextStep::new(
@@ -237,10 +237,10 @@ fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> 
     let own = Some(own).filter(|_| promise == Promise::Acts);
     let behaviours = own.into_iter().chain(attack::leading(scenario.spec));
     behaviours
-        .map(|it| {
+        .map(|behaviour| {
             NextStep::new(
                 title,
-                &attack::with_traitors(scenario, traitors.len(), it),
+                &attack::with_traitors(scenario, traitors.len(), behaviour),
                 promise,
             )
         })
@@ -267,6 +267,6 @@ fn add_traitor(scenario: &Scenario) -> Vec<NextStep> {
         Field::primary(scenario).contains(&Field::Byzantine) && count < scenario.servers().into();
     let more = behaviour
         .filter(|_| fits)
-        .map(|it| attack::with_traitors(scenario, count, it));
+        .map(|behaviour| attack::with_traitors(scenario, count, behaviour));
     Vec::from_iter(more.map(|it| NextStep::new(title, &it, Promise::Acts)))
 }

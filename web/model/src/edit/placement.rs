@@ -54,7 +54,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     let mut all = Vec::new();
     for (index, name) in regions.names.iter().enumerate() {
         let servers = (0..scenario.servers()).map(NodeId);
-        let servers = servers.filter(|it| regions.region_of(*it) == index);
+        let servers = servers.filter(|server| regions.region_of(*server) == index);
         // The role moves, and each region keeps its number of servers.
         let swapped = leader.zip(servers.clone().next()).map(|(leader, other)| {
             let left = moved(&scenario, other, regions.region_of(leader));
@@ -68,7 +68,7 @@ pub(crate) async fn placement(scenario: Rc<Scenario>) -> Option<Placement> {
     }
     Some(Placement {
         measured,
-        leader: leader.map(|it| (it, regions.region_of(it))),
+        leader: leader.map(|leader| (leader, regions.region_of(leader))),
         leader_changes,
         regions: all,
     })
@@ -83,7 +83,7 @@ fn crashed(scenario: &Scenario, servers: impl Iterator<Item = NodeId>) -> Option
 }
 
 async fn trial(scenario: Option<Scenario>) -> Option<Trial> {
-    let scenario = scenario.filter(|it| check(it).is_ok())?;
+    let scenario = scenario.filter(|scenario| check(scenario).is_ok())?;
     let measured = measure(&scenario).await;
     Some((Rc::new(scenario), measured))
 }

@@ -53,7 +53,7 @@ pub fn without(scenario: &Scenario, rule: Option<&'static str>) -> Scenario {
     let titles = spec
         .properties
         .iter()
-        .map(|it| spec.property_title(it.name));
+        .map(|property| spec.property_title(property.name));
     let mut titles = titles.map(|some| t!("Counterexample to {some}, with a rule removed", some));
     if titles.any(|title| title == scenario.title()) {
         changed.commentary = Commentary::default();

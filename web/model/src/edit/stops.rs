@@ -32,12 +32,12 @@ impl Scale {
     /// The stops from `min` to `reach`, for a slider that now has this value.
     pub fn stops(&mut self, min: f64, reach: f64, value: f64) -> Vec<f64> {
         let mut all = stops(min, reach);
-        let is_missing = |it: &f64| (min..=reach).contains(it) && !all.contains(it);
+        let is_missing = |number: &f64| (min..=reach).contains(number) && !all.contains(number);
         if is_missing(&value) {
             self.extra = Some(value);
         }
         if let Some(extra) = self.extra.filter(is_missing) {
-            all.insert(all.partition_point(|it| *it < extra), extra);
+            all.insert(all.partition_point(|stop| *stop < extra), extra);
         }
         all
     }

@@ -16,7 +16,10 @@ pub(crate) type Words = Vec<(String, String)>;
 
 /// The value of a parameter.
 pub(crate) fn get<'a>(words: &'a Words, name: &str) -> Option<&'a str> {
-    words.iter().rfind(|it| it.0 == name).map(|it| &*it.1)
+    words
+        .iter()
+        .rfind(|word| word.0 == name)
+        .map(|word| &*word.1)
 }
 
 /// The run to which a link applies its parameters.
@@ -122,7 +125,7 @@ impl TypedLink {
             return None;
         }
         // What an attack sets up needs no parameter.
-        let target = &match traitors.as_ref().map(|it| it.placement) {
+        let target = &match traitors.as_ref().map(|traitor| traitor.placement) {
             Some(Placement::Attack) => peaceful,
             Some(Placement::FirstNodes) => tolerance::lowered(run),
             None => run.clone(),
@@ -131,7 +134,7 @@ impl TypedLink {
         words.extend(
             differences(&base, target)
                 .into_iter()
-                .find(|it| it.0 == "n"),
+                .find(|difference| difference.0 == "n"),
         );
         let (mut sized, _) = read_query(&words);
         // Nor does what the attack takes away from the base, such as the clients of its occasion.
@@ -149,7 +152,7 @@ impl TypedLink {
         let is_plain = |it: u8| it.is_ascii_alphanumeric() || b".,-_".contains(&it);
         let (read, notices) = read_query(&words);
         let is_same = notices.is_empty() && read.canonical() == run.canonical();
-        (is_same && words.iter().all(|it| it.1.bytes().all(is_plain))).then_some(Self {
+        (is_same && words.iter().all(|word| word.1.bytes().all(is_plain))).then_some(Self {
             origin,
             base,
             traitors,

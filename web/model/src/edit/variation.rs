@@ -319,9 +319,11 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
             let title = title.map_or(&**name, |(_, title)| t(title));
             title.split([',', ':']).next().unwrap_or_default().into()
         }
-        Variation::Systems(names) => {
-            list(&names.clone().map(|it| title(first, &Variation::System(it))))
-        }
+        Variation::Systems(names) => list(
+            &names
+                .clone()
+                .map(|name| title(first, &Variation::System(name))),
+        ),
         Variation::Nodes(count) => {
             let role = first.membership.role_ranges().next();
             role.map_or_else(|| count.to_string(), |(role, _)| role.counted(*count))

@@ -36,7 +36,7 @@ pub(super) fn find(
     let mut votes = BTreeMap::<[u64; 3], (&Statement, Servers)>::new();
     for (vote, position) in receipts
         .iter()
-        .filter_map(|it| Some((&it.statement, settles(&it.statement)?)))
+        .filter_map(|receipt| Some((&receipt.statement, settles(&receipt.statement)?)))
     {
         let key = [position, vote.view.into(), vote.value];
         let (_, signers) = votes.entry(key).or_insert((vote, Servers::NONE));

@@ -81,7 +81,7 @@ impl<'a> Reader<'a> {
     /// values always look the same.
     fn ranks(&self, statement: &Statement) -> Option<Vec<u64>> {
         let values = self.world.scenario().spec.extensions().values;
-        if values.is_some_and(|it| it.fixed.is_some()) {
+        if values.is_some_and(|value| value.fixed.is_some()) {
             return None;
         }
         let [first, second, _] = (self.format.topic)(statement);
@@ -123,7 +123,7 @@ impl<'a> Reader<'a> {
     pub(super) fn tables(&self, witnesses: Servers, cited: &[&Statement]) -> Tables {
         let is_cited = |topic: &[u64; 3]| cited.iter().any(|it| (self.format.topic)(it) == *topic);
         let mut room =
-            MAX_TABLES.saturating_sub(self.topics.keys().filter(|it| is_cited(it)).count());
+            MAX_TABLES.saturating_sub(self.topics.keys().filter(|key| is_cited(key)).count());
         let mut shown = Vec::new();
         for (topic, receipts) in &self.topics {
             if is_cited(topic) || room > 0 {
@@ -142,8 +142,10 @@ impl<'a> Reader<'a> {
         let (ranks, servers) = (self.ranks(first), self.world.scenario().servers());
         let row = |holder: NodeId| {
             let mut cells = vec![Vec::new(); servers.into()];
-            for Receipt { statement, .. } in
-                receipts.iter().copied().filter(|it| it.holder == holder)
+            for Receipt { statement, .. } in receipts
+                .iter()
+                .copied()
+                .filter(|receipt| receipt.holder == holder)
             {
                 if let Some(cell) = cells.get_mut(statement.signer.index()) {
                     cell.push(self.chip_among(&ranks, statement, cited.contains(&statement)));

@@ -60,7 +60,7 @@ fn a_fork_needs_the_logs_of_both_sides() {
 fn amnesia_needs_the_logs_of_all_correct_validators() {
     let culprits = |preset, witnesses| {
         let findings = evidence(preset, witnesses).findings;
-        Vec::from_iter(findings.iter().map(|it| it.culprit.0))
+        Vec::from_iter(findings.iter().map(|finding| finding.culprit.0))
     };
     assert_eq!(culprits("tendermint-amnesia", &[0, 1]), [2, 3]);
     assert_eq!(culprits("tendermint-amnesia", &[1, 2, 3]), [0; 0]);
@@ -79,8 +79,12 @@ fn the_messages_of_a_finding_are_a_proof_and_no_others_are() {
         let file = case::File::open(key).unwrap();
         let evidence = Evidence::at_end(&file.run.scenario, file.witnesses).unwrap();
         for finding in &evidence.findings {
-            let mut picked =
-                Vec::from_iter(finding.messages.iter().map(|it| it.value.statement.clone()));
+            let mut picked = Vec::from_iter(
+                finding
+                    .messages
+                    .iter()
+                    .map(|message| message.value.statement.clone()),
+            );
             assert_eq!(file.unproved(&picked).is_empty(), file.is_signed, "{key:?}");
             picked[0].sequence += 1000;
             assert_eq!(

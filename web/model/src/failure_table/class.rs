@@ -135,7 +135,9 @@ impl Class {
     /// What it is, and how other nodes can tell it from the others; empty without a failure.
     #[must_use]
     pub fn definition(self) -> String {
-        let both = |it: &classes::Failure| format!("{} {}", t(it.description), t(it.detection));
+        let both = |failure: &classes::Failure| {
+            format!("{} {}", t(failure.description), t(failure.detection))
+        };
         self.model().map(both).unwrap_or_default()
     }
 
@@ -165,9 +167,9 @@ impl Class {
                     json!({ "do": "omit", "node": node, "cause": "corruption", "per_mille": share });
                 (t!("{share} %, by chance", share = share / 10), vec![entry])
             })),
-            Self::Byzantine => Vec::from_iter(lies(base).into_iter().map(|it| {
-                let entry = json!({ "do": "corrupt", "node": node, "behaviour": it.name });
-                (t(it.title).into(), vec![entry])
+            Self::Byzantine => Vec::from_iter(lies(base).into_iter().map(|lie| {
+                let entry = json!({ "do": "corrupt", "node": node, "behaviour": lie.name });
+                (t(lie.title).into(), vec![entry])
             })),
         }
     }
@@ -239,7 +241,7 @@ impl Class {
 fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value>)> {
     let (quick, slow) = (Span(delay(base).0 / 2), delay(base).times(2));
     let halves = std::iter::successors(Some(base.servers()), |it| (*it > 1).then_some(it / 2));
-    let sizes = halves.map(|it| (it, quick)).chain([(1, slow)]);
+    let sizes = halves.map(|halve| (halve, quick)).chain([(1, slow)]);
     let queue = |(capacity, service): (u16, Span)| {
         let service = round_up(service);
         let entry = json!({ "do": "omit", "node": node, "direction": direction,

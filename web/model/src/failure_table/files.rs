@@ -85,13 +85,15 @@ impl Table {
                     &row.fault,
                     &self.node.0.to_string(),
                     &self.at.ms().to_string(),
-                    &self.witness.map_or(String::new(), |it| it.0.to_string()),
+                    &self
+                        .witness
+                        .map_or(String::new(), |witness| witness.0.to_string()),
                     &row.scenario
                         .as_ref()
                         .map_or(String::new(), |_| heard.to_string()),
                     &same.map_or(String::new(), |it| it.end.ms().to_string()),
                     column,
-                    cell.kind.map_or("", |it| it.name()),
+                    cell.kind.map_or("", |kind| kind.name()),
                     &cell.words,
                     &cell.story,
                 ];

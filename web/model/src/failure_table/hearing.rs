@@ -51,7 +51,11 @@ impl Run {
         if let Some(plan) = plan {
             let window = plan.window();
             replay::replay(&*world, &mut |past, events| {
-                heard.extend(events.iter().filter_map(|it| hear(it, scenario, plan)));
+                heard.extend(
+                    events
+                        .iter()
+                        .filter_map(|event| hear(event, scenario, plan)),
+                );
                 replay::until(past.now() >= window.end)
             })
             .await;
@@ -81,7 +85,7 @@ pub(super) async fn until(scenario: &Scenario, end: Time) -> Option<Box<dyn Worl
 /// Hands each event of a run to `reader`, with the run just after it.
 pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &Event)) {
     replay::replay(world, &mut |past, events| {
-        events.iter().for_each(|it| reader(past, it));
+        events.iter().for_each(|event| reader(past, event));
         replay::until(false)
     })
     .await;
@@ -101,24 +105,24 @@ fn parting(ours: &[Heard], theirs: &[Heard]) -> Time {
 pub(super) fn mark_same(rows: &mut [Row], plan: &Plan) -> Option<Range<Time>> {
     let heard = |class| {
         rows.iter()
-            .find(|it| it.class == class)
-            .map(|it| it.heard.clone())
+            .find(|row| row.class == class)
+            .map(|row| row.heard.clone())
     };
     let crash = heard(Class::FailStop)?;
     // Until a message is missed, a crash looks like no failure at all.
     let missed = parting(&heard(Class::None)?, &crash);
     let least = missed.max(plan.at + Span(plan.long.0 / 2));
     let mut end = plan.window().end;
-    for row in rows.iter_mut().filter(|it| it.scenario.is_some()) {
+    for row in rows.iter_mut().filter(|row| row.scenario.is_some()) {
         let until = parting(&row.heard, &crash);
         row.is_like_crash = until > least;
         if row.is_like_crash {
             end = end.min(until);
         }
     }
-    if rows.iter().filter(|it| it.is_like_crash).count() > 1 {
+    if rows.iter().filter(|row| row.is_like_crash).count() > 1 {
         return Some(plan.at..end);
     }
-    rows.iter_mut().for_each(|it| it.is_like_crash = false);
+    rows.iter_mut().for_each(|row| row.is_like_crash = false);
     None
 }

@@ -35,7 +35,7 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     let mut base = with_traitors(&named, 0, "");
     base.script = base.baseline().script;
     let (spec, requests) = (base.spec, base.workload.number(REQUESTS.name));
-    let is_short = requests.is_some_and(|it| (1..MIN_REQUESTS).contains(&it));
+    let is_short = requests.is_some_and(|request| (1..MIN_REQUESTS).contains(&request));
     if is_short && !spec.extensions().jobs && !spec.is_programmable() {
         (base.workload.0).insert(REQUESTS.name, Value::Number(MIN_REQUESTS));
     }
@@ -146,11 +146,11 @@ async fn reaction(scenario: &Scenario) -> Time {
         story
             .beats
             .iter()
-            .filter(move |it| it.part == part)
-            .map(|it| it.during.start)
+            .filter(move |beat| beat.part == part)
+            .map(|beat| beat.during.start)
     };
     let detection = starts(Part::Detection).next_back().unwrap_or(Time::ZERO);
-    let repair = starts(Part::Recovery).find(|it| *it >= detection);
+    let repair = starts(Part::Recovery).find(|start| *start >= detection);
     let done = match story.ending {
         Some(Ending::Late(late)) => story.start() + late,
         _ => Time::ZERO,
@@ -159,7 +159,7 @@ async fn reaction(scenario: &Scenario) -> Time {
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {
-    let responses = issued_requests(world).filter_map(|it| Some(it.response?.0));
+    let responses = issued_requests(world).filter_map(|request| Some(request.response?.0));
     responses.min()
 }
 
@@ -170,9 +170,9 @@ fn whole_ms(at: Time) -> Time {
 /// When the first request after `ready` is made; without one, a third into the first request.
 fn instant_of_work(world: &dyn World, ready: Option<Time>) -> Option<Time> {
     let ready = ready?;
-    let later = issued_requests(world).filter(|it| it.at >= ready);
-    let next = later.map(|it| it.at).min().or_else(|| {
-        let first = issued_requests(world).min_by_key(|it| it.at)?;
+    let later = issued_requests(world).filter(|request| request.at >= ready);
+    let next = later.map(|request| request.at).min().or_else(|| {
+        let first = issued_requests(world).min_by_key(|request| request.at)?;
         Some(first.at + Span(first.response?.0.since(first.at).0 / 3))
     });
     next.map(whole_ms)
@@ -213,7 +213,7 @@ impl Traffic {
     /// office by then.
     fn instant(&self, base: &Scenario) -> Time {
         let last = self.bursts.len().saturating_sub(1);
-        let before = |end: Time| self.bursts.partition_point(|it| *it <= end);
+        let before = |end: Time| self.bursts.partition_point(|burst| *burst <= end);
         let early = before(Time(base.until.0 / 4)).saturating_sub(1);
         let index = last.div_ceil(3).min(LATEST_BURST).min(early);
         let index = index.max(self.leads_from.map_or(0, before)).min(last);
@@ -230,13 +230,13 @@ impl Traffic {
     /// The server that gets most of the messages from an instant on, or else such a client.
     fn witness(&self, base: &Scenario, from: Time) -> Option<NodeId> {
         let mut counts = vec![0_usize; base.total_nodes().into()];
-        for (_, to) in self.copies.iter().filter(|it| it.0 >= from) {
+        for (_, to) in self.copies.iter().filter(|copy| copy.0 >= from) {
             if let Some(count) = counts.get_mut(to.index()) {
                 *count += 1;
             }
         }
         let nodes = (0..base.total_nodes()).rev().map(NodeId);
-        let hearers = nodes.filter(|it| counts[it.index()] > 0);
-        hearers.max_by_key(|it| (!base.membership.is_client(*it), counts[it.index()]))
+        let hearers = nodes.filter(|node| counts[node.index()] > 0);
+        hearers.max_by_key(|hearer| (!base.membership.is_client(*hearer), counts[hearer.index()]))
     }
 }

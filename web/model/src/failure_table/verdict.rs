@@ -177,7 +177,8 @@ fn failure(world: &dyn World, judgement: &Judgement) -> String {
 
 /// The cost without a failure, which the others are late against: the median latency.
 fn usual(world: &dyn World) -> String {
-    let latencies = issued_requests(world).filter_map(|it| Some(it.response?.0.since(it.at)));
+    let latencies =
+        issued_requests(world).filter_map(|request| Some(request.response?.0.since(request.at)));
     let mut latencies = Vec::from_iter(latencies);
     latencies.sort_unstable();
     match latencies.get(latencies.len() / 2) {
@@ -220,14 +221,14 @@ async fn survival(
     mut judgement: Judgement,
     stories: &[Story],
 ) -> String {
-    let is_unchecked = world.properties().iter().all(|it| !it.checked);
+    let is_unchecked = world.properties().iter().all(|status| !status.checked);
     if let Some(result) = world.visuals().conclusion().filter(|_| is_unchecked) {
         return result;
     }
     let is_failing = |&(node, at): &(NodeId, Time)| {
         stories
             .first()
-            .is_some_and(|it| it.beats[0].nodes == [node] && at >= it.start())
+            .is_some_and(|story| story.beats[0].nodes == [node] && at >= story.start())
             && world.node_status(node).crashes == 0
     };
     let means = if judgement.deposed.iter().any(is_failing) {
@@ -244,7 +245,7 @@ async fn survival(
     // Nodes that are on time, although the fault is not masked, have decided otherwise.
     let is_on_time = stories
         .first()
-        .is_some_and(|it| it.ending == Some(Ending::OnTime));
+        .is_some_and(|story| story.ending == Some(Ending::OnTime));
     let decided = world
         .visuals()
         .conclusion()
@@ -285,9 +286,15 @@ fn cost(world: &dyn World, calm: &dyn World, stories: &[Story]) -> Option<String
         Some(long) => Some(t!("{long} late", long)),
         _ if failed > 0 => Some(t!("{failed:# request|# requests} timed out", failed)),
         // Of decisions that come on time, the result says more.
-        _ if asked == 0 && stories.iter().any(|it| it.ending == Some(Ending::OnTime)) => None,
+        _ if asked == 0
+            && stories
+                .iter()
+                .any(|story| story.ending == Some(Ending::OnTime)) =>
+        {
+            None
+        }
         _ => {
-            let first = stories.first().filter(|it| !it.is_masked)?;
+            let first = stories.first().filter(|story| !story.is_masked)?;
             let time = duration(first.noticed?.since(first.start()));
             Some(t!("noticed after {time}", time))
         }

@@ -24,13 +24,13 @@ pub(super) fn too_long() -> String {
 }
 
 pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
-    let system = |it: &Scenario| {
-        let peers = it.membership.peers();
-        let size = it
+    let system = |scenario: &Scenario| {
+        let peers = scenario.membership.peers();
+        let size = scenario
             .membership
             .role(NodeId(peers.start))
             .counted(peers.len() as u16);
-        format!("{}, {size}", short_title(it.spec))
+        format!("{}, {size}", short_title(scenario.spec))
     };
     let others = beside
         .iter()
@@ -121,7 +121,7 @@ impl Table {
     /// What the tall marks mean, if there are any.
     #[must_use]
     pub fn treason(&self) -> Option<&'static str> {
-        let mut heard = self.rows.iter().flat_map(|it| &it.heard);
+        let mut heard = self.rows.iter().flat_map(|row| &row.heard);
         (heard.any(|it| it.is_from_traitor))
             .then(|| t!("Tall marks come from the traitor. No timeout detects a lie."))
     }
@@ -149,7 +149,9 @@ impl Table {
         }
         for row in &self.rows {
             let cells = row.cells.iter().zip(&self.columns);
-            for (cell, column) in cells.filter(|it| it.0.kind.is_none() && !it.0.story.is_empty()) {
+            for (cell, column) in
+                cells.filter(|cell| cell.0.kind.is_none() && !cell.0.story.is_empty())
+            {
                 let title = row.class.title();
                 all.push(match self.columns.len() {
                     1 => format!("{title}: {}", cell.story),
@@ -163,7 +165,12 @@ impl Table {
     /// What the table leaves out of a scenario; `None` if it has no faults, or is one of the rows.
     #[must_use]
     pub fn left_out(&self, scenario: &Scenario) -> Option<String> {
-        let all = Vec::from_iter(scenario.script.iter().filter(|it| !it.is_in_baseline()));
+        let all = Vec::from_iter(
+            scenario
+                .script
+                .iter()
+                .filter(|action| !action.is_in_baseline()),
+        );
         if all.is_empty() || self.row_of(scenario).is_some() {
             return None;
         }

@@ -54,7 +54,7 @@ pub(crate) fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) ->
                 ),
             }
         }
-        _ if runs.iter().all(|it| it.scenario.clients() == 0) => t!(
+        _ if runs.iter().all(|run| run.scenario.clients() == 0) => t!(
             "So far {title} has sent {theirs:one message|# messages}, and this run {ours}.",
             title,
             theirs = newer.messages,

@@ -38,7 +38,7 @@ pub(crate) fn inferred_conclusion(world: &dyn World) -> Line {
         Some(own) => with_absent(world, own),
         None => requests(world),
     };
-    let violated = || world.properties().iter().filter(|it| !it.holds());
+    let violated = || world.properties().iter().filter(|status| !status.holds());
     let gravest = Violation::leading(world).or(Violation::gravest(world.properties(), &|_| true));
     let title = gravest.map(|it| world.scenario().spec.property_title(it.property.name));
     let has_failed = !world.scenario().spec.is_programmable() && Requests::of(world).failed > 0;

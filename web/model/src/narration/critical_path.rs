@@ -56,7 +56,7 @@ impl PathWords<'_> {
     }
 
     fn nodes(self, nodes: &[NodeId]) -> String {
-        let mut names = Vec::from_iter(nodes.iter().take(MAX_NAMED).map(|it| self.node(*it)));
+        let mut names = Vec::from_iter(nodes.iter().take(MAX_NAMED).map(|node| self.node(*node)));
         let count = nodes.len() - names.len();
         names.extend((count > 0).then(|| t!("{count} more", count)));
         list(&names)
@@ -66,7 +66,7 @@ impl PathWords<'_> {
         match segment.subject {
             Subject::Message(transit, _) => {
                 let kind = self.kinds.get(usize::from(transit.kind));
-                kind.map_or("", |it| t(it.title)).into()
+                kind.map_or("", |kind| t(kind.title)).into()
             }
             Subject::Work(name) | Subject::Timer(name) => t(self.scenario.spec.word(name)).into(),
             Subject::Turn | Subject::Action => String::new(),
@@ -87,10 +87,12 @@ impl PathWords<'_> {
     /// Where a segment is: between regions, between nodes, or at a node.
     #[must_use]
     pub fn place(self, segment: &Segment) -> String {
-        let [from, to] = match segment.nodes.map(|it| self.region(it)) {
+        let [from, to] = match segment.nodes.map(|node| self.region(node)) {
             _ if segment.kind != SegmentKind::Network => return self.node(segment.nodes[0]),
             [Some(from), Some(to)] if from != to => [from, to],
-            _ => segment.nodes.map(|it| self.scenario.membership.short(it)),
+            _ => segment
+                .nodes
+                .map(|node| self.scenario.membership.short(node)),
         };
         format!("{from} → {to}")
     }
@@ -98,7 +100,7 @@ impl PathWords<'_> {
     /// A segment in a sentence, and its quorum in another.
     #[must_use]
     pub fn describe(self, segment: &Segment) -> String {
-        let [sender, node] = segment.nodes.map(|it| self.node(it));
+        let [sender, node] = segment.nodes.map(|node| self.node(node));
         let (name, time) = (self.subject(segment), duration(segment.span()));
         let sentence = match (segment.kind, segment.subject) {
             (SegmentKind::Network, _) => t!(
@@ -143,7 +145,9 @@ impl PathWords<'_> {
 
     fn quorum(self, segment: &Segment) -> Option<String> {
         let (quorum, name) = (segment.quorum.as_ref()?, self.subject(segment));
-        let [sender, node] = segment.nodes.map(|it| self.scenario.membership.short(it));
+        let [sender, node] = segment
+            .nodes
+            .map(|node| self.scenario.membership.short(node));
         Some(match &quorum.not_awaited[..] {
             [] => t!(
                 "{node} waits for every {name}, and that of {sender} comes last.",
@@ -165,7 +169,7 @@ impl PathWords<'_> {
     #[must_use]
     pub fn summary(self, path: &CriticalPath) -> String {
         let quorums = self.quorums(path);
-        let longest = path.segments.iter().max_by_key(|it| it.span());
+        let longest = path.segments.iter().max_by_key(|segment| segment.span());
         let longest = longest.filter(|it| it.kind != SegmentKind::Network || quorums.is_none());
         let sentences = longest
             .map(|it| self.describe(it))
@@ -176,12 +180,15 @@ impl PathWords<'_> {
 
     fn quorums(self, path: &CriticalPath) -> Option<String> {
         // The servers' last quorum says more than the client's.
-        let all = path.segments.iter().filter(|it| it.quorum.is_some());
-        let last = all.max_by_key(|it| it.nodes[1] != path.op.client)?;
+        let all = path
+            .segments
+            .iter()
+            .filter(|segment| segment.quorum.is_some());
+        let last = all.max_by_key(|segment| segment.nodes[1] != path.op.client)?;
         let (heard, spared) = (last.quorum.as_ref()?.heard.len(), path.never_awaited());
         // A change of membership or a fast read has quorums of another size.
         let sizes = self.scenario.quorums();
-        match sizes.filter(|it| (heard..=heard + 1).contains(&(it.quorum as usize))) {
+        match sizes.filter(|size| (heard..=heard + 1).contains(&(size.quorum as usize))) {
             Some(sizes) if !spared.is_empty() => Some(t!(
                 "A quorum is the fastest {quorum} of {n}, so this path does not wait for {some}.",
                 quorum = sizes.quorum,

@@ -176,7 +176,7 @@ impl<'a> Narrator<'a> {
         let found = self.repeats.binary_search_by_key(&event, |(id, _)| *id);
         let count = found.map_or(0, |index| self.repeats[index].1);
         // The empty blocks of two branches have one label, so the second may be the other block.
-        let is_empty_block = |it: &Event| matches!(it.kind, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
+        let is_empty_block = |event: &Event| matches!(event.kind, EventKind::Sent { kind, label, .. } if label.digest == 0 && self.label_meaning(kind, label) == About::Number);
         let is_other = count == 1
             && self
                 .event_log

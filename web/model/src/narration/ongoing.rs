@@ -38,7 +38,7 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
         })?;
     let causes = std::iter::successors(Some(sent), |event| log.event(event.cause));
     let timer = causes
-        .take_while(|it| it.at == sent.at)
+        .take_while(|cause| cause.at == sent.at)
         .find_map(|event| match event.kind {
             EventKind::TimerFired { timer } if spec.timeouts.contains(&timer) => {
                 Some(spec.word(timer))
@@ -47,7 +47,7 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
         })?;
     let mut phases = systems::overview(spec.name).phases.iter();
     let changes_leader =
-        phases.any(|it| it.occurs == Occurs::LeaderChange && it.kinds.contains(&kind));
+        phases.any(|phase| phase.occurs == Occurs::LeaderChange && phase.kinds.contains(&kind));
     let (node, at) = (present.membership.name(sent.node), ms(sent.at));
     let text = match leader_change(spec).filter(|_| changes_leader) {
         Some(change) => t!(

@@ -81,7 +81,11 @@ fn draw(
         Some(Figure::Timeline(timeline)) => pictures::timeline(&mut sheet, timeline),
         None => {}
     }
-    for sentence in outcome.sentences().into_iter().filter(|it| !it.is_empty()) {
+    for sentence in outcome
+        .sentences()
+        .into_iter()
+        .filter(|sentence| !sentence.is_empty())
+    {
         sheet.y += 6.0;
         let named = names.map(|names| names.sentence(sentence));
         sheet.paragraph(named.as_deref().unwrap_or(sentence), Ink::Ink);

@@ -54,7 +54,9 @@ impl Conditions {
             processing: if is_assumed { PROCESSING } else { own },
             delay: if is_assumed { delay.min(DELAY) } else { delay },
             is_assumed,
-            uplink: given["bandwidth_mbit"].as_f64().map(|it| (it, bytes)),
+            uplink: given["bandwidth_mbit"]
+                .as_f64()
+                .map(|number| (number, bytes)),
         }
     }
 
@@ -72,8 +74,8 @@ impl Conditions {
             .spec
             .parameters
             .iter()
-            .filter(|it| it.value_type == ParameterType::Period);
-        settings.extend(timeouts.map(|it| (it.name.into(), PATIENCE_MS.into())));
+            .filter(|parameter| parameter.value_type == ParameterType::Period);
+        settings.extend(timeouts.map(|timeout| (timeout.name.into(), PATIENCE_MS.into())));
         let mut document = json!({
             "protocol": run.spec.name, "settings": settings, "until_ms": PATIENCE_MS,
             "processing_ms": self.processing.ms(),
@@ -96,7 +98,7 @@ impl Conditions {
     /// The load and the costs, in sentences.
     #[must_use]
     pub fn description(&self) -> String {
-        let number = |it: f64| numeral(&it.to_string());
+        let number = |number: f64| numeral(&number.to_string());
         let load = t!(
             "Each point is a run with {clients} requests in flight, {requests} in all, without faults, \
             timeouts or batching. A message takes {delay} ms to arrive and {processing} ms to process.",
@@ -133,7 +135,7 @@ impl Series {
     pub fn of(results: &Results) -> Self {
         let rates = results
             .rows()
-            .map(|it| it.values[0].filter(|_| it.status == Status::Complete));
+            .map(|row| row.values[0].filter(|_| row.status == Status::Complete));
         Self {
             title: short_title(results.sweep().scenario().spec),
             rates: rates.collect(),
@@ -173,7 +175,7 @@ fn crossover(all: &[Series]) -> Option<[(u16, &Series); 2]> {
     let leaders = leaders(all);
     let change = leaders
         .windows(2)
-        .rfind(|it| it[0].1.title != it[1].1.title)?;
+        .rfind(|pair| pair[0].1.title != pair[1].1.title)?;
     Some([change[0], change[1]])
 }
 

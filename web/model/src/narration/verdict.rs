@@ -51,9 +51,9 @@ impl Verdict {
             Some(outcome) => outcome.property() == Some(violation.index),
             None => present.trade_off != Some(violation.property.name),
         };
-        let name = |it: Violation<'_>| {
-            let title = present.spec.property_title(it.property.name);
-            systems::overview(present.spec.name).violation(it.property.name, &title)
+        let name = |violation: Violation<'_>| {
+            let title = present.spec.property_title(violation.property.name);
+            systems::overview(present.spec.name).violation(violation.property.name, &title)
         };
         if let Some(violation) = Violation::gravest(&present.properties, &leads) {
             let at = violation.witness.at;
@@ -70,7 +70,10 @@ impl Verdict {
             grade == Grade::Good && !known.is_demo
         }) {
             None => text,
-            Some(given_up) => match known.outcome.filter(|it| it.kind() != OutcomeKind::Normal) {
+            Some(given_up) => match known
+                .outcome
+                .filter(|outcome| outcome.kind() != OutcomeKind::Normal)
+            {
                 Some(outcome) => outcome.title().into(),
                 None => t!("{what}, by design", what = name(given_up)),
             },
@@ -85,13 +88,16 @@ impl Verdict {
 
 fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
     let is_consensus = systems::overview(present.spec.name).topic == Topic::Consensus;
-    let is_checked = present.properties.iter().any(|it| it.checked);
+    let is_checked = present.properties.iter().any(|property| property.checked);
     // Where agreement is checked only at the end, nodes may disagree until then.
     let tells_agreement = is_consensus
-        && !(present.properties.iter())
-            .any(|it| it.promise.name == "agreement" && it.promise.is_state_based() && !it.checked);
-    let has_decided =
-        is_checked && (present.actors.iter()).any(|it| it.status.honest && it.summary.done > 0);
+        && !(present.properties.iter()).any(|property| {
+            property.promise.name == "agreement"
+                && property.promise.is_state_based()
+                && !property.checked
+        });
+    let has_decided = is_checked
+        && (present.actors.iter()).any(|actor| actor.status.honest && actor.summary.done > 0);
     let tells_requests = known.focus == Focus::Requests;
     // Many properties are checked from the first event on, before anything could violate them.
     let has_evidence = match tells_requests {

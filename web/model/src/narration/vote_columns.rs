@@ -64,9 +64,10 @@ pub fn columns(table: &VoteTable, max: usize) -> Vec<Column> {
             is_marked: table.marked.contains(&voter),
             cells: cells.collect(),
         };
-        let is_alike = |it: &&mut Column| {
-            (it.is_traitor, it.is_marked, &it.cells) == (own.is_traitor, own.is_marked, &own.cells)
-                && it.is_faulty == own.is_faulty
+        let is_alike = |column: &&mut Column| {
+            (column.is_traitor, column.is_marked, &column.cells)
+                == (own.is_traitor, own.is_marked, &own.cells)
+                && column.is_faulty == own.is_faulty
         };
         match all.iter_mut().find(is_alike) {
             Some(column) if table.voters.len() > max => column.voters.push(voter),

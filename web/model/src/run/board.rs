@@ -142,13 +142,14 @@ fn headline(world: &dyn World, visuals: &dyn Visuals) -> Headline {
 /// For each node, the share of its timeout that is left.
 fn timeouts(world: &dyn World, present: &Present) -> Vec<Option<f32>> {
     let visuals = world.visuals();
-    Vec::from_iter(present.actors.iter().map(|it| {
-        let timer =
-            || (it.status.pending_timeout).and_then(|(set, due)| present.now.share_left(set, due));
+    Vec::from_iter(present.actors.iter().map(|actor| {
+        let timer = || {
+            (actor.status.pending_timeout).and_then(|(set, due)| present.now.share_left(set, due))
+        };
         // An exercise shows every node as running.
         let own = visuals
-            .timeout(it.id)
-            .filter(|_| world.node_status(it.id).up && !world.is_paused(it.id));
+            .timeout(actor.id)
+            .filter(|_| world.node_status(actor.id).up && !world.is_paused(actor.id));
         own.or_else(timer)
     }))
 }
@@ -251,7 +252,7 @@ impl Board {
         );
         self.hues = colours::of_flights(run, conflict, present, is_local);
         let cards = self.arrangement.slots().zip(&self.cards);
-        let correct = cards.filter(|it| present.actors[it.0.nodes[0].index()].status.honest);
+        let correct = cards.filter(|card| present.actors[card.0.nodes[0].index()].status.honest);
         let ends = correct
             .flat_map(|it| &it.1.rows)
             .filter_map(|row| match row {
@@ -267,7 +268,9 @@ impl Board {
     /// of values reveal nothing, and must use no more than those.
     #[must_use]
     pub(crate) fn conflict_for(&self, is_local: bool) -> Option<&Conflict> {
-        self.conflict.as_ref().filter(|it| it.is_fixed || !is_local)
+        self.conflict
+            .as_ref()
+            .filter(|conflict| conflict.is_fixed || !is_local)
     }
 
     /// The run with which it shares the kind of its layout.
@@ -288,7 +291,7 @@ impl Board {
     pub fn is_field(&self) -> bool {
         self.illustration
             .as_ref()
-            .is_some_and(|it| matches!(it.placement, Placement::Field))
+            .is_some_and(|illustration| matches!(illustration.placement, Placement::Field))
     }
 
     /// Marks the title to show that a protocol rule was removed.
@@ -349,7 +352,7 @@ fn needs_own_cards(
     active: ActiveNodes,
     regions: Option<&Regions>,
 ) -> bool {
-    let region = |node: &NodeId| regions.map(|it| it.region_of(*node));
+    let region = |node: &NodeId| regions.map(|region| region.region_of(*node));
     let mut shared = arrangement.slots().filter(|slot| slot.nodes.len() > 1);
     shared.any(|slot| {
         let is_apart = |node| region(node) != region(&slot.nodes[0]);

@@ -47,7 +47,7 @@ impl Evaluation {
         session.advance(*until, has_time);
         let violation = session.reader().with_world(|world| {
             let mut all = world.properties().iter();
-            let status = all.find(|it| it.promise.name == self.property)?;
+            let status = all.find(|status| status.promise.name == self.property)?;
             Some(status.witnesses.first()?.at)
         });
         let is_over = session.due().is_none() || session.now() >= *until;

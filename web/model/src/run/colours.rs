@@ -15,7 +15,10 @@ pub(crate) fn of_message(
     conflict: Option<&Conflict>,
     transit: &Transit,
 ) -> Hue {
-    let (spec, conflict) = (scenario.spec, conflict.filter(|it| it.has_values()));
+    let (spec, conflict) = (
+        scenario.spec,
+        conflict.filter(|conflict| conflict.has_values()),
+    );
     let look = conflict
         .zip(spec.extensions().values)
         .and_then(|(conflict, values)| {
@@ -46,10 +49,12 @@ pub(crate) fn of_flights(
         present.drawing_stride()
     };
     let flights = present.flights.iter();
-    Vec::from_iter(flights.map(|it| match is_drawn(&it.transit, stride) {
-        true => of_message(run, conflict, &it.transit),
-        false => Hue::SLATE,
-    }))
+    Vec::from_iter(
+        flights.map(|flight| match is_drawn(&flight.transit, stride) {
+            true => of_message(run, conflict, &flight.transit),
+            false => Hue::SLATE,
+        }),
+    )
 }
 
 /// The names such as `m3` in a text, each with the colour that it has on the stage.
@@ -67,7 +72,7 @@ pub fn requests_in(text: &str, present: &Present, is_local: bool) -> Vec<(Range<
             (start, in_word) = (start + letter.len_utf8(), letter.is_alphanumeric());
             continue;
         };
-        let look = conflict.map(|it| it.look_named(name).unwrap_or(Look::Other));
+        let look = conflict.map(|conflict| conflict.look_named(name).unwrap_or(Look::Other));
         found.push((start..start + name.len(), look.map_or(own, Look::hue)));
         start += name.len();
     }
@@ -82,7 +87,7 @@ pub(crate) fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a st
     if let Some((number, name)) = given.max_by_key(|(_, name)| name.len()) {
         return Some((&text[..name.len()], Hue::of_request(number)));
     }
-    let word = text.split(|it: char| !it.is_alphanumeric()).next()?;
+    let word = text.split(|sign: char| !sign.is_alphanumeric()).next()?;
     let hue = own_colour(word).filter(|_| present.spec.extensions().numbers_requests)?;
     Some((word, hue))
 }
@@ -130,17 +135,18 @@ mod tests {
                 session.advance(Time(ms * 1000), &mut || true);
                 let present = session.present(Span::ZERO);
                 let board = &present.board;
-                let cells = board
-                    .cards
-                    .iter()
-                    .flat_map(|it| &it.rows)
-                    .flat_map(|row| match row {
-                        Row::Cells(it) => &it.cells[..],
-                        _ => &[],
-                    });
+                let cells =
+                    board
+                        .cards
+                        .iter()
+                        .flat_map(|card| &card.rows)
+                        .flat_map(|row| match row {
+                            Row::Cells(it) => &it.cells[..],
+                            _ => &[],
+                        });
                 let labels = board.labels.iter().zip(&board.hues);
                 let labels = labels.map(|(it, hue)| (&it.text.short, it.hue.unwrap_or(*hue)));
-                for (text, hue) in cells.map(|it| (&it.text.full, it.hue)).chain(labels) {
+                for (text, hue) in cells.map(|cell| (&cell.text.full, cell.hue)).chain(labels) {
                     for (range, in_text) in requests_in(text, &present, false) {
                         assert_eq!(hue, in_text, "{}: {text} at {ms} ms", system.spec.name);
                         names.push(text[range].to_owned());

@@ -170,7 +170,8 @@ impl Conflict {
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {
         let (values, mut conflict) = (present.spec.extensions().values, Self::default());
         let witness = facts::disagreement(present);
-        let known = witness.and_then(|it| Some((it, conflict.add_decisions(world, values?, it)?)));
+        let known = witness
+            .and_then(|witness| Some((witness, conflict.add_decisions(world, values?, witness)?)));
         if let Some(values) = values {
             conflict.add_statements(world, present, values, known);
         }
@@ -224,7 +225,8 @@ impl Conflict {
         values: &Values,
         topic: Option<Topic>,
     ) {
-        let (transits, mut is_under_way) = (present.flights.iter().map(|it| &it.transit), false);
+        let (transits, mut is_under_way) =
+            (present.flights.iter().map(|flight| &flight.transit), false);
         let is_own = |transit: &Transit| Some(topic_of(transit.label)) == topic;
         for transit in transits.clone() {
             let look = self.look_of(log, values, transit);
@@ -362,7 +364,7 @@ impl Conflict {
 
     /// The look of a value.
     fn look(&self, value: u64) -> Look {
-        Look::at(self.pairs.iter().position(|it| it.0 == value))
+        Look::at(self.pairs.iter().position(|pair| pair.0 == value))
     }
 
     /// Whether values are shown by their looks, and not only in the facts of a violation.
@@ -405,7 +407,7 @@ impl Conflict {
     /// What a node tells whom; empty unless it is Byzantine.
     #[must_use]
     pub fn tells(&self, node: NodeId) -> &[Told] {
-        self.parts.get(node.index()).map_or(&[], |it| &it.tells)
+        self.parts.get(node.index()).map_or(&[], |part| &part.tells)
     }
 
     /// A node's part in words, for screen readers: `tells R2: m1; tells R3: m2`.

@@ -14,7 +14,7 @@ pub(crate) fn pending(world: &dyn World) -> Vec<Awaited> {
         let (args, transit) = (&action.args, held.transit);
         let allows = |name, value: u64| {
             args.number(name)
-                .is_none_or(|it| it.unsigned_abs() == value)
+                .is_none_or(|number| number.unsigned_abs() == value)
         };
         let matches_pattern = || {
             let kind = world.kinds()[usize::from(transit.kind)].name;

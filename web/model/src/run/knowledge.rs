@@ -32,7 +32,7 @@ pub(crate) fn last_received(
 ) -> Vec<Option<LastReceived>> {
     let event_log = world.event_log();
     let values = present.spec.extensions().values;
-    let values = values.filter(|it| it.fixed.is_none());
+    let values = values.filter(|value| value.fixed.is_none());
     let end = event_index(&event_log.events, present.events);
     let mut received = vec![None; present.actors.len()];
     let mut missing = received.len().saturating_sub(1);

@@ -278,7 +278,7 @@ impl Marks {
             });
         }
         let mut next_cross = 0.0;
-        for at in slots.into_iter().filter(|it| *it != Time::NEVER) {
+        for at in slots.into_iter().filter(|slot| *slot != Time::NEVER) {
             let has_room = timeline.fraction(at) >= next_cross;
             if has_room {
                 next_cross = timeline.fraction(at) + MIN_CROSS_GAP;
@@ -317,7 +317,7 @@ impl Marks {
 /// The violations that checkers report.
 pub(crate) fn reported_violations(properties: &[PropertyStatus]) -> Vec<ViolationMark> {
     let witnesses = properties.iter().flat_map(|property| &property.witnesses);
-    Vec::from_iter(witnesses.map(|it| (it.at, it.nodes.last().copied())))
+    Vec::from_iter(witnesses.map(|witness| (witness.at, witness.nodes.last().copied())))
 }
 
 /// At most `max` evenly spaced entries of `list[range]`. Indices are aligned to the stride, so that

@@ -53,7 +53,7 @@ impl Present {
     #[must_use]
     pub fn node_panel(&self, viewpoint: Option<NodeId>) -> Option<&Panel> {
         let panel = self.board.node_panel.as_ref();
-        panel.filter(|it| viewpoint.is_none_or(|node| node == it.node))
+        panel.filter(|panel| viewpoint.is_none_or(|node| node == panel.node))
     }
 }
 
@@ -101,6 +101,9 @@ fn candidates(present: &Present, chosen: Option<NodeId>) -> Vec<NodeId> {
     }
     let is_sound = |actor: &Actor| Condition::runs_program(&actor.status);
     let has_none = !servers.iter().any(is_sound);
-    let sound = servers.iter().rev().filter(|it| has_none || is_sound(it));
+    let sound = servers
+        .iter()
+        .rev()
+        .filter(|server| has_none || is_sound(server));
     sound.map(|it| it.id).collect()
 }

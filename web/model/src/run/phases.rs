@@ -93,7 +93,7 @@ impl Stretch {
         );
         let is_first = !overview.phases[..self.phase]
             .iter()
-            .any(|it| it.kinds.contains(name));
+            .any(|phase| phase.kinds.contains(name));
         let mut all = overview.votings.iter().enumerate();
         all.find(|(_, it)| it.votes.contains(name) || is_first && it.calls.contains(name))
     }
@@ -120,7 +120,9 @@ pub(crate) struct Phases {
 impl Phases {
     /// How many stretches have begun.
     pub(crate) fn begun(&self, present: &Present) -> usize {
-        (self.stretches).partition_point(|it| it.from <= present.now && it.event < present.events)
+        (self.stretches).partition_point(|stretch| {
+            stretch.from <= present.now && stretch.event < present.events
+        })
     }
 
     /// The stretch whose phase is current.
@@ -143,7 +145,7 @@ impl Phases {
             return states;
         }
         // One request or round passes the phases in order, but a leader change may interrupt it.
-        let interrupts = |it: &Stretch| phases[it.phase].occurs == Occurs::LeaderChange;
+        let interrupts = |stretch: &Stretch| phases[stretch.phase].occurs == Occurs::LeaderChange;
         let continues = |a: &Stretch, b: &Stretch| match interrupts(a) {
             true => b.phase > 0,
             false => !a.is_final && a.phase <= b.phase,
@@ -173,7 +175,9 @@ impl Phases {
         if let Some(current) = self.current(present) {
             states[current.phase].progress = Progress::Current;
         }
-        states.retain(|it| it.phase.occurs == Occurs::Always || it.progress != Progress::Ahead);
+        states.retain(|state| {
+            state.phase.occurs == Occurs::Always || state.progress != Progress::Ahead
+        });
         states
     }
 }

@@ -179,7 +179,10 @@ impl Card {
         if let Some(votes) = &self.votes
             && let Some(request) = &votes.request
         {
-            let voters = votes.voters.iter().map(|it| present.membership.name(it.0));
+            let voters = votes
+                .voters
+                .iter()
+                .map(|voter| present.membership.name(voter.0));
             parts.push(t!(
                 "{held} of {needed} votes for {request}: {voters}",
                 held = votes.voters.len(),
@@ -188,7 +191,7 @@ impl Card {
                 voters = voters.collect::<Vec<_>>().join(", ")
             ));
         }
-        parts.extend(self.timer.and_then(|it| it.text()));
+        parts.extend(self.timer.and_then(|timer| timer.text()));
         let executed = self.executed.as_ref();
         parts.extend(executed.map(|it| t!("has recorded {request}", request = it.name)));
         parts.retain(|part| !part.is_empty());
@@ -221,7 +224,7 @@ fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     let voting = systems::overview(scenario.spec.name).votings.first()?;
     votes.needed = scenario.quorums()?.quorum as usize;
     let events = past(world).filter(|it| it.node == node);
-    let held = Vec::from_iter(events.filter_map(|it| voting.held(world, it)));
+    let held = Vec::from_iter(events.filter_map(|event| voting.held(world, event)));
     let Some(first) = held.iter().find(|it| it.voter == node).or(held.first()) else {
         return Some(votes);
     };
@@ -231,26 +234,33 @@ fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     }
     let (value, voters) = count.0.pop()?;
     let voters = voters.into_iter().take(votes.needed);
-    votes.voters = voters.map(|it| (it, is_traitor(it, scenario))).collect();
+    votes.voters = voters
+        .map(|voter| (voter, is_traitor(voter, scenario)))
+        .collect();
     votes.request = Some(Request::named((values.name)(world, value).1.full, present));
     Some(votes)
 }
 
 fn is_traitor(node: NodeId, scenario: &Scenario) -> bool {
-    scenario.script.iter().any(|it| it.corrupts(node).is_some())
+    scenario
+        .script
+        .iter()
+        .any(|action| action.corrupts(node).is_some())
 }
 
 /// The nodes of the upper and of the lower row. Above are the clients that have names, or else the
 /// traitors, or else the first server. Below are the other servers.
 fn rows(scenario: &Scenario) -> [Vec<NodeId>; 2] {
     let clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
-    let named = clients.filter(|it| scenario.membership.explicit_name(*it).is_some());
+    let named = clients.filter(|client| scenario.membership.explicit_name(*client).is_some());
     let servers = (0..scenario.servers()).map(NodeId);
-    let traitors = servers.clone().filter(|it| is_traitor(*it, scenario));
+    let traitors = servers
+        .clone()
+        .filter(|server| is_traitor(*server, scenario));
     let candidates = [named.collect(), traitors.collect(), vec![NodeId(0)]];
     let upper = candidates.into_iter().find(|it: &Vec<_>| !it.is_empty());
     let upper = upper.unwrap_or_default();
-    let lower = servers.filter(|it| !upper.contains(it)).collect();
+    let lower = servers.filter(|server| !upper.contains(server)).collect();
     [upper, lower]
 }
 
@@ -262,12 +272,12 @@ fn titles(actor: &Actor, is_marked: bool, world: &dyn World) -> (String, &'stati
     let mut own = scenario
         .script
         .iter()
-        .filter(|it| it.corrupts(actor.id).is_some());
+        .filter(|action| action.corrupts(actor.id).is_some());
     let role = match (summary.leads, is_marked && is_named) {
         _ if actor.client || scenario.servers() == 1 => "",
         (true, true) => t!("leader and traitor"),
         (false, true) => t!("traitor"),
-        _ if own.any(|it| it.args.name("behaviour") == Some(SILENT.name)) => t!("silent"),
+        _ if own.any(|action| action.args.name("behaviour") == Some(SILENT.name)) => t!("silent"),
         (true, _) => t!("leader"),
         _ if has_led() => t!("former leader"),
         _ => "",
@@ -307,7 +317,7 @@ pub fn cards(
                 .unwrap_or_default()
         });
         let has_expired =
-            timer.is_some_and(|it| it.length_ms > 0.0 && it.passed_ms >= it.length_ms);
+            timer.is_some_and(|timer| timer.length_ms > 0.0 && timer.passed_ms >= timer.length_ms);
         Card {
             node,
             name,
@@ -354,7 +364,13 @@ pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight>
         let it = &flight.transit;
         let states = values.and_then(|values| (values.stated)(log, it.kind, it.label));
         let is_later = states.is_some() && Some(it.label.sequence) != first;
-        if is_later || present.board.labels.get(index).is_some_and(|it| it.faint) {
+        if is_later
+            || present
+                .board
+                .labels
+                .get(index)
+                .is_some_and(|label| label.faint)
+        {
             continue;
         }
         let length = flight.arrives_at.since(it.sent).0.max(1);

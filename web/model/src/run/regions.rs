@@ -35,7 +35,10 @@ pub fn title_of(regions: &Regions, node: NodeId) -> Option<String> {
 pub(crate) fn coordinates<'a>(
     names: impl IntoIterator<Item = &'a String>,
 ) -> Option<Vec<(f32, f32)>> {
-    names.into_iter().map(|it| Spot::coordinates(it)).collect()
+    names
+        .into_iter()
+        .map(|name| Spot::coordinates(name))
+        .collect()
 }
 
 #[cfg(test)]

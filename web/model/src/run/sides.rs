@@ -8,12 +8,13 @@ use quorumscope_engine::world::World;
 /// A node's status has its side of the newest partition. This gives a further side to those that an
 /// older one still separates from the rest of theirs.
 pub(super) fn separate(world: &dyn World, present: &mut Present) {
-    let sides = present.actors.iter().filter_map(|it| it.status.side);
+    let sides = present.actors.iter().filter_map(|actor| actor.status.side);
     let Some(mut last) = sides.max() else {
         return;
     };
     let is_cut = |a, b| {
-        (present.impairments.iter()).any(|it| it.kind == LinkFaultKind::Cut && it.joins(a, b))
+        (present.impairments.iter())
+            .any(|impairment| impairment.kind == LinkFaultKind::Cut && impairment.joins(a, b))
     };
     let is_apart = |a, b| world.is_link_down(a, b) && !is_cut(a, b);
     // A client of a user's program is on the side of its server.
@@ -31,7 +32,7 @@ pub(super) fn separate(world: &dyn World, present: &mut Present) {
         let (node, Some(side)) = (proxy(actor.id), actor.status.side) else {
             continue;
         };
-        let alike = || groups.iter().filter(|it| it.1 == side);
+        let alike = || groups.iter().filter(|group| group.1 == side);
         let own = alike().find(|it| !is_apart(it.0, node) && !is_apart(node, it.0));
         let (known, is_further) = (own.map(|it| it.2), alike().next().is_some());
         actor.status.side = known.or_else(|| {

@@ -99,7 +99,7 @@ impl Present {
     /// The tally, unless it shows what the viewpoint node cannot know.
     pub(crate) fn tally(&self, viewpoint: Option<NodeId>) -> Option<&Tally> {
         let tally = self.board.tally.as_deref();
-        tally.filter(|it| viewpoint.is_none() || viewpoint == it.holder)
+        tally.filter(|tally| viewpoint.is_none() || viewpoint == tally.holder)
     }
 }
 
@@ -233,15 +233,15 @@ fn add_implied(
     let held = card.held as usize;
     let is_complete = match own {
         Some(own) => !has_proposal || own + 1 != held,
-        None => rows.iter().any(|it| it.votes == held),
+        None => rows.iter().any(|row| row.votes == held),
     };
     if card.kind != voting.votes[0] || is_complete {
         return None;
     }
     let value = world.visuals().principal(node);
     let name = value.text.full;
-    let named = rows.iter().position(|it| it.name == name);
-    let counted = || rows.iter().position(|it| it.votes + 1 == held);
+    let named = rows.iter().position(|row| row.name == name);
+    let counted = || rows.iter().position(|row| row.votes + 1 == held);
     match named.or_else(counted).and_then(|it| rows.get_mut(it)) {
         Some(row) => row.votes += usize::from(row.votes + 1 == held),
         None if held == 1 => rows.push(Row {
@@ -269,7 +269,7 @@ fn electorate(
     };
     let (members, quorum) = electorate(world)?;
     for (_, voters) in &mut count.0 {
-        voters.retain(|it| members.contains(it));
+        voters.retain(|voter| members.contains(voter));
     }
     Some((members, quorum))
 }
@@ -284,10 +284,10 @@ pub(crate) fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
 
 /// The latest voting of the phase bar. A run that has ended returns to that of its disagreement.
 fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> Option<Key> {
-    let disagreement = conflict.filter(|it| it.replaces_rows && present.ended);
+    let disagreement = conflict.filter(|conflict| conflict.replaces_rows && present.ended);
     let until = disagreement.map_or(Time::NEVER, |it| it.at);
     let begun = &phases.stretches[..phases.begun(present)];
-    let latest = begun[..begun.partition_point(|it| it.from < until)]
+    let latest = begun[..begun.partition_point(|begun| begun.from < until)]
         .iter()
         .rev();
     latest.take(MAX_OPEN).find_map(|it| {
@@ -299,28 +299,30 @@ fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> 
 /// The voting that a node's card counts, or else the latest that the node knows of.
 fn counted_by(node: NodeId, present: &Present, votings: &[Voting], slots: &[Slot]) -> Option<Key> {
     let summary = &present.actors.get(node.index())?.summary;
-    let step = present
-        .votes(summary)
-        .and_then(|(_, votes)| votings.iter().position(|it| it.votes.contains(&votes.kind)));
-    let keys = slots.iter().rev().take(MAX_OPEN).map(|it| it.key);
+    let step = present.votes(summary).and_then(|(_, votes)| {
+        votings
+            .iter()
+            .position(|voting| voting.votes.contains(&votes.kind))
+    });
+    let keys = slots.iter().rev().take(MAX_OPEN).map(|slot| slot.key);
     let Some(step) = step else {
         // Early votes of other nodes do not take the place of those that it is counting.
         let has_voted = |it: &&Slot| {
             it.votes
                 .iter()
-                .any(|it| it.1 == node && it.0 < present.events)
+                .any(|vote| vote.1 == node && vote.0 < present.events)
         };
         let own = slots.iter().rev().take(votings.len()).find(has_voted);
-        return own.or(slots.last()).map(|it| it.key);
+        return own.or(slots.last()).map(|slot| slot.key);
     };
-    let (round, own) = (summary.round, keys.filter(|it| it.0 == step));
+    let (round, own) = (summary.round, keys.filter(|key| key.0 == step));
     let working = (step, (round, summary.slot));
     let exact = own.clone().find(|it| *it == working || it.1 == (round, 0));
     // A collector may have left the round of its votes, and a change of view is about a later one.
     let may_differ = summary.slot == 0
         || !votings[step].calls.is_empty()
         || matches!(votings[step].subject, Subject::View);
-    let has_votes = may_differ && summary.votes.is_some_and(|it| it.held > 0);
+    let has_votes = may_differ && summary.votes.is_some_and(|vote| vote.held > 0);
     Some(exact.or(own.max().filter(|_| has_votes)).unwrap_or(working))
 }
 
@@ -340,8 +342,8 @@ fn count(
     };
     let limit = holder.and(voting.limit).map_or(usize::MAX, |it| it(world));
     let (mut count, mut others, now) = (VoteCount::default(), 0, world.events());
-    for slot in slots.iter().filter(|it| (key..=last).contains(&it.key)) {
-        for &(_, voter, value) in slot.votes.iter().take_while(|it| it.0 < now) {
+    for slot in slots.iter().filter(|slot| (key..=last).contains(&slot.key)) {
+        for &(_, voter, value) in slot.votes.iter().take_while(|vote| vote.0 < now) {
             let is_own = Some(voter) == holder;
             others += usize::from(!is_own);
             if is_own || others <= limit {
@@ -407,13 +409,13 @@ fn title(present: &Present, voting: &Voting, holder: Option<NodeId>) -> Text {
         // Not a system: a kind of message.
         _ if name == "vote" => (VOTES, true),
         _ => {
-            let kind = present.kinds.iter().find(|it| it.name == name);
+            let kind = present.kinds.iter().find(|kind| kind.name == name);
             // Not a system: a kind of message.
-            (kind.map_or(name, |it| it.title), name.ends_with("vote"))
+            (kind.map_or(name, |kind| kind.title), name.ends_with("vote"))
         }
     };
     let kind = t(key);
-    let node = holder.map(|it| present.membership.short(it));
+    let node = holder.map(|holder| present.membership.short(holder));
     match (node.as_deref(), is_noun) {
         (None, true) if key == VOTES => Text::from(t!("Votes cast")).or(kind),
         (None, true) if matches!(voting.subject, Subject::Value) => {

@@ -82,7 +82,7 @@ impl Lulls {
             to: end,
         });
         for &at in marked {
-            if let Some(lull) = lulls.iter_mut().find(|it| it.from < at && at < it.to) {
+            if let Some(lull) = lulls.iter_mut().find(|lull| lull.from < at && at < lull.to) {
                 let to = std::mem::replace(&mut lull.to, at);
                 lulls.push(Break { from: at, to });
             }

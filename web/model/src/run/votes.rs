@@ -43,7 +43,7 @@ pub(crate) fn cast<'a>(
     events: impl Iterator<Item = &'a Event>,
 ) -> Vec<Ballots> {
     let mut count = VoteCount::default();
-    for vote in events.filter_map(|it| voting.cast(world, it)) {
+    for vote in events.filter_map(|event| voting.cast(world, event)) {
         if voting.slot(vote.label) == slot
             && let Some(value) = value_of(world, voting, vote)
         {

@@ -106,12 +106,14 @@ impl Picture for Cartographer {
         if places.is_none() && !layout.cards.is_empty() {
             let sites = card_sites(present, regions, layout);
             // Only a ring gives up its cards for the names.
-            if layout.flow != Flow::Ring || sites.iter().all(|it| it.name.is_some()) {
+            if layout.flow != Flow::Ring || sites.iter().all(|site| site.name.is_some()) {
                 layout.atlas = Some(Atlas { sites, map: None });
                 return;
             }
         }
-        let projection = places.as_ref().map(|it| Projection::fitting(it, area));
+        let projection = places
+            .as_ref()
+            .map(|place| Projection::fitting(place, area));
         let site = |(region, name): (usize, &String)| {
             let is_here = |node: &usize| regions.region_of(NodeId(*node as u16)) == region;
             let (x, y) = on_circle(region as f32 / regions.names.len() as f32 - 0.25, 0.34);
@@ -150,7 +152,7 @@ impl Picture for Cartographer {
                 let (plate, edge) = (site.bounds.inflate(1.0), Some((Ink::Edge, 1.0)));
                 (below.rounded_rect(plate, corner, Some(Ink::Paper), edge)).faded(0.55);
             }
-            if let Some(name) = site.name.filter(|it| is_free(*it, layout, taken)) {
+            if let Some(name) = site.name.filter(|name| is_free(*name, layout, taken)) {
                 let ink = if site.has_nodes() {
                     Ink::Ink
                 } else {
@@ -179,7 +181,7 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
         let mut site = Site {
             region,
             title: regions::title_of(regions, slot.nodes[0])?,
-            nodes: slot.nodes.iter().map(|it| it.index()).collect(),
+            nodes: slot.nodes.iter().map(|node| node.index()).collect(),
             at: card.center(),
             bounds: *card,
             name: None,
@@ -194,11 +196,14 @@ fn card_sites(present: &Present, regions: &Regions, layout: &Layout) -> Vec<Site
         ];
         let mut tabs = corners.into_iter().map(|(x, y)| rect(x, y, w, h));
         site.name = tabs.find(|tab| {
-            let is_clear = |it: &Rect| it == card || it.gap(*tab) >= 2.0;
+            let is_clear = |area: &Rect| area == card || area.gap(*tab) >= 2.0;
             is_free(*tab, layout, &taken) && layout.cards.iter().all(is_clear)
         });
         taken.extend(site.name);
-        let is_shared = slot.nodes.iter().all(|it| regions.region_of(*it) == region);
+        let is_shared = slot
+            .nodes
+            .iter()
+            .all(|node| regions.region_of(*node) == region);
         is_shared.then_some(site)
     });
     sites.collect()

@@ -120,7 +120,7 @@ fn draw_each(
             title.full = title.short.clone();
         }
         let steps = height_steps(&card.rows[..board.summary_rows[index].min(card.rows.len())]);
-        let is_cropped = !style.full_width || steps.last().is_some_and(|it| place.h < *it);
+        let is_cropped = !style.full_width || steps.last().is_some_and(|step| place.h < *step);
         let principal = board
             .principals
             .get(slot.nodes[0].index())
@@ -148,14 +148,18 @@ fn draw_keeping(
         let has = |mark: &Mark| matches!(mark, Mark::Text { text, .. } if text.contains(form));
         !form.is_empty() && own.marks.iter().any(has)
     };
-    let is_lost = |it: &&Text| !(it.is_empty() || shows(&it.full) || shows(&it.short));
+    let is_lost = |text: &&Text| !(text.is_empty() || shows(&text.full) || shows(&text.short));
     let value = card.rows.iter().find_map(|row| match row {
         Row::Value(text, _) if card.tag.is_empty() => Some(text),
         _ => None,
     });
     let keeps_tag = card.central && !is_lost(&&card.tag);
     match principal
-        .and_then(|it| value.filter(is_lost).or(Some(&it.text).filter(is_lost)))
+        .and_then(|principal| {
+            value
+                .filter(is_lost)
+                .or(Some(&principal.text).filter(is_lost))
+        })
         .filter(|_| style.status.tags.is_empty() && !keeps_tag)
     {
         Some(text) => draw(

@@ -301,7 +301,7 @@ fn x_axis(scene: &mut Scene, max: f64, unit: Unit, frame: Frame) {
     };
     for tick in ticks(max / scale, count)
         .into_iter()
-        .map(|it| it * scale)
+        .map(|tick| tick * scale)
         .filter(is_valid)
     {
         let text = match unit {

@@ -106,7 +106,7 @@ pub(super) fn shown<'a>(present: &'a Present, view: &StageView<'_>) -> Option<&'
 /// Whether the message in flight with this index is faint, so that the conflict stands out.
 pub(super) fn is_aside(present: &Present, view: &StageView<'_>, index: usize) -> bool {
     let conflict = shown(present, view).filter(|_| view.viewpoint.is_none());
-    conflict.is_some_and(|it| it.is_aside.get(index) == Some(&true))
+    conflict.is_some_and(|conflict| conflict.is_aside.get(index) == Some(&true))
 }
 
 impl Look {
@@ -204,7 +204,10 @@ fn tells(scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
                 Text::from(counted).or(format!("{} ×", told.to.len())),
             ];
             let top = room.center().y - (HEADING + CHIP) / 2.0;
-            if let Some(form) = forms.iter().find_map(|it| Pen::NOTE.fit(it, width - 4.0)) {
+            if let Some(form) = forms
+                .iter()
+                .find_map(|form| Pen::NOTE.fit(form, width - 4.0))
+            {
                 form.draw(scene, at(column.center().x, top + 6.0), Align::Middle);
             }
             (column.y, column.h) = (top + HEADING, CHIP);

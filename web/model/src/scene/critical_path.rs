@@ -25,7 +25,7 @@ impl Overlay for CriticalPath {
         let mut numbers = Scene::default();
         let is_numbered = is_numbered(self);
         let weight = if is_numbered { 2.5 } else { 1.25 };
-        let hops = (self.segments.iter()).filter(|it| it.kind == SegmentKind::Network);
+        let hops = (self.segments.iter()).filter(|segment| segment.kind == SegmentKind::Network);
         for (number, hop) in (1..).zip(hops) {
             let Some(lane) = Lane::between(layout, hop.nodes[0], hop.nodes[1]) else {
                 continue;
@@ -35,12 +35,12 @@ impl Overlay for CriticalPath {
             }
             let mut places = POSITIONS.iter().map(|it| badge(lane.at(*it), number));
             let covers_node = |bounds: Rect| {
-                let mut dots = layout.nodes.iter().filter(|it| it.card.is_none());
-                dots.any(|it| bounds.inflate(it.radius).contains(it.at))
+                let mut dots = layout.nodes.iter().filter(|node| node.card.is_none());
+                dots.any(|dot| bounds.inflate(dot.radius).contains(dot.at))
             };
             if is_numbered
                 && let Some(bounds) =
-                    places.find(|it| is_free(*it, layout, taken) && !covers_node(*it))
+                    places.find(|place| is_free(*place, layout, taken) && !covers_node(*place))
             {
                 draw_badge(&mut numbers, bounds, number);
                 taken.push(bounds);
@@ -83,7 +83,7 @@ fn is_numbered(path: &CriticalPath) -> bool {
     let hops = path
         .segments
         .iter()
-        .filter(|it| it.kind == SegmentKind::Network);
+        .filter(|segment| segment.kind == SegmentKind::Network);
     hops.count() <= MAX_NUMBERED
 }
 

@@ -75,7 +75,8 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
     let Stroke { from, to, .. } = stroke;
     for (side, nodes) in (0u8..).zip(sides(stroke, layout).unwrap_or_default()) {
         let places = nodes.iter().map(|node| layout.nodes[usize::from(*node)]);
-        for place in places.filter(|it| it.card.is_some() || it.radius >= MIN_NAMED_RADIUS) {
+        for place in places.filter(|place| place.card.is_some() || place.radius >= MIN_NAMED_RADIUS)
+        {
             let (bounds, inks) = (place.bounds(), [Ink::Raised, Ink::Ink]);
             let (corner, index) = (at(bounds.x, bounds.y), usize::from(side));
             scene.disc(corner, 9.0, Some(inks[index]), Some((Ink::Ink, 1.5)));

@@ -131,13 +131,13 @@ impl Layout {
             return table.layout(present, size);
         }
         let panel = node_panel::own(present, None);
-        let place = panel.and_then(|it| it.place(size, top, present.servers()));
+        let place = panel.and_then(|panel| panel.place(size, top, present.servers()));
         let has_tally = top > 0.0
             && present.has_votes()
             && present.board.regions.is_none()
             && !place.and(panel).is_some_and(node_panel::Content::has_tally);
         let tally = node_panel::Place::of_tally(size, top, place).filter(|_| has_tally);
-        let size = place.map_or(size, |it| it.nodes);
+        let size = place.map_or(size, |place| place.nodes);
         let mut empty = Self::empty(size, &present.membership);
         empty.has_headline = top > 0.0;
         if picture::place(present, &mut empty).is_some() {
@@ -145,7 +145,7 @@ impl Layout {
         }
         let area = empty.area();
         let mut layout = cards::layout(&present.board, area, empty).unwrap_or_else(|| {
-            let size = tally.map_or(size, |it| it.nodes);
+            let size = tally.map_or(size, |tally| tally.nodes);
             let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
             dots.middle.y += top;
@@ -157,8 +157,8 @@ impl Layout {
         layout.has_headline = top > 0.0;
         // Beside cards, the tally takes no room of theirs.
         layout.tally = tally
-            .filter(|it| layout.cards.is_empty() || it.nodes == size)
-            .map(|it| it.panel);
+            .filter(|tally| layout.cards.is_empty() || tally.nodes == size)
+            .map(|tally| tally.panel);
         if let Some((panel, place)) = panel.zip(place) {
             layout.node_panel = Some(place.panel);
             panel.arrange(&mut layout);
@@ -178,10 +178,15 @@ impl Layout {
     /// The size of the whole stage.
     #[must_use]
     pub fn extent(&self) -> (f32, f32) {
-        self.node_panel.or(self.tally).map_or(self.size, |it| {
-            let bottom = it.bottom() + node_panel::MARGIN / 2.0;
-            (it.right() + node_panel::MARGIN, self.size.1.max(bottom))
-        })
+        self.node_panel
+            .or(self.tally)
+            .map_or(self.size, |node_panel| {
+                let bottom = node_panel.bottom() + node_panel::MARGIN / 2.0;
+                (
+                    node_panel.right() + node_panel::MARGIN,
+                    self.size.1.max(bottom),
+                )
+            })
     }
 
     /// A layout with all nodes at the origin.

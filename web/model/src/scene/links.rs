@@ -41,7 +41,9 @@ pub(super) fn draw(
     (layout, view): (&Layout, &StageView<'_>),
     taken: &mut Vec<Rect>,
 ) {
-    let hub = present.node_panel(view.viewer()).and_then(|it| it.hub);
+    let hub = present
+        .node_panel(view.viewer())
+        .and_then(|node_panel| node_panel.hub);
     // A schematic that fills the room between its nodes has lines of its own.
     if layout.schematic.is_none_or(|filled| filled.w == 0.0) {
         draw_lines(scene, present, layout, hub);
@@ -121,8 +123,8 @@ pub(super) fn line(layout: &Layout, (from, to): (NodeId, NodeId)) -> Option<Lane
 
 /// The links from one server to all others.
 fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
-    let others = (0..servers as u16).map(NodeId).filter(|it| *it != hub);
-    others.map(|it| (hub, it)).collect()
+    let others = (0..servers as u16).map(NodeId).filter(|node| *node != hub);
+    others.map(|node| (hub, node)).collect()
 }
 
 /// Makes links selectable, and draws the working ones of a topology: declared links, a star, or
@@ -133,7 +135,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option
     let is_tree = pairs.len() < present.board.arrangement.slots().count();
     let is_narrow =
         |tier: &Vec<Group>| tier.iter().map(|it| it.slots.len()).sum::<usize>() <= MAX_REDUNDANT;
-    let is_chain = tiers.len() > 2 && tiers.windows(2).all(|it| it.iter().any(is_narrow));
+    let is_chain = tiers.len() > 2 && tiers.windows(2).all(|pair| pair.iter().any(is_narrow));
     let is_topology =
         hub.is_some() || links.is_some() || *flow != Flow::Ring && (is_tree || is_chain);
     let alpha = match pairs.len() {

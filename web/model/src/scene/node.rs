@@ -47,8 +47,8 @@ pub(super) fn draw_all(
     // The nodes of a role all have their letter, or none has.
     for (_, range) in present.membership.role_ranges() {
         let role = &mut nodes[usize::from(range.start)..usize::from(range.end)];
-        let is_cut = |it: &SmallNode<'_>| {
-            fit_name(&it.name, it.place.radius).is_some_and(|fit| fit.0 != it.name)
+        let is_cut = |node: &SmallNode<'_>| {
+            fit_name(&node.name, node.place.radius).is_some_and(|fit| fit.0 != node.name)
         };
         if role.last().is_some_and(is_cut) {
             for node in role.iter_mut().filter(|it| it.status.name.is_none()) {
@@ -78,7 +78,8 @@ impl<'a> SmallNode<'a> {
     fn of(present: &'a Present, actor: &Actor, place: NodePlace, view: &StageView<'_>) -> Self {
         let (board, node) = (&present.board, actor.id);
         let mut status = Status::of(present, &[node], view);
-        status.leads &= view.viewpoint.is_some() || board.card(node).is_none_or(|it| it.central);
+        status.leads &=
+            view.viewpoint.is_some() || board.card(node).is_none_or(|card| card.central);
         let mut principal = board
             .principals
             .get(node.index())
@@ -96,13 +97,13 @@ impl<'a> SmallNode<'a> {
         // While values conflict, a node shows its side of the conflict.
         if let Some(conflict) = status
             .conflict
-            .filter(|it| !it.is_fixed && principal.hue.is_some())
+            .filter(|conflict| !conflict.is_fixed && principal.hue.is_some())
         {
             let text = &principal.text;
             let own = conflict
                 .look_named(&text.short)
                 .or(conflict.look_named(&text.full));
-            let held = conflict.parts.get(node.index()).and_then(|it| it.holds);
+            let held = conflict.parts.get(node.index()).and_then(|part| part.holds);
             let look = status.fact.map(|it| it.look).or(own.and(held)).or(own);
             if let Some(name) = look
                 .filter(|_| look != own)
@@ -223,13 +224,16 @@ impl<'a> SmallNode<'a> {
             return Ink::Muted;
         } else if status.byzantine {
             let spikes = star(if radius < MIN_NAMED_RADIUS { 8 } else { 14 }, 1.15, 0.9);
-            let edge = self.principal.hue.map(|it| (Ink::Kind(colour(it.0)), 1.5));
+            let edge = self
+                .principal
+                .hue
+                .map(|hue| (Ink::Kind(colour(hue.0)), 1.5));
             scene.polygon(middle, radius, &spikes, Some(Ink::Traitor), edge);
             return Ink::OnTraitor;
         }
         let Principal { hue, level, .. } = self.principal;
         let (bounds, corner) = self.shape(line);
-        let own = hue.map(|it| Ink::Kind(colour(it.0)));
+        let own = hue.map(|hue| Ink::Kind(colour(hue.0)));
         let plain = if self.is_client {
             Ink::Client
         } else {

@@ -15,8 +15,8 @@ fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
     let slot = board
         .arrangement
         .slots()
-        .find(|it| it.nodes.contains(&node))?;
-    let tells = (board.conflict.as_ref()).is_some_and(|it| !it.tells(node).is_empty());
+        .find(|slot| slot.nodes.contains(&node))?;
+    let tells = (board.conflict.as_ref()).is_some_and(|conflict| !conflict.tells(node).is_empty());
     let height = height_steps(&board.card(node)?.rows).pop()? + f32::from(tells) * TELLS_HEIGHT;
     let place = *layout.nodes.get(node.index())?;
     Some(open_place(place, (slot.width.into(), height), layout))
@@ -50,10 +50,9 @@ pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layou
     let places = corners.map(|(x, y)| rect(x, y, w, h).clamp_to(stage));
     // Where the middle of a node is covered, that node could not be selected.
     let cost = |place: &Rect| {
-        let others = layout
-            .nodes
-            .iter()
-            .map(|it| overlap(*place, it.bounds()) + f32::from(place.contains(it.at)) * w * h);
+        let others = layout.nodes.iter().map(|node| {
+            overlap(*place, node.bounds()) + f32::from(place.contains(node.at)) * w * h
+        });
         let own = [Some(anchor), open].into_iter().flatten();
         (others.sum::<f32>() + 2.0 * own.map(|it| overlap(*place, it)).sum::<f32>()) as u32
     };
@@ -80,7 +79,10 @@ pub fn on_links(
             .map(|middle| Rect::from_center(middle, size).clamp_to(stage))
             .filter(|place| places.iter().all(|other| !other.intersects(*place)));
         let covered = |place: &Rect| {
-            let covered = layout.nodes.iter().map(|it| overlap(*place, it.bounds()));
+            let covered = layout
+                .nodes
+                .iter()
+                .map(|node| overlap(*place, node.bounds()));
             covered.sum::<f32>() as u32
         };
         let best = free.min_by_key(covered)?;
@@ -107,7 +109,10 @@ pub fn free_place(
     let margin = if layout.cards.is_empty() { 14.0 } else { 2.0 };
     let labels = links::label_areas(present, layout);
     let mut free = places.filter(|place| {
-        let nodes = layout.nodes.iter().map(|it| it.bounds().inflate(margin));
+        let nodes = layout
+            .nodes
+            .iter()
+            .map(|node| node.bounds().inflate(margin));
         let others = layout
             .cards
             .iter()
@@ -116,7 +121,7 @@ pub fn free_place(
             .chain(layout.schematic)
             .chain(layout.tally)
             .chain(labels.iter().map(|label| label.inflate(4.0)));
-        !nodes.chain(others).any(|it| it.intersects(*place))
+        !nodes.chain(others).any(|node| node.intersects(*place))
     });
     let aside = free.clone().find(|place| !is_on_a_path(*place, layout));
     aside.or_else(|| free.next().filter(|_| !is_busy))

@@ -56,7 +56,7 @@ impl Border {
     #[must_use]
     pub fn of(present: &Present, layout: &Layout) -> Option<Rc<Self>> {
         let sites = sites(present, layout);
-        sites.iter().find(|it| it.1 != sites[0].1)?;
+        sites.iter().find(|site| site.1 != sites[0].1)?;
         CACHE.with_borrow_mut(|cache| {
             if let Some(known) = cache
                 .iter()
@@ -87,18 +87,18 @@ impl Border {
         let stage = rect(0.0, top, layout.size.0, layout.size.1 - top);
         let mut pieces = pieces_around(sites, layout, stage);
         // A panel beside the nodes, such as a tree of blocks, belongs to no side.
-        if let Some(panel) = layout.panel.filter(|it| it.w > 0.0) {
+        if let Some(panel) = layout.panel.filter(|panel| panel.w > 0.0) {
             let is_at_top = panel.y < top + 4.0 * STEP;
             let above = if is_at_top { panel.y } else { 0.0 };
             let is_at_right = panel.right() > stage.right() - 4.0 * STEP;
             let beyond = if is_at_right { 5.0 * STEP } else { 0.0 };
             let panel = rect(panel.x, panel.y - above, panel.w + beyond, panel.h + above);
-            pieces.retain(|it| !panel.contains(it[0]));
+            pieces.retain(|piece| !panel.contains(piece[0]));
         }
         let on_line = pieces
             .iter()
             .step_by(pieces.len() / 160 + 1)
-            .map(|it| it[0]);
+            .map(|piece| piece[0]);
         let on_line = Vec::from_iter(on_line);
         // Where the line winds between dense nodes, a corner of the stage has more room.
         let corners = [0.0, stage.right()].map(|x| [top, stage.bottom()].map(|y| at(x, y)));
@@ -128,7 +128,7 @@ pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
     const REACH: f32 = 10.0;
     let (start, middle, end) = (lane.at(0.0), lane.at(0.5), lane.at(1.0));
     let radius = start.distance(middle).max(middle.distance(end));
-    let near = border.pieces.iter().map(|it| it[0]);
+    let near = border.pieces.iter().map(|piece| piece[0]);
     let near = Vec::from_iter(near.filter(|it| it.distance(middle) < radius + REACH));
     let steps = (2.0 * radius / STEP).ceil().max(1.0);
     let mut fractions = (0..=steps as u16).map(|it| f32::from(it) / steps);
@@ -162,7 +162,9 @@ fn sites(present: &Present, layout: &Layout) -> Vec<Site> {
 /// The pieces of a line within the stage that separates every two sites of different sides.
 fn pieces(sites: &[Site], stage: Rect) -> Vec<Piece> {
     let mut pieces = straight(sites, stage).unwrap_or_else(|| traced(sites, stage));
-    pieces.retain(|it| stage.inflate(STEP).contains(it[0]) && it[0].y.min(it[1].y) >= stage.y);
+    pieces.retain(|piece| {
+        stage.inflate(STEP).contains(piece[0]) && piece[0].y.min(piece[1].y) >= stage.y
+    });
     pieces
 }
 
@@ -190,8 +192,11 @@ fn pieces_around(sites: &[Site], layout: &Layout, stage: Rect) -> Vec<Piece> {
 /// The straight line with the widest margin between two sides, if there is one.
 fn straight(sites: &[Site], stage: Rect) -> Option<Vec<Piece>> {
     const DIRECTIONS: u8 = 72;
-    let (first, second) = (sites[0].1, sites.iter().find(|it| it.1 != sites[0].1)?.1);
-    if sites.iter().any(|it| it.1 != first && it.1 != second) {
+    let (first, second) = (
+        sites[0].1,
+        sites.iter().find(|site| site.1 != sites[0].1)?.1,
+    );
+    if sites.iter().any(|site| site.1 != first && site.1 != second) {
         return None;
     }
     let lines = (0..DIRECTIONS).filter_map(|step| {
@@ -267,7 +272,11 @@ fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
             index + columns,
             index,
         ];
-        let found = Vec::from_iter(corners.windows(2).filter_map(|it| crossing(it[0], it[1])));
+        let found = Vec::from_iter(
+            corners
+                .windows(2)
+                .filter_map(|pair| crossing(pair[0], pair[1])),
+        );
         match found[..] {
             [from, to] => pieces.push([from, to]),
             _ => {
@@ -290,12 +299,12 @@ fn label(points: &[Point], size: (f32, f32), stage: Rect, layout: &Layout) -> Op
     const CLEAR: f32 = 60.0;
     let places = points.iter().map(|point| {
         let area = Rect::from_center(*point, size).clamp_to(stage.inflate(-4.0));
-        let nodes = layout.nodes.iter().map(|it| it.bounds().gap(area));
+        let nodes = layout.nodes.iter().map(|node| node.bounds().gap(area));
         // The edge of a panel may be covered, and a node may not.
         let panel = layout
             .panel
-            .filter(|it| it.w > 0.0)
-            .map(|it| it.gap(area).max(1.0));
+            .filter(|panel| panel.w > 0.0)
+            .map(|panel| panel.gap(area).max(1.0));
         let gap = nodes.chain(panel).fold(CLEAR, f32::min);
         // Messages cross the middle.
         let outward = area.center().distance(layout.middle) / 4.0;
@@ -324,7 +333,7 @@ pub(super) fn draw(
     let (shapes, texts): (Vec<_>, Vec<_>) = below
         .marks
         .drain(..)
-        .partition(|it| it.text_bounds().is_none());
+        .partition(|mark| mark.text_bounds().is_none());
     below.marks = [shapes, line.marks, texts].concat();
     let (name, centre) = (t!("partition"), border.label.center());
     let area = bounds(centre, name, (SMALL, true), Align::Middle).inflate(4.0);
@@ -343,7 +352,7 @@ pub(super) fn draw_name(scene: &mut Scene, area: Rect) {
 pub(super) fn draw_line(scene: &mut Scene, pieces: &[Piece]) {
     let segs = pieces
         .iter()
-        .flat_map(|it| [Seg::Move(it[0]), Seg::Line(it[1])]);
+        .flat_map(|piece| [Seg::Move(piece[0]), Seg::Line(piece[1])]);
     let segs = Vec::from_iter(segs);
     scene.path(segs.clone(), None, Some((Ink::Ink, WIDTH)));
     scene.path(segs, None, Some((Ink::Paper, 3.0)));

@@ -122,7 +122,11 @@ impl PhaseBar {
     /// The phases that fit, with their titles. All but the current one give way: first their titles,
     /// and then their symbols.
     fn fitting(&self, room: f32) -> Vec<(&PhaseState, &'static str)> {
-        let mut all = Vec::from_iter(self.phases.iter().map(|it| (it, t(it.phase.title))));
+        let mut all = Vec::from_iter(
+            self.phases
+                .iter()
+                .map(|phase| (phase, t(phase.phase.title))),
+        );
         if self.row_width(&all) > room {
             for (_, title) in all
                 .iter_mut()

@@ -51,24 +51,24 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
     let (mut scene, mut messages) = (Scene::default(), Scene::default());
     let is_lower = |card: &Rect| cards.iter().any(|it| card.y >= it.1.bottom());
     for (node, one) in cards {
-        for (peer, other) in cards.iter().filter(|it| is_lower(&it.1)) {
+        for (peer, other) in cards.iter().filter(|card| is_lower(&card.1)) {
             if !is_lower(one) || confer && node < peer {
                 Curve::between(*one, *other, height).draw(&mut scene);
             }
         }
     }
-    let card = |node| Some(cards.iter().find(|it| it.0 == node)?.1);
+    let card = |node| Some(cards.iter().find(|card| card.0 == node)?.1);
     let visible = flights
         .iter()
-        .filter_map(|it| Some((it, card(it.ends[0])?, card(it.ends[1])?)));
+        .filter_map(|flight| Some((flight, card(flight.ends[0])?, card(flight.ends[1])?)));
     let visible: Vec<_> = visible.collect();
     for (flight, from, to) in &visible {
         let curve = Curve::between(*from, *to, height);
         let (middle, request) = (curve.at(flight.progress), flight.request.as_ref());
-        let hue = request.map_or(Hue::SLATE, |it| it.hue).0;
+        let hue = request.map_or(Hue::SLATE, |request| request.hue).0;
         let name = request.filter(|_| visible.len() <= MAX_NAMED && to.y >= from.bottom());
-        let size = name.map_or((13.0, 13.0), |it| {
-            (width(&it.name, TEXT_SIZE, true) + 18.0, 26.0)
+        let size = name.map_or((13.0, 13.0), |name| {
+            (width(&name.name, TEXT_SIZE, true) + 18.0, 26.0)
         });
         let corner = match request.is_none_or(Request::is_round) {
             true => size.1,

@@ -104,6 +104,6 @@ impl Scene {
 
     /// The sign at a point, with its area.
     pub(crate) fn sign_at(&self, point: Point) -> Option<(Rect, Sign)> {
-        self.signs().find(|it| it.0.contains(point))
+        self.signs().find(|sign| sign.0.contains(point))
     }
 }

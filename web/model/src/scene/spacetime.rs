@@ -365,7 +365,7 @@ pub(crate) fn spacetime_with(
         let first = scene.marks.len();
         overlay.on_diagram(&mut scene, &|at, node| grid.point(at, node), grid.left());
         let texts = scene.marks[first..].iter().filter_map(Mark::text_bounds);
-        texts.for_each(|it| labels.reserve(it.inflate(3.0)));
+        texts.for_each(|text| labels.reserve(text.inflate(3.0)));
     }
     let intervals = exhibits::intervals(&mut scene, &mut labels, sources.exhibits, &grid);
     if let Some(detail) = detail {

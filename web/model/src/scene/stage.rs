@@ -119,7 +119,7 @@ fn draw_nodes(
         node::draw_all(&mut nodes, present, (layout, view), taken);
         // Traffic passes behind the labels too.
         let texts = nodes.marks.iter().filter_map(Mark::text_bounds);
-        for label in texts.filter(|it| !layout.nodes.iter().any(|node| it.contains(node.at))) {
+        for label in texts.filter(|text| !layout.nodes.iter().any(|node| text.contains(node.at))) {
             top.rounded_rect(label, 3.0, Some(Ink::Paper), None)
                 .faded(0.85);
         }

@@ -75,7 +75,7 @@ impl StageView<'_> {
 
     /// The node through which the run is seen.
     pub(super) fn viewer(&self) -> Option<NodeId> {
-        self.viewpoint.map(|it| it.0)
+        self.viewpoint.map(|viewpoint| viewpoint.0)
     }
 
     /// The leader according to the viewpoint node.

@@ -63,11 +63,11 @@ fn first_part(points: &[Point], fraction: f32) -> Vec<Seg> {
     let sides = || {
         points
             .windows(2)
-            .map(|it| (it[0], it[1], it[0].distance(it[1])))
+            .map(|pair| (pair[0], pair[1], pair[0].distance(pair[1])))
     };
-    let mut left = fraction * sides().map(|it| it.2).sum::<f32>();
+    let mut left = fraction * sides().map(|side| side.2).sum::<f32>();
     let mut path = vec![Seg::Move(points[0])];
-    for (from, to, length) in sides().filter(|it| it.2 > 0.0) {
+    for (from, to, length) in sides().filter(|side| side.2 > 0.0) {
         path.push(Seg::Line(from.lerp(to, (left / length).min(1.0))));
         left -= length;
         if left <= 0.0 {

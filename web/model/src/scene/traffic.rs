@@ -29,7 +29,7 @@ pub(super) fn flight_hue(present: &Present, index: usize) -> u8 {
     let own = present.board.hues.get(index);
     own.map_or_else(
         || style(present.spec, present.flights[index].transit.kind).0,
-        |it| colour(it.0),
+        |hue| colour(hue.0),
     )
 }
 
@@ -204,8 +204,10 @@ pub(super) fn flashes(
     if view.viewpoint.is_some() || present.is_dense() {
         return;
     }
-    let losses = present.flashes.iter().filter_map(|it| match it.kind {
-        FlashKind::Lost(transit, reason) if view.age(it.at) < 1.0 => Some((it.at, transit, reason)),
+    let losses = present.flashes.iter().filter_map(|flash| match flash.kind {
+        FlashKind::Lost(transit, reason) if view.age(flash.at) < 1.0 => {
+            Some((flash.at, transit, reason))
+        }
         _ => None,
     });
     let is_large = losses.clone().count() <= MAX_LARGE;

@@ -71,7 +71,7 @@ impl State {
     /// Queued actions reach it with the next [`External::FeaturesChanged`].
     pub fn install(&mut self, rank: usize, controller: &'static dyn Controller) {
         let all = &mut self.loading.controllers;
-        if let Err(index) = all.binary_search_by_key(&rank, |it| it.0) {
+        if let Err(index) = all.binary_search_by_key(&rank, |controller| controller.0) {
             all.insert(index, (rank, controller));
             controller.start(self);
         }
@@ -80,7 +80,10 @@ impl State {
     /// Whether the controller of this rank is installed.
     #[must_use]
     pub fn has_controller(&self, rank: usize) -> bool {
-        self.loading.controllers.iter().any(|it| it.0 == rank)
+        self.loading
+            .controllers
+            .iter()
+            .any(|controller| controller.0 == rank)
     }
 
     /// Tells all controllers of something.

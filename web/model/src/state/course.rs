@@ -205,7 +205,12 @@ impl Course<'_> {
 
     fn follow(&mut self, link: Rc<str>) {
         self.is_return = true;
-        let visited = self.state.workspaces.visits.iter().map(|it| &it.study);
+        let visited = self
+            .state
+            .workspaces
+            .visits
+            .iter()
+            .map(|visit| &visit.study);
         let mut known = self.state.ui.place.study.iter().chain(visited);
         if let Some(left) = known.find(|it| it.link == link).cloned() {
             let study = self.study_of(left.curriculum, left.own, &link);
@@ -230,7 +235,12 @@ impl Course<'_> {
     /// instructor's own lessons does not.
     fn assigning_link(&self) -> Rc<str> {
         let state = &self.state;
-        let open = state.ui.place.study.as_ref().filter(|it| it.own.is_none());
+        let open = state
+            .ui
+            .place
+            .study
+            .as_ref()
+            .filter(|study| study.own.is_none());
         if let Some(open) = open
             && state.address.followed.is_none()
         {
@@ -302,7 +312,7 @@ impl Course<'_> {
         let unfinished = lesson
             .steps
             .iter()
-            .position(|it| !progress.is_done(&it.name));
+            .position(|step| !progress.is_done(&step.name));
         let is_introduction = query_of(link)
             .iter()
             .any(|it| it.0 == "step" && it.1 == "0");

@@ -14,8 +14,8 @@ pub(super) fn restore_tool(state: &mut State) {
     for (name, value) in query_of(&state.address.url) {
         match TOOLS
             .iter()
-            .find(|it| it.1.eq_ignore_ascii_case(&name))
-            .map(|it| it.0)
+            .find(|tool| tool.1.eq_ignore_ascii_case(&name))
+            .map(|tool| tool.0)
         {
             // Their runs depend on the lesson, and it may not allow them.
             Some(Dialog::Game | Dialog::Editor(_)) if state.address.followed.is_some() => {}

@@ -243,7 +243,7 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
     }
     if let Some(study) = &state.ui.place.study {
         let page = Some(&study.link).filter(|it| it.starts_with('?'));
-        let out = page.map(|it| lesson_link("", it, state.ui.preferences.language, false));
+        let out = page.map(|page| lesson_link("", page, state.ui.preferences.language, false));
         state.address.place_link = out.unwrap_or_default().into();
         return page.cloned().unwrap_or_default();
     }

@@ -216,9 +216,9 @@ impl Screenplay {
                 {
                     return;
                 }
-                let notes = view.notes.iter().filter(|it| it.at == view.present.now);
+                let notes = view.notes.iter().filter(|note| note.at == view.present.now);
                 let ms = notes
-                    .map(|it| reading_ms(&it.text))
+                    .map(|note| reading_ms(&note.text))
                     .sum::<u32>()
                     .max(READING_MS.0);
                 self.add(ms);
@@ -307,8 +307,11 @@ impl Screenplay {
         let view = Rc::clone(&self.state.view);
         let caption = view.caption.as_deref();
         let text = view.with_operations(&caption.map_or_else(String::new, Line::titled));
-        let outcome = view.explanation.as_ref().map(|it| &it.outcome);
-        let has_beat = caption.is_some_and(|it| it.beat.is_some());
+        let outcome = view
+            .explanation
+            .as_ref()
+            .map(|explanation| &explanation.outcome);
+        let has_beat = caption.is_some_and(|caption| caption.beat.is_some());
         if has_beat || outcome.is_none() {
             self.add(reading_ms(&text));
         }

@@ -75,7 +75,7 @@ pub(super) fn read_address(state: &mut State) {
     } else {
         Setup::from_query(&query, run)
     };
-    let preset = typed_link::get(&query, "preset").or(state.track.preset.map(|it| it.name));
+    let preset = typed_link::get(&query, "preset").or(state.track.preset.map(|preset| preset.name));
     let bookmark = query_of(&state.bookmarks.get(TRAITORS_BOOKMARK).unwrap_or_default());
     state.edits.settings = Settings {
         setup: setup.map(|it| ForRun::new(run, it)),
@@ -126,7 +126,7 @@ pub(super) fn edit(
     let run = edited.scenario;
     check(&run)?;
     if let Some(setup) = edited.setup {
-        if let Some(traitors) = setup.traitors().filter(|it| it.count == 0) {
+        if let Some(traitors) = setup.traitors().filter(|traitor| traitor.count == 0) {
             remember_traitors(state, traitors);
         }
         state.edits.settings.setup = Some(ForRun::new(&run, setup));

@@ -267,7 +267,11 @@ impl Page {
     }
 
     fn notice(&self) -> &str {
-        self.state.view.notice.as_ref().map_or("", |it| &it.text)
+        self.state
+            .view
+            .notice
+            .as_ref()
+            .map_or("", |notice| &notice.text)
     }
 
     fn faults(&self) -> usize {

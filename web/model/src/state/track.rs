@@ -158,7 +158,8 @@ impl Track {
     pub(crate) fn steady_since(&self) -> Option<Time> {
         // A violation without an event may show only when the run is over.
         let mut violations = self.session.final_violations().iter();
-        let complete = self.session.horizon().1 && !violations.any(|it| self.marks.lacks_event(it));
+        let complete = self.session.horizon().1
+            && !violations.any(|violation| self.marks.lacks_event(violation));
         if !complete || self.has_goal {
             return None;
         }

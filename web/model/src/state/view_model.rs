@@ -116,10 +116,13 @@ impl State {
         // Which markers touch depends on the axis that they are drawn on.
         let axis = shown_timeline(timeline, self.ui.visibility(), self.track.present.now);
         let ticks = self.track.marks.ticks(&axis).into_iter().chain(notes);
-        let causes = explanation.map_or(&[][..], |it| it.outcome.causes()).iter();
-        let mut causes = Vec::from_iter(
-            causes.filter_map(|it| Some((it.action(&self.track.scenario)?.at, TickKind::Cause))),
-        );
+        let causes = explanation
+            .map_or(&[][..], |explanation| explanation.outcome.causes())
+            .iter();
+        let mut causes =
+            Vec::from_iter(causes.filter_map(|cause| {
+                Some((cause.action(&self.track.scenario)?.at, TickKind::Cause))
+            }));
         causes.dedup();
         ticks.chain(causes).collect()
     }

@@ -108,12 +108,15 @@ pub(super) fn leave_page(state: &mut State) {
     let workspace = (state.workspaces.owner == Owner::Step).then(|| clear_stage(state));
     state.lesson = LessonState::default();
     let visits = &mut state.workspaces.visits;
-    visits.retain(|it| it.study.link != study.link);
+    visits.retain(|visit| visit.study.link != study.link);
     visits.push(Visit { study, workspace });
     if visits.len() > MAX_VISITS {
         visits.remove(0);
     }
-    let mut kept = visits.iter_mut().rev().filter(|it| it.workspace.is_some());
+    let mut kept = visits
+        .iter_mut()
+        .rev()
+        .filter(|visit| visit.workspace.is_some());
     if let Some(oldest) = kept.nth(MAX_WORKSPACES) {
         oldest.workspace = None;
     }

@@ -61,7 +61,7 @@ impl Study {
     pub fn after_step(&self, lesson: usize, step: usize) -> CoursePage {
         let next = self
             .route()
-            .and_then(|it| Some(it.steps.get(it.passed(lesson, step)?)));
+            .and_then(|route| Some(route.steps.get(route.passed(lesson, step)?)));
         match next {
             Some(Some(&(lesson, step))) => CoursePage::Step(lesson, step),
             Some(None) => CoursePage::Recap(lesson),
@@ -74,7 +74,7 @@ impl Study {
     pub fn after_lesson(&self, lesson: usize) -> Option<CoursePage> {
         if self
             .route()
-            .is_some_and(|it| it.passed(lesson, 0).is_some())
+            .is_some_and(|route| route.passed(lesson, 0).is_some())
         {
             return Some(self.after_step(lesson, usize::MAX))
                 .filter(|it| it.lesson() != Some(lesson));

@@ -43,8 +43,9 @@ pub fn merge(
     }
     let merged = &mut stored.progress;
     for (name, record) in &own.progress.steps {
-        let is_changed = |it: &Progress| {
-            (it.steps.get(name), it.typed(name)) != (base.steps.get(name), base.typed(name))
+        let is_changed = |progress: &Progress| {
+            (progress.steps.get(name), progress.typed(name))
+                != (base.steps.get(name), base.typed(name))
         };
         if !is_changed(&own.progress) {
             continue;

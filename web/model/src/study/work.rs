@@ -199,7 +199,7 @@ pub fn rename(progress: &mut Progress, who: &str, keyword: &str, lessons: &Curri
 #[must_use]
 pub fn foreign_lessons(progress: &Progress, curriculum: &Curriculum) -> Option<String> {
     let names = progress.steps.iter().map(|(name, _)| name);
-    let mut lessons: Vec<&str> = names.filter_map(|it| it.split('.').next()).collect();
+    let mut lessons: Vec<&str> = names.filter_map(|name| name.split('.').next()).collect();
     lessons.dedup();
     let mut known = curriculum.lessons.iter();
     let is_known = known.any(|entry| lessons.contains(&&*entry.lesson.id))

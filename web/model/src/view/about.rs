@@ -58,7 +58,9 @@ impl View {
         let (ui, actors) = (&self.ui, &self.present.actors);
         let has_shown_work = || match self.scenario.clients() {
             0 => self.present.now.0 > 4 * self.scenario.latency.sampled_mean().0,
-            _ => actors.iter().any(|it| it.client && it.summary.done > 0),
+            _ => actors
+                .iter()
+                .any(|actor| actor.client && actor.summary.done > 0),
         };
         let is_whole = || {
             actors
@@ -126,7 +128,7 @@ impl View {
     #[must_use]
     pub fn compared_system(&self) -> Option<&'static str> {
         let spec = self.present.spec;
-        let differs = self.compared_runs().any(|it| it.present.spec != spec);
+        let differs = self.compared_runs().any(|run| run.present.spec != spec);
         (differs && self.ui.place.study.is_none()).then(|| short_title(spec))
     }
 
@@ -190,7 +192,7 @@ impl View {
             }
         }
         let families = scenario.script.iter().map(|action| action.fault.family);
-        let faults = families.filter(|it| *it != Family::Control).count();
+        let faults = families.filter(|family| *family != Family::Control).count();
         if faults > 0 {
             phrases.push(t!("{faults:# scripted fault|# scripted faults}", faults));
         }

@@ -88,7 +88,10 @@ impl View {
     /// The verdict on the run, if it is shown alone.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        let outcome = self.explanation.as_ref().map(|it| &it.outcome);
+        let outcome = self
+            .explanation
+            .as_ref()
+            .map(|explanation| &explanation.outcome);
         let known = Known {
             is_unattacked: outcome.is_none()
                 && self.ui.allows(Fact::GlobalState)
@@ -137,7 +140,7 @@ impl View {
     pub fn is_out_of_time(&self) -> bool {
         self.explanation
             .as_ref()
-            .is_some_and(|it| it.outcome.kind() == OutcomeKind::OutOfTime)
+            .is_some_and(|explanation| explanation.outcome.kind() == OutcomeKind::OutOfTime)
     }
 
     /// The stall that has ended the run, in a sentence; only in the global view.

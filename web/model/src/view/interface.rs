@@ -76,7 +76,7 @@ impl Ui {
     /// Whether the cards of the plain layout replace the stage.
     #[must_use]
     pub fn shows_cards(&self) -> bool {
-        (self.place.study.as_ref()).is_some_and(|it| it.runs.screen.has_cards)
+        (self.place.study.as_ref()).is_some_and(|study| study.runs.screen.has_cards)
     }
 
     /// Whether the page offers a side panel.
@@ -107,7 +107,11 @@ impl Ui {
     /// The narration's level of detail: the user's, unless the open step needs more.
     #[must_use]
     pub fn level(&self) -> Level {
-        let needed = self.place.study.as_ref().and_then(|it| it.runs.min_level);
+        let needed = self
+            .place
+            .study
+            .as_ref()
+            .and_then(|study| study.runs.min_level);
         needed.unwrap_or(Level::Summary).max(self.preferences.level)
     }
 
@@ -164,7 +168,7 @@ impl Ui {
     pub fn exhibits(&self) -> [Vec<&Exhibit>; 2] {
         let study = self.place.study.as_ref();
         let all = study.map_or(&[][..], Study::exhibits);
-        let beside = study.and_then(|it| it.step()?.beside());
+        let beside = study.and_then(|study| study.step()?.beside());
         [Some(0), beside].map(|run| {
             all.iter()
                 .filter(|it| run.is_some() && it.run == run)
@@ -220,7 +224,7 @@ impl Ui {
                     .place
                     .study
                     .as_ref()
-                    .map_or(self.allows(Fact::Script), |it| !it.has_keyword());
+                    .map_or(self.allows(Fact::Script), |study| !study.has_keyword());
         }
         if matches!(
             dialog,

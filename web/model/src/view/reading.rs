@@ -41,28 +41,33 @@ impl<'a> Events<'a> {
     /// The event with this number.
     #[must_use]
     pub fn get(self, id: EventId) -> Option<&'a Event> {
-        self.log.event(id).filter(|it| self.shows(it))
+        self.log.event(id).filter(|event| self.shows(event))
     }
 
     /// Those among the last `scanned` that have happened, newest first.
     pub fn recent(self, scanned: usize) -> impl Iterator<Item = &'a Event> {
         let all = &self.log.events;
         let past = all[..event_index(all, self.view.present.events)].iter();
-        past.rev().take(scanned).filter(move |it| self.shows(it))
+        past.rev()
+            .take(scanned)
+            .filter(move |event| self.shows(event))
     }
 
     /// Those at or before an instant, which may lie ahead, newest first.
     pub fn back_from(self, at: Time) -> impl Iterator<Item = &'a Event> {
         let all = &self.log.events;
-        let earlier = all[..all.partition_point(|it| it.at <= at)].iter();
-        earlier.rev().filter(move |it| self.shows(it))
+        let earlier = all[..all.partition_point(|event| event.at <= at)].iter();
+        earlier.rev().filter(move |event| self.shows(event))
     }
 
     /// Those among the first `scanned` of an event's causal chain, which begins with itself.
     #[must_use]
     pub fn causes(self, id: EventId, scanned: usize) -> Vec<EventId> {
         let chain = self.log.causal_chain(id).take(scanned);
-        chain.filter(|it| self.shows(it)).map(|it| it.id).collect()
+        chain
+            .filter(|chain| self.shows(chain))
+            .map(|chain| chain.id)
+            .collect()
     }
 
     /// The deliveries of one kind of message that an event required together.
@@ -225,7 +230,7 @@ impl View {
     #[must_use]
     pub fn log_kept_since(&self) -> Option<Time> {
         self.reader
-            .event_log(|log| Some(log.events.first().filter(|it| it.id > 0)?.at))
+            .event_log(|log| Some(log.events.first().filter(|event| event.id > 0)?.at))
     }
 
     /// The system as it is now. A program may have met more message kinds since the view was built.

@@ -343,7 +343,7 @@ fn clock(at: Time) -> String {
 /// A run's readings. Those that `field` bears on come first.
 fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
     let latencies = latencies(world.event_log(), world.now());
-    let latency = mean(&latencies).map(|it| duration(Span(it)));
+    let latency = mean(&latencies).map(|mean| duration(Span(mean)));
     let (mut messages, mut time, mut own) = (Vec::new(), Vec::new(), Vec::new());
     if point != Point::FirstResponse || latency.is_some() {
         let sent = world.stats().total_sent().to_string();
@@ -353,7 +353,7 @@ fn readings(world: &dyn World, point: Point, field: Field) -> Vec<Reading> {
         let latency = latency.unwrap_or_else(|| t!("no response").into());
         time.push(Reading::new(Measure::FirstResponse, latency));
     } else {
-        time.extend(latency.map(|it| Reading::new(Measure::MeanLatency, it)));
+        time.extend(latency.map(|latency| Reading::new(Measure::MeanLatency, latency)));
         let headline = world.visuals().headline().figures.into_iter();
         own.extend(headline.map(Reading::of_headline));
     }

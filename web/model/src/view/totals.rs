@@ -20,8 +20,8 @@ pub fn verdict_of(view: &View, other: Option<&ComparisonRun>) -> Verdict {
         view.compared_runs()
             .position(|it| it.reader.ptr_eq(&run.reader))
     });
-    let explanation = &view.compared_outcomes[place.map_or(0, |it| it + 1)];
-    let outcome = explanation.as_ref().map(|it| &it.outcome);
+    let explanation = &view.compared_outcomes[place.map_or(0, |place| place + 1)];
+    let outcome = explanation.as_ref().map(|explanation| &explanation.outcome);
     let known = Known {
         is_unattacked: is_unattacked(view, other),
         ..view.known(other, outcome)

@@ -75,7 +75,7 @@ async fn await_promise(promise: &JsValue) -> Result<JsValue, JsValue> {
 /// How many workers to start: one for each core, if the browser allows each of them this many
 /// `instances` of the JavaScript engine.
 pub(super) fn count(instances: usize) -> usize {
-    let cores = web_sys::window().map_or(1.0, |it| it.navigator().hardware_concurrency());
+    let cores = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
     // The main thread holds two runs.
     let allowed = (MAX_INSTANCES / instances.max(1)).saturating_sub(2);
     (cores.min(MAX_WORKERS) as usize).min(allowed).max(1)
@@ -154,7 +154,8 @@ impl Worker {
                 continue;
             }
             let value = message.as_string().and_then(|text| text.parse().ok());
-            let Some((value, job)) = value.and_then(|it| Some((it, self.jobs.pop_front()?))) else {
+            let Some((value, job)) = value.and_then(|value| Some((value, self.jobs.pop_front()?)))
+            else {
                 return false;
             };
             result(job, value);

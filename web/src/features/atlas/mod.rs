@@ -35,7 +35,7 @@ impl Feature for Entry {
     fn paint(&self, state: &mut State, _: &Rc<Theme>) {
         let mut others = state.view.compared_runs();
         let is_shown = atlas::needs_land(&state.track.present)
-            || others.any(|it| atlas::needs_land(&it.present));
+            || others.any(|run| atlas::needs_land(&run.present));
         if is_shown && !IS_REQUESTED.replace(true) {
             tasks::spawn(async {
                 // Without the land, the pins still show where the regions are.

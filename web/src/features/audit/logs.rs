@@ -37,7 +37,7 @@ pub(super) fn logs(evidence: &Evidence, is_lit: bool, picking: Option<Picking<'_
         membership.servers() > MAX_WIDE_COLUMNS,
     );
     let cell = |chips: &Vec<Chip>| {
-        let class = (is_lit && chips.iter().any(|it| it.is_cited)).then_some("lit");
+        let class = (is_lit && chips.iter().any(|chip| chip.is_cited)).then_some("lit");
         html! {
             <td {class}>
                 if chips.is_empty() { <span class="nothing" aria-hidden="true">{ "·" }</span><span class="visually-hidden">{ t!("nothing received") }</span> }
@@ -97,7 +97,7 @@ pub(super) fn chip(chip: &Chip, is_narrow: bool) -> Html {
 
 /// What the short names stand for.
 fn key(tables: &[Table]) -> Html {
-    let rows = tables.iter().flat_map(|it| &it.rows);
+    let rows = tables.iter().flat_map(|table| &table.rows);
     let mut shortened: Vec<&Chip> = Vec::new();
     for chip in rows.flat_map(|(_, cells)| cells).flatten() {
         if chip.short != chip.name && shortened.iter().all(|it| it.name != chip.name) {

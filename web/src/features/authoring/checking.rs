@@ -171,7 +171,9 @@ impl Check {
 
     /// Whether the present text was checked to the end, without an error.
     pub(super) fn has_passed(&self) -> bool {
-        self.is_current && !self.is_running() && self.findings.iter().all(|it| !it.is_error)
+        self.is_current
+            && !self.is_running()
+            && self.findings.iter().all(|finding| !finding.is_error)
     }
 
     pub(super) fn stop(&mut self) {
@@ -185,7 +187,11 @@ impl Check {
     }
 
     fn summary(&self) -> String {
-        let errors = self.findings.iter().filter(|it| it.is_error).count();
+        let errors = self
+            .findings
+            .iter()
+            .filter(|finding| finding.is_error)
+            .count();
         let warnings = self.findings.len() - errors;
         if self.is_running() {
             t!("Checking…").into()

@@ -31,7 +31,7 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
     // A link to a chapter would leave the editor.
     let onclick = Callback::from(|event: MouseEvent| {
         let target = event.target_dyn_into::<Element>();
-        if target.is_some_and(|it| matches!(it.closest("a[data-chapter]"), Ok(Some(_)))) {
+        if target.is_some_and(|target| matches!(target.closest("a[data-chapter]"), Ok(Some(_)))) {
             event.prevent_default();
         }
     });
@@ -189,13 +189,13 @@ fn staging(step: &Step, outcome: Option<&Outcome>) -> Html {
     let run = |run: &Run| {
         let scenario = run.scenario().ok()?;
         let parts = [run.label.as_str(), t(scenario.spec.title)];
-        let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+        let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
         Some(html! { <><dt>{ t!("Run") }</dt><dd>{ parts.join(" · ") }</dd></> })
     };
     let exhibit = |exhibit: &Exhibit| {
         let run = exhibit
             .run
-            .and_then(|it| step.runs.get(it))
+            .and_then(|run| step.runs.get(run))
             .filter(|it| !it.label.is_empty());
         html! { <><dt>{ exhibit.label.clone() }</dt><dd>{ exhibit.text() }{ run.map(|it| format!(" · {}", it.label)) }</dd></> }
     };

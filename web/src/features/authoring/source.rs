@@ -17,7 +17,7 @@ pub(super) fn source(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html 
     let (file, found) = (&editor.store.draft.file, current_findings(editor));
     let marks = found.iter().filter(|finding| finding.file == *file);
     let marks: Vec<_> = marks
-        .filter_map(|it| Some((it.position?.0, it.is_error)))
+        .filter_map(|mark| Some((mark.position?.0, mark.is_error)))
         .collect();
     let text = AttrValue::from(editor.text().to_owned());
     let oninput = link.callback(|event: InputEvent| {
@@ -138,7 +138,8 @@ pub(super) fn caret(area: &HtmlTextAreaElement) -> Option<u32> {
 /// Makes an edit as if it were typed, so that the browser can undo it.
 pub(super) fn apply(area: &HtmlTextAreaElement, text: &str, edit: &TextEdit) {
     set_selection(area, text, &edit.range, true);
-    let document = document().filter(|it| it.active_element().as_ref() == Some(area.as_ref()));
+    let document =
+        document().filter(|document| document.active_element().as_ref() == Some(area.as_ref()));
     if let Some(document) = document.map(JsCast::unchecked_into::<HtmlDocument>) {
         let _ = document.exec_command_with_show_ui_and_value("insertText", false, &edit.text);
     }

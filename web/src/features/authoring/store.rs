@@ -34,7 +34,7 @@ fn stored_earlier() -> Vec<LessonDraft> {
     let list = read(EARLIER);
     let drafts = list.as_array().into_iter().flatten();
     drafts
-        .filter_map(|it| LessonDraft::restored(&it[0], &it[1]))
+        .filter_map(|draft| LessonDraft::restored(&draft[0], &draft[1]))
         .collect()
 }
 
@@ -150,7 +150,9 @@ impl Store {
         }
         change(&mut self.earlier);
         let drafts = self.earlier.iter();
-        let list = drafts.map(|it| json!([it.texts(), it.images()])).collect();
+        let list = drafts
+            .map(|draft| json!([draft.texts(), draft.images()]))
+            .collect();
         self.write(EARLIER, &Value::Array(list));
     }
 

@@ -83,7 +83,7 @@ impl Mark {
 
 /// Explains the marks that the map has, the line, and the frame around the current cell.
 pub(super) fn legend(survey: &Survey, current: Cell) -> Html {
-    let cells = survey.map.attempts().iter().map(|it| it.cell);
+    let cells = survey.map.attempts().iter().map(|attempt| attempt.cell);
     let worst = cells.filter_map(|cell| survey.worst(cell));
     let used: Vec<Mark> = worst.map(|(_, it)| Mark::of(it)).collect();
     let entry = |mark: Mark| html! { <li>{ mark.sample() }{ mark.meaning() }</li> };

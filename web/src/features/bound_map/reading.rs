@@ -19,7 +19,7 @@ fn place(survey: &Survey, cell: Cell) -> String {
 fn attack(survey: &Survey, attempt: Attempt) -> &'static str {
     let spec = survey.map.scenario().spec;
     let behaviour = attempt.behaviour.and_then(|name| spec.behaviour(name));
-    behaviour.map_or_else(|| t!("No Byzantine nodes"), |it| t(it.title))
+    behaviour.map_or_else(|| t!("No Byzantine nodes"), |behaviour| t(behaviour.title))
 }
 
 fn outcome(survey: &Survey, measurement: Option<Measurement>) -> String {

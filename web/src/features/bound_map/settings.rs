@@ -30,8 +30,8 @@ pub(super) fn fields(context: &PageContext) -> Html {
         )
     };
     let parameters = scenario.spec.parameters.iter();
-    let parameters =
-        parameters.filter(|it| means(scenario.spec.name, it.name, Meaning::MovesBound));
+    let parameters = parameters
+        .filter(|parameter| means(scenario.spec.name, parameter.name, Meaning::MovesBound));
     html! { <div class="map-settings">{ for parameters.filter_map(field) }</div> }
 }
 
@@ -80,6 +80,6 @@ pub(super) fn conditions(survey: &Survey) -> Html {
     }
     sentences.push(t!("Attacks that are not tried may do more harm.").into());
     let mut attempts = survey.map.attempts().iter();
-    sentences.extend(attempts.find_map(|it| refusal(survey, it.cell)));
+    sentences.extend(attempts.find_map(|attempt| refusal(survey, attempt.cell)));
     html! { <p class="map-conditions">{ sentences.join(" ") }</p> }
 }

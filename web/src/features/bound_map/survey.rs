@@ -79,7 +79,9 @@ pub(super) fn use_survey(scenario: Option<Rc<Scenario>>) -> Option<Survey> {
     let kept: Kept = use_mut_ref(Vec::new);
     let redraw = use_force_update();
     let map = use_memo(scenario, |scenario| {
-        scenario.as_ref().map(|it| select(&kept, BoundMap::new(it)))
+        scenario
+            .as_ref()
+            .map(|scenario| select(&kept, BoundMap::new(scenario)))
     });
     use_effect_with(Option::clone(&map), {
         let kept = Rc::clone(&kept);
@@ -126,7 +128,8 @@ async fn measure(kept: Kept, redraw: UseForceUpdateHandle, is_over: Rc<std::cell
         if is_over.get() || shown().as_ref() != Some(&survey) {
             return;
         }
-        Rc::make_mut(&mut survey.results).extend(results.iter().map(|it| map.measurement(it)));
+        Rc::make_mut(&mut survey.results)
+            .extend(results.iter().map(|result| map.measurement(result)));
         let mut all = kept.take();
         all.pop();
         all.push(survey.clone());

@@ -89,10 +89,10 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let (hovered, chosen) = (view.ui.selection.hovered, view.ui.selection.current);
     // A lesson's reply already names the event that it highlights.
     let study = view.ui.place.study.as_ref();
-    let evidence = study.and_then(|it| it.explained_outcome()?.evidence);
+    let evidence = study.and_then(|study| study.explained_outcome()?.evidence);
     let named = evidence
-        .filter(|it| it.run == 0)
-        .map(|it| Target::Event(it.event));
+        .filter(|evidence| evidence.run == 0)
+        .map(|evidence| Target::Event(evidence.event));
     let chosen = chosen.filter(|it| Some(*it) != named);
     let shown = hovered.or(chosen);
     let selected = chosen.is_some() && shown == chosen;

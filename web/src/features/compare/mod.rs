@@ -114,7 +114,7 @@ fn footer(context: &PageContext, other: Option<&ComparisonRun>) -> Html {
     let study = view.ui.place.study.as_ref();
     let title = other.filter(|_| present.spec == view.present.spec && study.is_none());
     let name = view.third_run.as_ref().map(|_| short_title(present.spec));
-    let title = name.or(title.map(|it| &*it.title));
+    let title = name.or(title.map(|title| &*title.title));
     let label = study.map(|study| study.runs.labels[usize::from(other.is_some())].to_string());
     let observed = view.ui.allows(Fact::OtherNodes);
     let verdict = observed.then(|| verdict(context, verdict_of(view, other), other.is_none()));

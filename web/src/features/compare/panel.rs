@@ -66,7 +66,7 @@ fn is_one_family(view: &View) -> bool {
     view.comparison.is_some()
         && view
             .compared_runs()
-            .all(|it| is_relative(it.scenario.spec.name))
+            .all(|run| is_relative(run.scenario.spec.name))
 }
 
 /// Throughput against n. It is a sweep, whose code loads on demand.
@@ -125,7 +125,7 @@ fn results(context: &PageContext, second: &ComparisonRun) -> Html {
         true => t!("This run"),
         false => short_title(view.present.spec),
     };
-    let others = view.compared_runs().map(|it| (&*it.title, &*it.present));
+    let others = view.compared_runs().map(|run| (&*run.title, &*run.present));
     let runs: Vec<(&str, &Present)> = once((here, &*view.present)).chain(others).collect();
     let titles: Vec<&str> = runs.iter().map(|(title, _)| *title).collect();
     let status = match runs.iter().any(|(_, it)| !violated_titles(it).is_empty()) {
@@ -179,7 +179,7 @@ fn faults(view: &View) -> Html {
     let mut items = Vec::new();
     for (index, action) in view.scenario.script.iter().enumerate() {
         let all = view.compared_runs();
-        let remarks: Vec<String> = all.filter_map(|it| remark(view, it, index)).collect();
+        let remarks: Vec<String> = all.filter_map(|run| remark(view, run, index)).collect();
         if !remarks.is_empty() {
             let text = sentence(&action.unbound(), &view.scenario, None, false).text;
             items.push(html! { <li key={index.to_string()}>{ text }{ for remarks.iter().map(|it| html! { <>{ " " }<span class="why">{ it }</span></> }) }</li> });
@@ -197,7 +197,7 @@ fn remark(view: &View, other: &ComparisonRun, index: usize) -> Option<String> {
         });
     }
     let changed = other.adapted.iter().find(|(of, _)| *of == index);
-    let describe = |it: &FaultInjection| sentence(it, &other.scenario, None, false).text;
+    let describe = |action: &FaultInjection| sentence(action, &other.scenario, None, false).text;
     // An attack with a comparable behaviour comes with its own occasion.
     let occasion = changed
         .filter(|_| index == 0)
@@ -263,7 +263,7 @@ fn rows(view: &View, difference: &Difference, runs: &[(&str, &Present)]) -> Vec<
 
 /// The row of message delays, if each run has such a number.
 fn message_delays(view: &View) -> Option<Row> {
-    let others = view.compared_runs().map(|it| it.message_delays[1]);
+    let others = view.compared_runs().map(|run| run.message_delays[1]);
     let all = once(view.comparison.as_ref()?.message_delays[0]).chain(others);
     let values = all.map(|it| Some(it?.to_string())).collect::<Option<_>>()?;
     Some((t!("Message delays without faults").into(), values))
@@ -282,7 +282,7 @@ fn divergence_button(context: &PageContext, difference: &Difference) -> Html {
 /// The table as a CSV data URL.
 fn csv_url(titles: &[&str], rows: &[Row]) -> String {
     let cell = |text: &str| format!("\"{}\"", inert(text).replace('"', "\"\""));
-    let head = titles.iter().map(|it| cell(it));
+    let head = titles.iter().map(|title| cell(title));
     let mut lines = vec![Vec::from_iter(once(String::new()).chain(head)).join(",")];
     for (name, values) in rows {
         lines.push(Vec::from_iter(once(name).chain(values).map(|it| cell(it))).join(","));

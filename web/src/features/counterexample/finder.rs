@@ -39,7 +39,7 @@ pub(super) fn Finder(
                 return searcher.stop();
             };
             let fresh = SearchForm::new(&search_scenario(&scenario, rule));
-            let is_on_stage = example.is_some_and(|it| it.scenario == *scenario);
+            let is_on_stage = example.is_some_and(|example| example.scenario == *scenario);
             let is_known = inputs.search.scenario == fresh.search.scenario
                 || is_on_stage && rule == rules::removed(&scenario);
             if !is_known {
@@ -49,7 +49,9 @@ pub(super) fn Finder(
         }
     });
     // On a phone the report is below the form.
-    let stage = report.as_ref().map(|it| std::mem::discriminant(&it.stage));
+    let stage = report
+        .as_ref()
+        .map(|report| std::mem::discriminant(&report.stage));
     use_effect_with(stage, {
         let pane = pane.clone();
         move |stage| {
@@ -88,7 +90,7 @@ pub(super) fn Finder(
 /// stored counterexample, which would fail at once, the system's default scenario is used instead.
 fn search_scenario(scenario: &Scenario, rule: Option<&RemovableRule>) -> Scenario {
     let stored = rules::removed(scenario).and_then(|it| Scenario::parse(it.counterexample).ok());
-    let name = rule.map(|it| it.name);
+    let name = rule.map(|rule| rule.name);
     match stored.is_some_and(|it| it.unannotated() == scenario.unannotated()) {
         true => rules::without(&Scenario::of(scenario.spec), name),
         false => rules::without(scenario, name),
@@ -104,7 +106,7 @@ fn actions(
     searcher: &Searcher,
 ) -> Html {
     let (searcher, inputs) = (searcher.clone(), inputs.clone());
-    let (label, onclick) = match report.map(|it| &it.stage) {
+    let (label, onclick) = match report.map(|report| &report.stage) {
         Some(Stage::Searching(_)) => (t!("Cancel"), Callback::from(move |_| searcher.stop())),
         Some(Stage::Shrinking(_)) => (
             t!("Stop shrinking"),

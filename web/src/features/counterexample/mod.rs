@@ -111,7 +111,7 @@ fn Contents(context: &PageContext) -> Html {
 
 fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
     let each = removable_rules(spec.name).iter();
-    let each = each.map(|it| (it.name, t(it.term)));
+    let each = each.map(|rule| (rule.name, t(rule.term)));
     let all = each.chain([(NONE, t!("None: search with all rules in place"))]);
     let options: Rc<[(AttrValue, AttrValue)]> = all
         .map(|(name, title)| (name.into(), title.into()))
@@ -147,7 +147,10 @@ fn tabs(context: &PageContext, chosen: Chosen, choose: UseStateSetter<Option<Cho
 /// shows the property to violate, and a start button.
 fn challenge_intro(context: &PageContext, rule: &'static RemovableRule) -> Html {
     let spec = context.view.scenario.spec;
-    let property = spec.properties.iter().find(|it| it.name == rule.property);
+    let property = spec
+        .properties
+        .iter()
+        .find(|property| property.name == rule.property);
     html! {
         <>
             <div class="finder-report" tabindex="0">

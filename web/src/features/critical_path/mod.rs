@@ -93,7 +93,7 @@ struct BreakdownProps {
 #[function_component]
 fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     let state = use_state_eq(|| None::<usize>);
-    let chosen = state.filter(|it| *it < path.segments.len());
+    let chosen = state.filter(|state| *state < path.segments.len());
     let words = PathWords {
         scenario: &context.view.scenario,
         kinds: context.view.present.kinds,
@@ -101,7 +101,7 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     let (act, shown) = (context.act.clone(), Rc::clone(path));
     let choose = Callback::from(move |index: Option<usize>| {
         let target = index
-            .and_then(|it| shown.segments.get(it))
+            .and_then(|index| shown.segments.get(index))
             .map(|it| match it.subject {
                 Subject::Message(transit, _) => Target::Message(transit.message, transit.to),
                 _ => Target::Node(it.nodes[0]),
@@ -121,7 +121,10 @@ fn Breakdown(BreakdownProps { context, path }: &BreakdownProps) -> Html {
     // What a finger has chosen stays until the bar loses the focus.
     let onpointerleave = choose
         .reform(move |event: PointerEvent| chosen.filter(|_| event.pointer_type() == "touch"));
-    let described = path.segments.get(index).map(|it| words.describe(it));
+    let described = path
+        .segments
+        .get(index)
+        .map(|segment| words.describe(segment));
     let kinds = SegmentKind::ALL
         .into_iter()
         .filter(|it| path.total(*it).0 > 0);

@@ -63,9 +63,15 @@ pub(super) fn table(context: &PageContext, placement: &Placement, is_stale: bool
         1 => t!("Mean: {time}", time),
         _ => t!("Slowest client's mean: {time}", time),
     };
-    let crashes = regions().map(|it| {
-        let label = |time| t!("Crash the servers in {name}: {time}", name = it.title, time);
-        cell(it.crashed.as_ref(), false, &label)
+    let crashes = regions().map(|region| {
+        let label = |time| {
+            t!(
+                "Crash the servers in {name}: {time}",
+                name = region.title,
+                time
+            )
+        };
+        cell(region.crashed.as_ref(), false, &label)
     });
     html! {
         <div class="path-regions" role="group" tabindex="0" aria-label={t!("Mean latency after a change")} aria-busy={is_stale.to_string()}>

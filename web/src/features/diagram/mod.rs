@@ -38,7 +38,7 @@ impl Feature for Entry {
             }
             second.show(version, theme, &mut |size| {
                 let run = state.compared.second_mut();
-                run.map(|it| it.diagram(&state.ui, now, size))
+                run.map(|run| run.diagram(&state.ui, now, size))
                     .unwrap_or_default()
             });
         });

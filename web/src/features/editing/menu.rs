@@ -78,8 +78,12 @@ fn OpenMenu(context: &PageContext) -> Html {
 fn press_outside(close: Callback<()>) -> Option<EventListener> {
     let document = document()?;
     Some(EventListener::new(&document, "pointerdown", move |event| {
-        let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
-        if target.is_some_and(|it| it.matches(".deeds, .deeds *, .stage *, canvas") == Ok(false)) {
+        let target = event
+            .target()
+            .and_then(|target| target.dyn_into::<Element>().ok());
+        if target
+            .is_some_and(|target| target.matches(".deeds, .deeds *, .stage *, canvas") == Ok(false))
+        {
             close.emit(());
         }
     }))

@@ -227,7 +227,9 @@ impl EditorDialog {
         }
         match (
             start,
-            view.notice.as_ref().and_then(|it| it.rejected.as_ref()),
+            view.notice
+                .as_ref()
+                .and_then(|notice| notice.rejected.as_ref()),
         ) {
             (EditorStart::Resume, _) => {}
             (EditorStart::Form, _) => self.tab = Tab::Form,

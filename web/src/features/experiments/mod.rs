@@ -47,7 +47,8 @@ fn Experiments(context: &PageContext) -> Html {
     };
     // The game follows the first experiment, so that the first screen does not grow.
     let game = Some(commands::game(view));
-    let game = game.filter(|it| it.enabled && view.can_undo && has_cases(view.scenario.spec.name));
+    let game =
+        game.filter(|game| game.enabled && view.can_undo && has_cases(view.scenario.spec.name));
     let game = game.map(|it| html! { <button key="game" type="button" class="button" onclick={context.on_all(it.actions)}>{ t(it.title) }</button> });
     html! {
         <section class="experiments" aria-labelledby="experiments" hidden={offered.is_empty() && !view.can_undo_experiment()}>

@@ -84,10 +84,10 @@ pub(super) async fn record(
     }
     let frames = if options.is_paced {
         let shots = compute(screenplay(view), progress).await?.shots;
-        Vec::from_iter(shots.into_iter().map(|it| Frame {
-            at: it.at,
-            ms: it.ms,
-            caption: Some(it.caption),
+        Vec::from_iter(shots.into_iter().map(|shot| Frame {
+            at: shot.at,
+            ms: shot.ms,
+            caption: Some(shot.caption),
         }))
     } else {
         even(

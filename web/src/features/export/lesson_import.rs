@@ -36,7 +36,7 @@ pub(super) async fn open_files(
     decoder: &Decoder,
 ) -> Result<bool, (String, String)> {
     let (mut read, mut found) = (Vec::new(), false);
-    for file in files.iter().filter(|it| it.size() <= MAX_BUNDLE as f64) {
+    for file in files.iter().filter(|file| file.size() <= MAX_BUNDLE as f64) {
         // A folder cannot be read.
         let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
             continue;

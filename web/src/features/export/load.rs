@@ -57,7 +57,7 @@ fn files_as(context: PageContext, all: Vec<File>, encoding: Option<&'static str>
         let retry = move |chosen| files_as(page.clone(), all.clone(), Some(chosen));
         encoding::OF_NOTICE.set(decoder.choice(retry.into()));
         reject(&context, &clipped(&file), &why, |notice| {
-            notice.offers_encodings = decoder.has_refused()
+            notice.offers_encodings = decoder.has_refused();
         });
     });
 }
@@ -118,7 +118,7 @@ pub(super) fn text(context: PageContext, name: String, text: String) {
                 let is_editable = error.has_position && text.len() <= MAX_EDITED;
                 let source = is_editable.then(|| text.into());
                 return reject(&context, &name, &error.message, |notice| {
-                    notice.rejected = source
+                    notice.rejected = source;
                 });
             }
         };

@@ -63,11 +63,14 @@ fn Game(context: &PageContext) -> Html {
         File::open((*key)?)
     });
     let answers = use_state(Vec::<Answer>::new);
-    let answer = answers.iter().find(|it| it.case == key).copied();
+    let answer = answers.iter().find(|answer| answer.case == key).copied();
     let record = {
         let answers = answers.clone();
         Callback::from(move |new: Answer| {
-            let others = answers.iter().filter(|it| it.case != new.case).copied();
+            let others = answers
+                .iter()
+                .filter(|answer| answer.case != new.case)
+                .copied();
             answers.set(others.chain([new]).collect());
             focus_when_ready(if new.shows_truth {
                 "case-truth"
@@ -76,7 +79,7 @@ fn Game(context: &PageContext) -> Html {
             });
         })
     };
-    let solved = answers.iter().filter(|it| it.is_solved()).count();
+    let solved = answers.iter().filter(|answer| answer.is_solved()).count();
     let picked = use_state(Vec::new);
     let clear = picked.setter();
     use_effect_with((key, is_open), move |_| clear.set(Vec::new()));

@@ -23,7 +23,7 @@ fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
     ];
     let named = short
         .into_iter()
-        .filter(|(word, _, applies)| *applies && text.split([' ', ',']).any(|it| it == *word));
+        .filter(|(word, _, applies)| *applies && text.split([' ', ',']).any(|part| part == *word));
     let linked = terms_in(text).into_iter().map(|it| it.1);
     Vec::from_iter(linked.chain(named.filter_map(|it| glossary::find(it.1))))
 }
@@ -35,7 +35,7 @@ fn meanings(sign: &Sign, view: &View) -> Vec<[&'static str; 2]> {
         Sign::Text(text) => Vec::from_iter(
             terms(text, view.present.spec)
                 .into_iter()
-                .map(|it| [t(it.name), t(it.definition)]),
+                .map(|term| [t(term.name), t(term.definition)]),
         ),
     }
 }

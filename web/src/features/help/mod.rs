@@ -139,7 +139,9 @@ fn manual(spec: &Spec) -> Option<Html> {
         .query_selector("link[rel=help]")
         .ok()??;
     let folder = link.get_attribute("href")?;
-    let is_built_in = systems::LISTED.iter().any(|it| it.name == spec.name);
+    let is_built_in = systems::LISTED
+        .iter()
+        .any(|listed| listed.name == spec.name);
     let system = is_built_in.then(|| format!("{folder}systems/{}.html", spec.name));
     Some(html! {
         <p class="manual">

@@ -132,7 +132,7 @@ async fn open_files(files: Rc<[DroppedFile]>) {
     if let Some(step) = curriculum
         .lessons
         .first()
-        .and_then(|it| it.lesson.steps.first())
+        .and_then(|lesson| lesson.lesson.steps.first())
     {
         parts::fetch_for(step).await;
     }
@@ -273,12 +273,12 @@ fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
             texts.push(Bundle::new(&file.name, &text));
         }
     }
-    let courses: Vec<&Bundle> = texts.iter().filter(|it| it.is_course()).collect();
+    let courses: Vec<&Bundle> = texts.iter().filter(|text| text.is_course()).collect();
     let mut bundle = match (courses.as_slice(), texts.as_slice()) {
         (&[main], _) | ([], [main]) => main.clone(),
         _ => {
             // A course file with an error is not recognized as one.
-            let lessons = texts.iter().filter(|it| !it.is_course());
+            let lessons = texts.iter().filter(|text| !text.is_course());
             lessons.map(parse).try_for_each(|parsed| parsed.map(drop))?;
             return Err(t!(
                 "These files cannot be opened together. Choose one lesson, or one course file with its lessons."
@@ -287,12 +287,12 @@ fn assemble(files: &[DroppedFile]) -> Result<(Bundle, Curriculum), String> {
         }
     };
     for path in bundle.missing_lessons() {
-        if let Some(found) = texts.iter().find(|it| it.main == base_name(&path)) {
+        if let Some(found) = texts.iter().find(|text| text.main == base_name(&path)) {
             bundle.files.insert(path, found.text().into());
         }
     }
     for path in bundle.missing_images() {
-        let found = files.iter().find(|it| it.name == base_name(&path));
+        let found = files.iter().find(|file| file.name == base_name(&path));
         if let Some((found, media_type)) = found.zip(Bundle::image_type(&path))
             && let Some(url) = site::data_url(media_type, &found.bytes)
         {

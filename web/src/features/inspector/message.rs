@@ -50,7 +50,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
     let raw = contents.and_then(|contents| serde_json::to_string_pretty(contents).ok());
     let kind = view.present.kinds.get(usize::from(transit.kind));
     let mut reasons = systems::reasons_of(view.scenario.spec.name).iter();
-    let purpose = reasons.find(|it| kind.is_some_and(|kind| kind.name == it.kind));
+    let purpose = reasons.find(|reason| kind.is_some_and(|kind| kind.name == reason.kind));
     let purpose = purpose.map(|it| (it.explanation)(&view.scenario));
     let read_only = !view.ui.mode.offers_editors();
     let in_flight = details.arrival.is_none() && transit.sent <= view.present.now;

@@ -22,7 +22,7 @@ pub(super) fn Console(context: &PageContext) -> Html {
     );
     let only = viewpoint.or(chosen.filter(|it| it.0 < servers));
     let mut lines = view.of_shown_nodes(own::console, |it| it.node);
-    lines.retain(|it| only.is_none_or(|node| node == it.node));
+    lines.retain(|line| only.is_none_or(|node| node == line.node));
     let lines = &lines[lines.len().saturating_sub(MAX_LINES)..];
     let onchange = Callback::from(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();

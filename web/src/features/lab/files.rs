@@ -79,7 +79,7 @@ fn draft(draft: &Draft, link: &Scope<Lab>) -> Html {
     let name = draft
         .lesson
         .as_ref()
-        .or(draft.files.first().map(|it| &it.0));
+        .or(draft.files.first().map(|file| &file.0));
     let title = format!("{}, {date}", name.map_or("", String::as_str));
     let (opened, deleted) = (draft.clone(), draft.clone());
     let delete = link.batch_callback(move |click: MouseEvent| {

@@ -34,13 +34,13 @@ impl Given {
 impl Lab {
     pub(super) fn is_given(&self, name: &str) -> bool {
         let goal = self.given.as_ref().and_then(|it| it.step.goal());
-        goal.is_some_and(|it| it.is_given(name))
+        goal.is_some_and(|goal| goal.is_given(name))
     }
 
     /// Whether the tests would take this file from the starter if it were removed.
     pub(super) fn is_required(&self, name: &str) -> bool {
         let starter = self.given.as_ref().and_then(|it| it.first.code());
-        starter.is_some_and(|code| code.files().iter().any(|it| it.0 == name))
+        starter.is_some_and(|code| code.files().iter().any(|file| file.0 == name))
     }
 
     pub(super) fn is_given_open(&self) -> bool {
@@ -55,7 +55,7 @@ impl Lab {
     /// The index of the first file that the learner may edit.
     pub(super) fn first_own_file(&self) -> usize {
         let mut files = self.draft.files.iter();
-        files.position(|it| !self.is_given(&it.0)).unwrap_or(0)
+        files.position(|file| !self.is_given(&file.0)).unwrap_or(0)
     }
 
     /// Puts the given files into the draft, which may come from another lesson or version.

@@ -34,8 +34,10 @@ pub(super) fn listen(link: &Scope<Lab>) -> Option<[EventListener; 4]> {
 }
 
 fn is_within(event: &Event, selector: &str) -> bool {
-    let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
-    target.is_some_and(|it| matches!(it.closest(selector), Ok(Some(_))))
+    let target = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
 }
 
 fn on_key(event: &Event, link: &Scope<Lab>) -> Option<()> {

@@ -71,8 +71,8 @@ fn pause_at<E: 'static>(context: &PageContext, at: Time) -> Callback<E> {
 /// Whether the open lab asks for a violation, which is then no counterexample to the program.
 fn seeks_violation(context: &PageContext) -> bool {
     let study = context.view.ui.place.study.as_ref();
-    let goal = study.and_then(|it| it.step()?.goal());
-    goal.is_some_and(|it| it.is_lab() && it.needs_violation())
+    let goal = study.and_then(|study| study.step()?.goal());
+    goal.is_some_and(|goal| goal.is_lab() && goal.needs_violation())
 }
 
 enum Message {
@@ -203,7 +203,7 @@ impl Component for Lab {
             Message::Run if self.is_edited() => drop(self.prepare(ctx.link())),
             Message::Run => self.replay(),
             Message::Refuse(reason, encodings) => {
-                (self.refusal, self.encodings) = (Some(reason), encodings)
+                (self.refusal, self.encodings) = (Some(reason), encodings);
             }
             Message::Follow => self.follow_other_tab(),
             Message::OpenSubmitted => _ = self.open_submitted(),
@@ -298,14 +298,14 @@ impl Lab {
     }
 
     fn position(&self, name: &str) -> Option<usize> {
-        self.draft.files.iter().position(|it| it.0 == name)
+        self.draft.files.iter().position(|file| file.0 == name)
     }
 
     fn follow_findings(&mut self) {
         self.violations.follow(&self.context);
         if self.error.is_none() {
             let errors = self.context.view.of_shown_nodes(own::errors, |it| it.node);
-            self.error = errors.into_iter().min_by_key(|it| it.at);
+            self.error = errors.into_iter().min_by_key(|error| error.at);
             if self.error.is_some() {
                 self.mark_error();
             }
@@ -315,7 +315,7 @@ impl Lab {
     /// Stores the draft. The version before it stays too, unless this one `continues` it.
     fn save(&mut self, continues: Option<&Draft>) {
         let study = self.context.view.ui.place.study.as_ref();
-        self.draft.lesson = study.map(|it| it.title.to_string());
+        self.draft.lesson = study.map(|study| study.title.to_string());
         self.draft.running = fingerprint(&self.running);
         self.draft.owner = Some(self.owner.clone());
         self.draft.edited_ms = js_sys::Date::now() as u64;
@@ -344,14 +344,14 @@ impl Lab {
     }
 
     fn add(&mut self, mut files: Files) {
-        if let Some((file, _)) = files.iter().find(|it| self.is_given(&it.0)) {
+        if let Some((file, _)) = files.iter().find(|file| self.is_given(&file.0)) {
             self.refusal = Some(t!("{file} is given, and cannot be replaced.", file));
-            files.retain(|it| !self.is_given(&it.0));
+            files.retain(|file| !self.is_given(&file.0));
             if files.is_empty() {
                 return;
             }
         }
-        let replaces = files.iter().any(|it| self.position(&it.0).is_some());
+        let replaces = files.iter().any(|file| self.position(&file.0).is_some());
         let continues = (!replaces).then(|| self.draft.clone());
         for file in files {
             self.open = self.position(&file.0).unwrap_or(self.draft.files.len());
@@ -412,7 +412,7 @@ impl Lab {
             Some(Ok(_)) => return Html::default(),
             Some(Err(reason)) => reason,
         };
-        let value = self.draft.files.get(self.open).map(|it| it.1.clone());
+        let value = self.draft.files.get(self.open).map(|file| file.1.clone());
         let oninput = link.callback(|event: InputEvent| {
             Message::Edit(
                 event
@@ -444,17 +444,18 @@ impl Lab {
     fn mark_error(&self) {
         if let (Some(Ok(editor)), Some(file)) = (&self.editor, self.draft.files.get(self.open)) {
             let error = self.error.as_ref();
-            let error =
-                error.filter(|it| it.file.as_ref() == Some(&file.0) && self.running.contains(file));
-            editor.mark(error.and_then(|it| Some((it.line?, &*it.message))));
+            let error = error.filter(|error| {
+                error.file.as_ref() == Some(&file.0) && self.running.contains(file)
+            });
+            editor.mark(error.and_then(|error| Some((error.line?, &*error.message))));
         }
     }
 
     fn go_to_error(&mut self) {
         let Some(error) = &self.error else { return };
         pause_at(&self.context, error.at).emit(());
-        let file = error.file.as_ref().and_then(|it| self.position(it));
-        if let Some(index) = file.filter(|it| *it != self.open) {
+        let file = error.file.as_ref().and_then(|file| self.position(file));
+        if let Some(index) = file.filter(|file| *file != self.open) {
             self.open_file(index);
         }
         if let Some(Ok(editor)) = &self.editor {

@@ -64,10 +64,13 @@ async fn change(
         [only] => Some(only.name()),
         _ => None,
     };
-    let Some(name) = name.filter(|it| files.is_empty() || !imports(draft, it)) else {
+    let Some(name) = name.filter(|name| files.is_empty() || !imports(draft, name)) else {
         return Ok(Message::Add(files));
     };
-    for path in paths.iter_mut().chain(files.iter_mut().map(|it| &mut it.0)) {
+    for path in paths
+        .iter_mut()
+        .chain(files.iter_mut().map(|file| &mut file.0))
+    {
         *path = path.split_once('/').map_or("", |it| it.1).into();
     }
     let main = folder::main_file(&files);
@@ -79,7 +82,7 @@ async fn change(
     }
     let script = files
         .iter()
-        .position(|it| main.map_or(folder::is_script(&it.0), |main| main == it.0));
+        .position(|file| main.map_or(folder::is_script(&file.0), |main| main == file.0));
     files.swap(
         script.ok_or_else(|| t!("{name} has no JavaScript file.", name))?,
         0,

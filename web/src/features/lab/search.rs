@@ -39,8 +39,8 @@ pub(super) fn SearchButton(props: &Props) -> Html {
     });
     let result = report
         .as_ref()
-        .and_then(|it| Some((Rc::clone(it.example()?), Rc::clone(&it.search))));
-    use_effect_with(result.as_ref().map(|it| Rc::as_ptr(&it.0)), {
+        .and_then(|report| Some((Rc::clone(report.example()?), Rc::clone(&report.search))));
+    use_effect_with(result.as_ref().map(|result| Rc::as_ptr(&result.0)), {
         let (context, found) = (props.context.clone(), Rc::clone(&found));
         move |_| {
             if let Some((example, search)) = result {

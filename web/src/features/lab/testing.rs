@@ -40,7 +40,7 @@ async fn test(order: &TestOrder) -> Result<Option<Report>, Problem> {
 async fn follow(mut tests: LabTests, order: &TestOrder) -> Option<Report> {
     loop {
         let mut reports = tests.reports().await?;
-        if let Some(last) = reports.iter().position(|it| it.is_final) {
+        if let Some(last) = reports.iter().position(|report| report.is_final) {
             let last = reports.drain(last..).next();
             return order
                 .deliver(|inbox| inbox.reports.extend(reports))

@@ -28,13 +28,17 @@ fn toggled(accused: Option<u64>, node: Option<NodeId>) -> Option<u64> {
 
 /// Whether the step's proofs may be shown.
 fn is_revealed(study: &Study) -> bool {
-    matches!(study.phase, Phase::Explained(_)) && study.step().is_some_and(|it| !it.withheld)
+    matches!(study.phase, Phase::Explained(_)) && study.step().is_some_and(|step| !step.withheld)
 }
 
 /// The logs of an accusation, until its proofs may be shown.
 pub(super) fn hearing(context: &PageContext, place: Place) -> Option<Html> {
     let ui = &context.view.ui;
-    let study = ui.place.study.as_ref().filter(|it| !is_revealed(it))?;
+    let study = ui
+        .place
+        .study
+        .as_ref()
+        .filter(|study| !is_revealed(study))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
     let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
     let on_pick = context.act.reform(|picked: Vec<Statement>| {
@@ -52,7 +56,7 @@ pub(super) fn proofs(context: &PageContext, place: Place) -> Option<Html> {
         .place
         .study
         .as_ref()
-        .filter(|it| is_revealed(it) && place == Place::of(ui))?;
+        .filter(|study| is_revealed(study) && place == Place::of(ui))?;
     let ruling = study.runs.outcome.as_ref()?.ruling.as_ref()?;
     let (scenario, witnesses) = (study.runs.given.clone()?, ruling.witnesses.clone());
     // Beside the stage it scrolls, so it must be focusable.
@@ -70,7 +74,10 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
         return Html::default();
     };
     let (study, runs) = (page.study, &page.study.runs);
-    let ruling = runs.outcome.as_ref().and_then(|it| it.ruling.as_ref());
+    let ruling = runs
+        .outcome
+        .as_ref()
+        .and_then(|outcome| outcome.ruling.as_ref());
     let (Some(step), Some(given), Some(ruling)) = (study.step(), &runs.given, ruling) else {
         return html! { <p class="hint" hidden={runs.problem.is_some()}>{ t!("Simulating…") }</p> };
     };
@@ -86,7 +93,7 @@ pub(super) fn AccusationForm(context: &PageContext) -> Html {
     };
     let is_revealed = is_revealed(study);
     let option = |node: Option<NodeId>| {
-        let has = |all: &[NodeId]| node.map_or(all.is_empty(), |it| all.contains(&it));
+        let has = |all: &[NodeId]| node.map_or(all.is_empty(), |node| all.contains(&node));
         let checked = accused.as_deref().is_some_and(has);
         let right = is_revealed && has(&ruling.culprits);
         let onchange = context.on::<Event>(UiAction::Accuse(toggled(draft, node)));

@@ -79,11 +79,11 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let (field, status) = (use_node_ref(), use_state(String::new));
     let context = &props.context;
     let study = context.view.ui.place.study.as_ref();
-    let saved = study.map(|it| {
+    let saved = study.map(|study| {
         (
-            Rc::clone(&it.progress),
-            it.curriculum.clone(),
-            it.ownership.clone(),
+            Rc::clone(&study.progress),
+            study.curriculum.clone(),
+            study.ownership.clone(),
         )
     });
     let export = use_memo(saved, |_| study.map(ResultExport::of));
@@ -158,7 +158,7 @@ fn outdated(context: &PageContext, study: &Study, goals: &[Rc<Step>]) -> Option<
                 .lesson
                 .steps
                 .iter()
-                .position(|it| it.name == goal.name);
+                .position(|step| step.name == goal.name);
             Some(CoursePage::Step(index, step?))
         });
         html! {
@@ -214,7 +214,7 @@ fn Transfer(context: &PageContext) -> Html {
         Callback::from(move |_: MouseEvent| confirming.set(true))
     };
     let study = context.view.ui.place.study.as_ref();
-    let nothing = study.is_none_or(|it| it.progress.steps.is_empty());
+    let nothing = study.is_none_or(|study| study.progress.steps.is_empty());
     html! {
         <>
             <label>{ t!("Your result code from another device") }<textarea ref={field} rows="2" /></label>

@@ -27,7 +27,7 @@ pub(crate) fn exhibits(view: &View, study: &Study) -> Html {
             .position(|(run, _)| exhibit.run == Some(*run))
     };
     let list = |column| {
-        let own = all.iter().filter(|it| column_of(it) == column);
+        let own = all.iter().filter(|exhibit| column_of(exhibit) == column);
         html! { <dl>{ for own.map(|exhibit| tile(view, exhibit, all)) }</dl> }
     };
     let run = |index: usize| html! { <div class="of-run"><p>{ columns[index].1.to_string() }</p>{ list(Some(index)) }</div> };
@@ -72,6 +72,6 @@ fn share(exhibit: &Exhibit, all: &[Exhibit]) -> Option<f64> {
         .fold(f64::MIN_POSITIVE, f64::max);
     exhibit
         .number
-        .filter(|it| is_compared && *it >= 0.0)
-        .map(|it| it / largest)
+        .filter(|number| is_compared && *number >= 0.0)
+        .map(|number| number / largest)
 }

@@ -12,8 +12,8 @@ use yew::prelude::*;
 pub(super) fn GoalSettings(context: &PageContext) -> Html {
     let has_failed = loader::use_feature(Id::Settings);
     let study = context.view.ui.place.study.as_ref();
-    let step = study.and_then(|it| it.step());
-    let given = study.and_then(|it| it.runs.given.clone());
+    let step = study.and_then(|study| study.step());
+    let given = study.and_then(|study| study.runs.given.clone());
     let fields = use_memo(given.clone(), |given| {
         let fields = step.zip(given.as_deref());
         fields.map_or_else(Vec::new, |(step, given)| goal_fields(step, given))
@@ -22,7 +22,7 @@ pub(super) fn GoalSettings(context: &PageContext) -> Html {
     if given.is_none_or(|it| it.spec != context.view.scenario.spec) {
         return Html::default();
     }
-    let allowed = step.and_then(|it| it.goal()?.allowed_fields());
+    let allowed = step.and_then(|step| step.goal()?.allowed_fields());
     let has_more = allowed.is_none_or(|all| all.len() > fields.len());
     html! {
         <div class="goal-settings" role="group" aria-label={t!("Parameters of this goal")}>

@@ -67,7 +67,7 @@ impl Entry {
 fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
     let here = &study.progress;
     let mut others = study.ownership.others.iter();
-    let is_back = others.any(|it| work::belongs_to(&it.progress, who, keyword));
+    let is_back = others.any(|other| work::belongs_to(&other.progress, who, keyword));
     let could_be_theirs = work::keywords_agree(&here.course, keyword) && !is_back;
     let has_work = !here.steps.is_empty() || drafts::has_any(here);
     has_work && here.who != who && could_be_theirs && ownership::may_claim(study, who)
@@ -78,7 +78,7 @@ fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
 pub(super) fn Identity(context: &PageContext) -> Html {
     let study = context.view.ui.place.study.as_ref();
     let entry = use_state(|| study.map(Entry::first));
-    let assignment = study.and_then(|it| it.ownership.assignment.as_ref());
+    let assignment = study.and_then(|study| study.ownership.assignment.as_ref());
     let (Some(study), Some(assignment), Some(now)) = (study, assignment, &*entry) else {
         return Html::default();
     };

@@ -221,7 +221,10 @@ impl<'a> Page<'a> {
         let pending = matches!(self.study.phase, Phase::Evaluating(_) | Phase::Running(_));
         let progress = &self.study.progress;
         let done = progress.is_done(&step.name) && !(pending && page == self.study.page);
-        let right = progress.steps.get(&step.name).is_some_and(|it| it.right);
+        let right = progress
+            .steps
+            .get(&step.name)
+            .is_some_and(|step| step.right);
         let (number, all) = (index + 1, self.lesson.steps.len());
         let (class, label) = match (done, right || matches!(step.task, Task::OwnWords)) {
             _ if work::is_outdated(progress, step) => (

@@ -38,7 +38,7 @@ fn others(study: &Study) -> Vec<Work> {
 
 /// Removes the work of this student from a list, and returns it.
 fn take_work_of(others: &mut Vec<Work>, who: &str, keyword: &str) -> Option<Work> {
-    let is_own = |it: &Work| work::belongs_to(&it.progress, who, keyword);
+    let is_own = |work: &Work| work::belongs_to(&work.progress, who, keyword);
     Some(others.remove(others.iter().rposition(is_own)?))
 }
 
@@ -152,7 +152,7 @@ impl Course<'_> {
         let mut others = others(&study);
         let chosen = study.ownership.others.get(index);
         let chosen = chosen.filter(|other| work::may_open(&study.progress, &other.progress));
-        if let Some(index) = others.iter().position(|it| Some(it) == chosen) {
+        if let Some(index) = others.iter().position(|other| Some(other) == chosen) {
             let next = others.remove(index);
             self.switch_to_work(next, study.work(), others);
         }
@@ -177,7 +177,7 @@ impl Course<'_> {
         let Some(study) = &self.ui.place.study else {
             return false;
         };
-        let previous = previous.filter(|it| !it.progress.steps.is_empty());
+        let previous = previous.filter(|previous| !previous.progress.steps.is_empty());
         others.extend(previous.clone());
         let is_saved = Package::launched().is_none()
             && storage::save_archived(&storage::key(&study.curriculum), &others);
@@ -311,7 +311,7 @@ impl Course<'_> {
 
     /// Reopens the current page, so that its runs get the learner's seeds.
     pub(super) fn reopen_page(&mut self) {
-        if let Some(page) = self.ui.place.study.as_ref().map(|it| it.page) {
+        if let Some(page) = self.ui.place.study.as_ref().map(|study| study.page) {
             apply_in_course(self, &CourseAction::Open(page), &Lessons);
         }
     }

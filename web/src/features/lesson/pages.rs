@@ -80,7 +80,10 @@ fn review(page: &Page<'_>) -> Option<Html> {
     let wrong = page.lesson.steps.iter().enumerate().filter(|(_, step)| {
         step.task.is_question()
             && !step.withheld
-            && progress.steps.get(&step.name).is_some_and(|it| !it.right)
+            && progress
+                .steps
+                .get(&step.name)
+                .is_some_and(|step| !step.right)
     });
     let items: Vec<Html> = wrong
         .map(|(index, step)| {

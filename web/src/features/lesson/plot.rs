@@ -58,7 +58,7 @@ impl PartialEq for Props {
 #[component]
 fn StepPlot(Props { step, act }: &Props) -> Html {
     let has_failed = loader::use_feature(Id::Sweep);
-    let planned = step.plot.as_ref().map(|it| (it, it.sweep()));
+    let planned = step.plot.as_ref().map(|plot| (plot, plot.sweep()));
     let absent = planned
         .as_ref()
         .and_then(|it| it.1.as_ref().err()?.problem.absent);

@@ -91,7 +91,11 @@ pub(super) fn Choices(context: &PageContext) -> Html {
             </>
         }
     };
-    let first = study.progress.steps.get(&step.name).and_then(|it| it.first);
+    let first = study
+        .progress
+        .steps
+        .get(&step.name)
+        .and_then(|step| step.first);
     let first = first.and_then(|first| options.get(usize::from(first)));
     html! {
         <form class="question" onsubmit={submit(context, move || checked.map_or(CourseAction::Reveal, CourseAction::Choose))}>

@@ -103,7 +103,7 @@ fn lms_message(study: &Study, cause: Cause<'_>) -> Value {
     let mut short = progress.clone();
     for (name, record) in &progress.steps {
         let (run, record) = (
-            record.run.clone().filter(|it| fingerprint::is_one(it)),
+            record.run.clone().filter(|run| fingerprint::is_one(run)),
             record.clone(),
         );
         short.steps.insert(name.clone(), Record { run, ..record });
@@ -141,8 +141,9 @@ impl Course<'_> {
     /// Merges progress saved by other tabs into this tab's. Returns whether the student name or
     /// assignment keyword changed.
     pub(super) fn merge_other_tabs(&mut self) -> bool {
-        let is_stored =
-            |it: &&mut Study| it.ownership.suspended.is_none() && Package::launched().is_none();
+        let is_stored = |study: &&mut Study| {
+            study.ownership.suspended.is_none() && Package::launched().is_none()
+        };
         let Some(study) = self.ui.place.study.as_mut().filter(is_stored) else {
             return false;
         };
@@ -171,7 +172,7 @@ impl Course<'_> {
         });
         // A question's xAPI statement records only the first answer.
         let is_repeated = |step: &Step| {
-            let asked = |it: &Progress| it.steps.get(&step.name)?.run.clone();
+            let asked = |progress: &Progress| progress.steps.get(&step.name)?.run.clone();
             step.task.is_question()
                 && before.is_done(&step.name)
                 && asked(before) == asked(progress)

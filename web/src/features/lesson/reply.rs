@@ -71,11 +71,17 @@ pub(super) fn Reply(context: &PageContext) -> Html {
         .place
         .study
         .as_ref()
-        .and_then(|it| it.step());
+        .and_then(|study| study.step());
     use_scroll_and_focus(
         &element,
-        context.view.ui.place.study.as_ref().map(|it| it.phase),
-        step.is_some_and(|it| it.is_lab()),
+        context
+            .view
+            .ui
+            .place
+            .study
+            .as_ref()
+            .map(|study| study.phase),
+        step.is_some_and(|step| step.is_lab()),
     );
     let (Some(page), Some(step)) = (Page::of(context), step) else {
         return Html::default();
@@ -304,8 +310,8 @@ fn leads_the_panel(reply: &HtmlElement) -> bool {
     let question = reply
         .parent_element()
         .and_then(|it| it.query_selector(".asks").ok()?);
-    question.is_some_and(|it| {
-        reply.get_bounding_client_rect().top() < it.get_bounding_client_rect().top()
+    question.is_some_and(|question| {
+        reply.get_bounding_client_rect().top() < question.get_bounding_client_rect().top()
     })
 }
 

@@ -23,7 +23,7 @@ impl Props {
         lesson
             .steps
             .iter()
-            .any(|it| self.progress.steps.contains_key(&it.name))
+            .any(|step| self.progress.steps.contains_key(&step.name))
     }
 
     /// The statements as a `data:` URL, once the lessons whose questions they quote are here.
@@ -32,7 +32,7 @@ impl Props {
         let (home, journal) = (window::home(), &self.ownership.journal);
         let lessons = curriculum.lessons.iter().map(|entry| &entry.lesson);
         let statements: Value = lessons
-            .flat_map(|it| (0..it.steps.len()).map(move |step| (it, step)))
+            .flat_map(|lesson| (0..lesson.steps.len()).map(move |step| (lesson, step)))
             .filter_map(|(it, step)| journal.statement(&self.progress, it, step, home.as_deref()))
             .collect();
         let text = js_sys::encode_uri_component(&statements.to_string());
@@ -48,7 +48,7 @@ pub(super) fn Statements(props: &Props) -> Html {
     use_effect_with(url.is_none().then(|| props.clone()), |incomplete| {
         if let Some(props) = incomplete.clone() {
             tasks::spawn(async move {
-                let wanted = |it: &Lesson| props.has_attempted(it);
+                let wanted = |lesson: &Lesson| props.has_attempted(lesson);
                 setter.set(
                     chapters::fetch_lessons(&props.curriculum, &wanted)
                         .await

@@ -97,7 +97,7 @@ pub(super) fn merged(curriculum: &Curriculum, own: &Work) -> Option<Work> {
     let stored = stored(&key).filter(|it| *it != base)?;
     let is_text = |name: &str| {
         let step = curriculum.step(name);
-        step.is_some_and(|it| matches!(it.task, Task::OwnWords))
+        step.is_some_and(|step| matches!(step.task, Task::OwnWords))
     };
     // The other tab may show another lesson with the same names.
     let [mut base, mut fitted, mut theirs] = [base, own.clone(), stored.clone()];
@@ -133,7 +133,7 @@ pub(super) fn save(key: &str, before: &Progress, progress: &Progress, journal: &
 /// Archives another tab's unmerged work, such as another student's; false if that fails.
 fn archive_unmerged(key: &str, before: &Progress) -> bool {
     let is_other =
-        |it: &Work| !it.progress.steps.is_empty() && it.progress != last_synced(key).progress;
+        |work: &Work| !work.progress.steps.is_empty() && work.progress != last_synced(key).progress;
     stored(key).filter(is_other).is_none_or(|other| {
         let mut all = archived(key);
         all.retain(|it| it.progress != *before && *it != other);
@@ -152,7 +152,8 @@ pub(super) fn archived(key: &str) -> Vec<Work> {
 
 /// Saves the archived work; false if the storage is full or blocked.
 pub(super) fn save_archived(key: &str, all: &[Work]) -> bool {
-    let entry = |it: &Work| json!({ "progress": it.progress.to_value(), "journal": it.journal });
+    let entry =
+        |work: &Work| json!({ "progress": work.progress.to_value(), "journal": work.journal });
     let text = all.iter().map(entry).collect::<Value>().to_string();
     saving::write(&archive_key(key), &text)
 }

@@ -86,7 +86,10 @@ fn sources(checker: &Checker, link: &Scope<Checker>) -> Html {
 /// codes.
 fn summary(source: &Source) -> Option<String> {
     let found = source.found.get()?;
-    let contents = found.submissions.iter().map(|it| &it.content);
+    let contents = found
+        .submissions
+        .iter()
+        .map(|submission| &submission.content);
     let count = contents
         .filter(|it| matches!(it, Content::Code(..)))
         .count();

@@ -22,8 +22,12 @@ impl Ids {
         let all = Ambiguity::find(submissions, None);
         let mut columns: Vec<_> = all.iter().flat_map(|it| it.candidates.clone()).collect();
         let mut names = BTreeSet::new();
-        columns.retain(|it| names.insert(it.name.clone()));
-        let offers = |it: &Ambiguity| it.candidates.iter().any(|it| Some(&*it.name) == chosen);
+        columns.retain(|column| names.insert(column.name.clone()));
+        let offers = |it: &Ambiguity| {
+            it.candidates
+                .iter()
+                .any(|candidate| Some(&*candidate.name) == chosen)
+        };
         let (resolved, unresolved): (Vec<_>, Vec<_>) = all.into_iter().partition(offers);
         for submission in submissions {
             if resolved.iter().any(|it| it.file == submission.file) {

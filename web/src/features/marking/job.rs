@@ -61,7 +61,7 @@ impl TimeSlicer<'_> {
         if self.slice.passed() {
             (self.on_progress)(stage).then_some(())?;
             tasks::pause().await;
-            self.slice = deadline(match document().is_some_and(|it| it.hidden()) {
+            self.slice = deadline(match document().is_some_and(|document| document.hidden()) {
                 true => HIDDEN_SLICE_MS,
                 false => SLICE_MS,
             });

@@ -20,7 +20,7 @@ impl Programs {
     pub(super) async fn collect(&mut self, marking: &mut Marking, submission: &Submission) {
         let note = async |evaluation: &mut Evaluation| {
             self.untested
-                .extend(evaluation.program().map(|it| (it.key(), it)));
+                .extend(evaluation.program().map(|program| (program.key(), program)));
         };
         marking.test_programs(submission, note).await;
     }
@@ -55,7 +55,7 @@ impl Programs {
         let adopt = async |evaluation: &mut Evaluation| {
             if let Some(report) = evaluation
                 .program()
-                .and_then(|it| self.reports.get(&it.key()))
+                .and_then(|program| self.reports.get(&program.key()))
             {
                 evaluation.adopt(report);
             }

@@ -47,7 +47,7 @@ impl Report {
         ids: Ids,
     ) -> Self {
         let points = |student: &Student| {
-            let chapters = book.chapters.iter().map(|it| student.points(it));
+            let chapters = book.chapters.iter().map(|chapter| student.points(chapter));
             [book.total(student)].into_iter().chain(chapters).collect()
         };
         let entries = own.iter().rev().flat_map(|it| &it.lessons);
@@ -97,8 +97,8 @@ impl Report {
 impl Import {
     fn of(book: Gradebook) -> Self {
         let forms = Lms::ALL.iter().copied();
-        let forms = forms.filter(|it| *it != Lms::MoodleWorksheet || book.has_worksheet());
-        let forms = forms.map(|it| (it, Download::of(|| book.students_csv(it))));
+        let forms = forms.filter(|form| *form != Lms::MoodleWorksheet || book.has_worksheet());
+        let forms = forms.map(|form| (form, Download::of(|| book.students_csv(form))));
         Self {
             forms: forms.collect(),
             book,

@@ -71,8 +71,8 @@ fn status(state: &State) -> String {
         State::Refused(unknown) => unknown.to_string(),
         State::Done(report) => {
             let students = &report.book.students;
-            let count = students.iter().filter(|it| it.progress().is_some()).count();
-            let flagged = students.iter().filter(|it| !it.flags.is_empty()).count();
+            let count = students.iter().filter(|student| student.progress().is_some()).count();
+            let flagged = students.iter().filter(|student| !student.flags.is_empty()).count();
             let mut text = match count {
                 0 => t!("No result code was found.").into(),
                 _ => t!("{count:One student was|# students were} marked.", count),
@@ -147,8 +147,7 @@ fn downloads(report: &Report, import: &Import, chosen: Option<Lms>, link: &Scope
 
 fn problems(problems: &[Problem]) -> Option<Html> {
     let count = Some(problems.len()).filter(|count| *count > 0)?;
-    let item =
-        |it: &Problem| html! { <li><b>{ it.place.clone() }</b>{ ": " }{ it.cause.clone() }</li> };
+    let item = |problem: &Problem| html! { <li><b>{ problem.place.clone() }</b>{ ": " }{ problem.cause.clone() }</li> };
     Some(html! {
         <details class="warning bad checker-problems" open=true>
             <summary>{ t!("{count:One entry|# entries} could not be read", count) }</summary>
@@ -166,9 +165,13 @@ fn setup_warnings(report: &Report) -> Html {
 }
 
 fn unknown_steps(report: &Report) -> Option<Html> {
-    let mut marks = report.book.students.iter().flat_map(|it| &it.marks);
+    let mut marks = report
+        .book
+        .students
+        .iter()
+        .flat_map(|student| &student.marks);
     let some = marks
-        .find(|it| it.finding == Finding::Unknown)?
+        .find(|mark| mark.finding == Finding::Unknown)?
         .step
         .clone();
     Some(html! {

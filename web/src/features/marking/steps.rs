@@ -46,8 +46,12 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     let step = report.step(&mark.step).map(|(_, step)| step);
     let title = step.map_or(&mark.step, |step| &step.title);
     let class = mark.right.map(|it| if it { "right" } else { "missed" });
-    let record = student.progress().and_then(|it| it.steps.get(&mark.step));
-    let seed = student.progress().and_then(|it| it.seed(&mark.step));
+    let record = student
+        .progress()
+        .and_then(|progress| progress.steps.get(&mark.step));
+    let seed = student
+        .progress()
+        .and_then(|progress| progress.seed(&mark.step));
     // The options of another version are not known.
     let current = step.filter(|_| mark.finding != Finding::OtherVersion);
     let chosen = current.and_then(|step| chosen_option(step, record?.first?, seed));
@@ -130,7 +134,10 @@ fn OptionText(props: &OptionProps) -> Html {
     use_effect_with(props.clone(), move |props| {
         let cancelled = Rc::new(Cell::new(false));
         let nodes = props.text.nodes();
-        if nodes.iter().any(|it| matches!(it, Node::Placeholder(_))) {
+        if nodes
+            .iter()
+            .any(|node| matches!(node, Node::Placeholder(_)))
+        {
             let (props, cancelled) = (props.clone(), Rc::clone(&cancelled));
             spawn_local(async move {
                 if let Some(figures) = compute_figures(&props, &cancelled).await {

@@ -89,7 +89,7 @@ impl Component for Table {
             let texts = [student.name(), student.id(), student.who()];
             texts
                 .iter()
-                .any(|it| it.to_lowercase().contains(&self.query))
+                .any(|text| text.to_lowercase().contains(&self.query))
         };
         let found: Vec<usize> = self.order.iter().copied().filter(is_wanted).collect();
         let rows = found.iter().skip(self.page * PAGE).take(PAGE);

@@ -85,7 +85,7 @@ fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
     let (causes, scenario) = (outcome.remedy(), &context.view.scenario);
     let start = causes
         .iter()
-        .map(|it| it.action(scenario).map(|it| it.at))
+        .map(|it| it.action(scenario).map(|action| action.at))
         .min();
     let actions: Vec<Action> = vec![
         UiAction::Compare(Some(Variation::without(causes))).into(),

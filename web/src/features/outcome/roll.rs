@@ -25,9 +25,9 @@ pub(super) fn roll(view: &View, roll: &Roll, kind: OutcomeKind) -> Html {
         if n > MAX_BOXES {
             return html! { <span style={format!("flex-grow:{}", roll.count(presence))}><i {class}></i></span> };
         }
-        let members = roll.members.iter().filter(|it| it.1 == presence);
+        let members = roll.members.iter().filter(|member| member.1 == presence);
         let name = |node| (n <= MAX_NAMED).then(|| view.present.names().short(node));
-        let boxes = members.map(|it| html! { <span><i {class}>{ name(it.0) }</i></span> });
+        let boxes = members.map(|member| html! { <span><i {class}>{ name(member.0) }</i></span> });
         boxes.collect()
     };
     let key = |(presence, class, title): (Presence, &'static str, &'static str)| {

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 pub(super) fn timeline(timeline: &Timeline) -> Html {
     let (bars, deadline) = (&timeline.bars, timeline.deadline);
-    let start = bars.iter().map(|it| it.from).fold(deadline, Time::min);
-    let end = bars.iter().map(|it| it.to).fold(deadline, Time::max);
+    let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
+    let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
     let per_mille = |at: Time| at.since(start).0.saturating_mul(1000) / end.since(start).0.max(1);
     let bar = |bar: &Bar| {
         let style = format!("--from:{};--to:{}", per_mille(bar.from), per_mille(bar.to));

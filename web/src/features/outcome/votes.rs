@@ -12,7 +12,7 @@ const MAX_COLUMNS: [usize; 2] = [7, 4];
 pub(super) fn table(view: &View, table: &VoteTable) -> Html {
     let is_narrow = view.ui.viewport.narrow || view.ui.mode.is_embedded();
     let columns = columns(table, MAX_COLUMNS[usize::from(is_narrow)]);
-    let marked = columns.iter().filter(|it| it.is_marked).count();
+    let marked = columns.iter().filter(|column| column.is_marked).count();
     let frame = |index: usize| {
         let sides = [(index == 0, "opens"), (index + 1 == marked, "closes")];
         let sides = sides

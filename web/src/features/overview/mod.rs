@@ -48,7 +48,9 @@ fn primary_settings(context: &PageContext) -> Html {
         Field::main(scenario)
     };
     let row = |field: Field| {
-        let bound = bound.as_ref().filter(|it| it.setting == field.name(spec));
+        let bound = bound
+            .as_ref()
+            .filter(|bound| bound.setting == field.name(spec));
         let input = input(context, field, bound)?;
         let found = (field == Field::Byzantine && is_overview).then(|| byzantine_nodes(scenario));
         let behaviour = found
@@ -103,7 +105,9 @@ fn sliders(context: &PageContext) -> Html {
         let input = input(
             context,
             field,
-            bound.as_ref().filter(|it| it.setting == field.name(spec)),
+            bound
+                .as_ref()
+                .filter(|bound| bound.setting == field.name(spec)),
         )?;
         Some(html! { <div key={format!("{} {}", spec.name, field.name(spec))}>{ input }</div> })
     };

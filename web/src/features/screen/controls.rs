@@ -52,7 +52,7 @@ fn onward(page: &Page<'_>) -> Html {
     }
     let is_done = page
         .result()
-        .is_some_and(|it| it.result.is_none_or(|index| index == 0));
+        .is_some_and(|result| result.result.is_none_or(|index| index == 0));
     let leaves = screen.opens_full_page && !view.ui.mode.is_embedded();
     let label = match screen.next.as_str() {
         next if (is_done || leaves || screen.is_required) && !next.is_empty() => next,

@@ -121,13 +121,16 @@ impl<'a> Page<'a> {
         let images = Images::of(self.study.own.as_ref(), file);
         let result = self
             .result()
-            .map(|it| (self.step.result_text(it.result), &it.figures));
-        let result = result.filter(|it| !it.0.is_empty());
+            .map(|result| (self.step.result_text(result.result), &result.figures));
+        let result = result.filter(|result| !result.0.is_empty());
         let reply = match &runs.problem {
             Some(problem) => Some(html! { <p>{ problem.to_string() }</p> }),
             None => result.map(|(text, figures)| prose(&text, figures, &images)),
         };
-        let figures = runs.outcome.as_deref().map_or(&none, |it| &it.figures);
+        let figures = runs
+            .outcome
+            .as_deref()
+            .map_or(&none, |outcome| &outcome.figures);
         let question = reply
             .is_none()
             .then(|| prose(&self.step.question, figures, &images));
@@ -148,12 +151,14 @@ fn OneScreen(context: &PageContext) -> Html {
         let text = text.clone();
         move |()| {
             // A frame must not take the focus from its host page.
-            let is_in_use = window::document().is_some_and(|it| it.has_focus() == Ok(true));
+            let is_in_use =
+                window::document().is_some_and(|document| document.has_focus() == Ok(true));
             if let Some(text) = text.cast::<HtmlElement>().filter(|_| is_in_use) {
                 drop(text.focus());
             }
             let repaint = |_: &Event| app::send(External::Repaint);
-            let listener = web_sys::window().map(|it| EventListener::new(&it, "resize", repaint));
+            let listener =
+                web_sys::window().map(|window| EventListener::new(&window, "resize", repaint));
             move || drop(listener)
         }
     });

@@ -63,7 +63,11 @@ fn scene(state: &State, theme: &Theme, canvas: &NodeRef) -> Option<Scene> {
             let found = area.query_selector(&format!("[data-node='{}']", node.0));
             Some((node, bounds(&found.ok()??)))
         };
-        let cards: Vec<_> = present.actors.iter().filter_map(|it| card(it.id)).collect();
+        let cards: Vec<_> = present
+            .actors
+            .iter()
+            .filter_map(|actor| card(actor.id))
+            .collect();
         let flights = if is_playing {
             run.flights(present, session.now())
         } else {

@@ -72,7 +72,11 @@ pub(super) fn stage(page: &Page<'_>, is_busy: bool) -> Html {
 /// The room for the page's own stage. That is inert here, so this speaks for it.
 fn ordinary(page: &Page<'_>) -> Html {
     let view = &page.context.view;
-    let labels = view.present.actors.iter().map(|it| node_label(view, it, 0));
+    let labels = view
+        .present
+        .actors
+        .iter()
+        .map(|actor| node_label(view, actor, 0));
     html! {
         <section class="screen-stage ordinary" aria-label={t!("Stage")}>
             <div class="visually-hidden">
@@ -85,8 +89,8 @@ fn ordinary(page: &Page<'_>) -> Html {
 
 /// One of two runs, under its label and its verdict.
 fn labelled(page: &Page<'_>, index: usize, rows: Html) -> Html {
-    let result = page.result().and_then(|it| it.result);
-    let verdict = result.and_then(|it| page.screen.verdicts(it).get(index));
+    let result = page.result().and_then(|result| result.result);
+    let verdict = result.and_then(|result| page.screen.verdicts(result).get(index));
     let verdict = verdict.map(|(words, has_failed)| {
         let sign = icon(if *has_failed { "cross" } else { "check" });
         html! { <b class={has_failed.then_some("failed")}>{ sign }{ translatable(words) }</b> }
@@ -133,7 +137,7 @@ fn votes(votes: &Votes, is_narrow: bool) -> Html {
     let look = votes.request.as_ref().map(look);
     let slot = |index: usize| {
         let voter = votes.voters.get(index);
-        let class = voter.map(|it| if it.1 { "cast lie" } else { "cast" });
+        let class = voter.map(|voter| if voter.1 { "cast lie" } else { "cast" });
         html! { <i {class}></i> }
     };
     let (held, needed) = (votes.voters.len(), votes.needed);

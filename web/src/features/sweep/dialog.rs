@@ -15,10 +15,11 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
     let open = matches!(context.view.ui.place.dialog, Some(Dialog::Sweep));
     let dialog = use_dialog(open);
     let request = context.view.ui.dialogs.sweep.as_ref();
-    let missing = request.and_then(|it| {
+    let missing = request.and_then(|request| {
         // A sweep may turn the audit on.
-        let auditor = systems::absent_auditor().filter(|_| audit::is_offered(it.scenario.spec));
-        systems::unseen(it.scenario.spec.name).or(auditor)
+        let auditor =
+            systems::absent_auditor().filter(|_| audit::is_offered(request.scenario.spec));
+        systems::unseen(request.scenario.spec.name).or(auditor)
     });
     let failed = use_state(|| false);
     use_effect_with(missing.filter(|_| open), {
@@ -54,7 +55,11 @@ pub(super) fn SweepDialog(context: &PageContext) -> Html {
 /// The banner that leads back to the sweep from which a run was opened.
 pub(super) fn return_banner(context: &PageContext) -> Html {
     let ui = &context.view.ui;
-    let opened = ui.dialogs.sweep.as_ref().and_then(|it| it.opened.as_ref());
+    let opened = ui
+        .dialogs
+        .sweep
+        .as_ref()
+        .and_then(|sweep| sweep.opened.as_ref());
     let Some((run, caption)) = opened.filter(|_| ui.may_open(Dialog::Sweep)) else {
         return Html::default();
     };

@@ -45,14 +45,14 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
     let request = &props.request;
     let metrics = plan
         .as_ref()
-        .map_or(systems::metrics_of(request.scenario.spec.name), |it| {
-            it.empty.sweep().metrics()
+        .map_or(systems::metrics_of(request.scenario.spec.name), |plan| {
+            plan.empty.sweep().metrics()
         })
         .iter()
         .copied();
     let metrics = metrics
         .chain([&VIOLATIONS])
-        .map(|it| (it.name.into(), t(it.title).into()));
+        .map(|metric| (metric.name.into(), t(metric.title).into()));
     let options: Rc<[(AttrValue, AttrValue)]> = metrics.collect();
     let (value, hint) = match plan {
         Ok(plan) => (plan.metric.name.to_owned(), t(plan.metric.description)),
@@ -69,7 +69,7 @@ pub(super) fn form(props: &Props, plan: &Result<Rc<Plan>, Problem>) -> Html {
     let second = plan
         .as_ref()
         .ok()
-        .and_then(|it| it.empty.sweep().varied().get(1));
+        .and_then(|plan| plan.empty.sweep().varied().get(1));
     let has_choice = second.is_some_and(|it| it.values.len() <= MAX_LINES);
     let onchange = edit(props, |it, event: Event| {
         it["heat_map"] = event

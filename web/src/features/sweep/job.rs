@@ -69,11 +69,14 @@ impl Job {
         self.state
             .borrow()
             .as_ref()
-            .map(|it| Rc::clone(&it.document))
+            .map(|state| Rc::clone(&state.document))
     }
 
     pub(super) fn read<T>(&self, read: impl FnOnce(&Results) -> T) -> Option<T> {
-        self.state.borrow().as_ref().map(|it| read(&it.results))
+        self.state
+            .borrow()
+            .as_ref()
+            .map(|state| read(&state.results))
     }
 
     fn update(&self, change: impl FnOnce(&mut State)) {
@@ -85,10 +88,10 @@ impl Job {
 
     pub(super) fn is_running(&self) -> bool {
         let state = self.state.borrow();
-        let is_due = |it: &State| it.results.done() < it.results.sweep().runs();
+        let is_due = |state: &State| state.results.done() < state.results.sweep().runs();
         state
             .as_ref()
-            .is_some_and(|it| !it.is_cancelled && is_due(it))
+            .is_some_and(|state| !state.is_cancelled && is_due(state))
     }
 
     /// Does the remaining runs. Results arrive in the order of jobs, so their count is the next job.

@@ -62,7 +62,9 @@ struct Plan {
 fn plan(request: &SweepRequest) -> Result<Plan, Problem> {
     let (scenario, mut document) = (&request.scenario, request.document.clone());
     let chosen = Sweep::new(scenario, &document)?.metrics().first().copied();
-    let named = document.as_object_mut().and_then(|it| it.remove("metrics"));
+    let named = document
+        .as_object_mut()
+        .and_then(|object| object.remove("metrics"));
     let sweep = Sweep::new(scenario, &document)?;
     Ok(Plan {
         metric: named.and(chosen).unwrap_or_else(|| usual_metric(&sweep)),

@@ -47,8 +47,8 @@ pub(super) fn Table(props: &Props) -> Html {
 
 fn table(shown: &Shown) -> Html {
     let (sweep, metric) = (shown.sweep(), shown.plan.metric);
-    let has_theory = shown.points.iter().any(|it| it.theory.is_some());
-    let second = shown.points.iter().find_map(|it| it.second_theory);
+    let has_theory = shown.points.iter().any(|point| point.theory.is_some());
+    let second = shown.points.iter().find_map(|point| point.second_theory);
     let has_median = metric.name != VIOLATIONS.name;
     let medians = [t!("Median"), t!("10th percentile"), t!("90th percentile")];
     let fields = sweep.varied().iter().map(|it| it.field.label());
@@ -69,8 +69,8 @@ fn table(shown: &Shown) -> Html {
             .map(|it| numeral(&written(it)));
         let numbers = [
             point.value,
-            point.band.map(|it| it[0]),
-            point.band.map(|it| it[1]),
+            point.band.map(|band| band[0]),
+            point.band.map(|band| band[1]),
         ];
         let numbers = numbers
             .into_iter()

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub(super) fn view(view: &View) -> Html {
-    let all = once(&view.scenario).chain(view.compared_runs().map(|it| &it.scenario));
+    let all = once(&view.scenario).chain(view.compared_runs().map(|run| &run.scenario));
     html! { <Throughput runs={Vec::from_iter(all.cloned())} /> }
 }
 
@@ -42,7 +42,7 @@ fn Throughput(Props { runs }: &Props) -> Html {
     let conditions = Conditions::of(&runs[0]);
     let planned = use_memo(runs.clone(), |runs| {
         runs.iter()
-            .map(|it| conditions.sweep(it))
+            .map(|run| conditions.sweep(run))
             .collect::<Result<Vec<_>, _>>()
     });
     let sweeps = planned.as_deref().unwrap_or_default();

@@ -44,7 +44,9 @@ fn Systems(context: &PageContext) -> Html {
 
 /// The systems of one topic.
 fn group(context: &PageContext, topic: Topic, title: &'static str) -> Html {
-    let systems = LISTED.iter().filter(|it| declared::topic(it.name) == topic);
+    let systems = LISTED
+        .iter()
+        .filter(|listed| declared::topic(listed.name) == topic);
     html! { <section><h3>{ t(title) }</h3>{ for systems.map(|listed| card(context, listed)) }</section> }
 }
 

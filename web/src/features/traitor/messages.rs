@@ -36,7 +36,11 @@ fn buttons(context: &PageContext) -> Vec<(String, Html)> {
     let (pending, chosen) = (first(view.pending_choices()), chosen(view));
     let button = |index: usize| {
         let (held, now, mut next) = (&pending[index], chosen[index], chosen.clone());
-        let mut later = held.choices.iter().skip_while(|it| **it != now).skip(1);
+        let mut later = held
+            .choices
+            .iter()
+            .skip_while(|choice| **choice != now)
+            .skip(1);
         next[index] = later
             .next()
             .or(held.choices.first())

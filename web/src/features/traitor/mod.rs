@@ -114,7 +114,7 @@ fn send(props: &PageContext, choices: Vec<&'static str>) -> Callback<()> {
 /// Scrolls the prompt into view, and focuses it if no other element has the focus.
 fn scroll_and_focus(element: &HtmlElement) {
     // Either would scroll the page around a frame, which its visitor may be reading.
-    let is_in_use = window::document().is_some_and(|it| it.has_focus() == Ok(true));
+    let is_in_use = window::document().is_some_and(|document| document.has_focus() == Ok(true));
     if window::parent().is_some() && !is_in_use {
         return;
     }

@@ -31,7 +31,7 @@ impl FocusKeeper {
             );
             EventListener::new_with_options(document, name, options, move |event| {
                 if name == "focusin" {
-                    let control = event.target().and_then(|it| it.dyn_into().ok());
+                    let control = event.target().and_then(|target| target.dyn_into().ok());
                     let path = std::iter::successors(control, section_around).collect();
                     if let Some(left) = keeper.path.replace(path).first() {
                         drop(left.remove_attribute(PARKED));
@@ -68,7 +68,7 @@ impl FocusKeeper {
         // A frame must not take the focus from its host page.
         (is_lost && document.has_focus().ok()?).then_some(())?;
         let fallbacks = [".phase-bar .verdict", ".main", ".page"].into_iter();
-        let fallbacks = fallbacks.filter_map(|it| document.query_selector(it).ok()?);
+        let fallbacks = fallbacks.filter_map(|fallback| document.query_selector(fallback).ok()?);
         let next = path.into_iter().chain(fallbacks).find(is_usable)?;
         let next: &HtmlElement = next.dyn_ref()?;
         // A section can take the focus only once its index is explicit.

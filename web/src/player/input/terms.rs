@@ -10,13 +10,15 @@ use web_sys::{Document, Element, MouseEvent};
 pub(crate) fn listen(document: &Document) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(document, "click", options, |event| {
-        let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+        let target = event
+            .target()
+            .and_then(|target| target.dyn_into::<Element>().ok());
         // A translator wraps the text of a link in elements of its own.
-        let target = target.and_then(|it| it.closest("[data-term]").ok()?);
+        let target = target.and_then(|target| target.closest("[data-term]").ok()?);
         let new_tab = event
             .dyn_ref::<MouseEvent>()
             .is_some_and(|it| it.ctrl_key() || it.meta_key());
-        if let Some(id) = target.and_then(|it| it.get_attribute("data-term"))
+        if let Some(id) = target.and_then(|target| target.get_attribute("data-term"))
             && !new_tab
         {
             event.prevent_default();

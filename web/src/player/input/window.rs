@@ -316,7 +316,7 @@ pub(crate) fn scroll_to(region: PageRegion) {
     };
     if matches!(region, PageRegion::Place | PageRegion::Playback) {
         // A frame must not take the focus from its host page.
-        if window::document().is_some_and(|it| it.has_focus() == Ok(true)) {
+        if window::document().is_some_and(|document| document.has_focus() == Ok(true)) {
             let options = FocusOptions::new();
             options.set_prevent_scroll(region == PageRegion::Place);
             drop(found.focus_with_options(&options));

@@ -54,8 +54,8 @@ fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> H
     let chosen = (view.shown_explanation().is_none()).then_some(view.ui.bottom.panel);
     let title = panels
         .iter()
-        .find(|it| it.0 == chosen)
-        .map_or("", |it| t(it.1));
+        .find(|panel| panel.0 == chosen)
+        .map_or("", |panel| t(panel.1));
     if panels.len() < 2 {
         return html! { <h2>{ title }</h2> };
     }
@@ -66,7 +66,7 @@ fn chooser(context: &PageContext, panels: Vec<(BottomPanel, &'static str)>) -> H
         let index = event
             .target_unchecked_into::<HtmlSelectElement>()
             .selected_index();
-        let panel = panels.get(index as usize).map_or(chosen, |it| it.0);
+        let panel = panels.get(index as usize).map_or(chosen, |panel| panel.0);
         (panel.map_or(UiAction::ShowReason(true), UiAction::ShowBottomPanel)).into()
     });
     wrapping(

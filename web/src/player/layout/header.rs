@@ -56,7 +56,7 @@ fn languages(context: &PageContext) -> Html {
     let now = current();
     let onchange = context.act.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-        let known = LANGUAGES.into_iter().find(|it| it.0 == chosen);
+        let known = LANGUAGES.into_iter().find(|language| language.0 == chosen);
         UiAction::SetLanguage(known.unwrap_or(LANGUAGES[0]).0).into()
     });
     let option = |(code, name): &(&'static str, &'static str)| {

@@ -22,9 +22,11 @@ pub(crate) fn notices(context: &PageContext, retry: Option<Callback<MouseEvent>>
     let offer = notice.as_ref().is_some_and(|notice| notice.offer_default);
     let offer = offer && !context.view.ui.mode.locked;
     let fresh = Change::Propose(Rc::new(first_run()));
-    let editable = notice.as_ref().is_some_and(|it| it.rejected.is_some());
+    let editable = notice
+        .as_ref()
+        .is_some_and(|notice| notice.rejected.is_some());
     let edit = UiAction::ShowDialog(Some(Dialog::Editor(EditorStart::Rejected)));
-    let lacks_part = notice.as_ref().is_some_and(|it| it.offer_reload);
+    let lacks_part = notice.as_ref().is_some_and(|notice| notice.offer_reload);
     let encodings = notice.as_ref().filter(|notice| notice.offers_encodings);
     let encodings = encodings.and_then(|_| encoding::OF_NOTICE.with_borrow(Clone::clone));
     let retry =

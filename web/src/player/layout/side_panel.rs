@@ -48,8 +48,8 @@ fn introduction(view: &View) -> Html {
     let gloss = |text| loader::inset(Inset::Glossed(text)).unwrap_or_else(|| text.into());
     let spec = view.scenario.spec;
     let preset = view.introduced_preset();
-    let (title, text) = preset.map_or((spec.title, t(spec.question).into()), |it| {
-        (it.title, gloss(t(it.watch)))
+    let (title, text) = preset.map_or((spec.title, t(spec.question).into()), |preset| {
+        (preset.title, gloss(t(preset.watch)))
     });
     html! { <div class="introduction"><h2>{ t(title) }</h2><p class={preset.is_none().then_some("asked")}>{ text }</p></div> }
 }

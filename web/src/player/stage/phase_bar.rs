@@ -49,7 +49,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
         let later = view
             .phases
             .iter()
-            .filter_map(|it| it.start)
+            .filter_map(|phase| phase.start)
             .filter(|it| *it > start);
         let length = later
             .min()

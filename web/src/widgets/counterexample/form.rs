@@ -78,10 +78,10 @@ fn property(inputs: &SearchForm, change: &Callback<SearchForm>) -> Html {
     );
     let all = inputs.search.scenario.properties();
     let each = all.clone();
-    let each = each.map(|it| (it.name.into(), spec.property_title(it.name).into()));
+    let each = each.map(|status| (status.name.into(), spec.property_title(status.name).into()));
     let options: Options = std::iter::once(any).chain(each).collect();
     let change = inputs.on(change, move |inputs, name: String| {
-        inputs.search.property = all.clone().find(|it| it.name == name);
+        inputs.search.property = all.clone().find(|status| status.name == name);
     });
     html! {
         <Choice id="finder-property" label={t!("Property to violate")} {options} value={chosen.map_or("", |it| it.name)}
@@ -113,7 +113,7 @@ fn limit(inputs: &SearchForm, class: FaultClass, change: &Callback<SearchForm>) 
     if class.is_counted() {
         let counts = (0..=class.max_limit(&inputs.search.scenario))
             .map(|it| AttrValue::from(it.to_string()));
-        let options: Options = counts.map(|it| (it.clone(), it)).collect();
+        let options: Options = counts.map(|count| (count.clone(), count)).collect();
         let change = inputs.on(change, move |inputs, count: String| {
             inputs.search.faults.set(class, count.parse().unwrap_or(0));
         });

@@ -137,14 +137,21 @@ pub(crate) fn open(
         let omission = example.omission();
         let at = match opening {
             Opening::At(at) => at,
-            Opening::Play => omission.map_or(example.at, |it| it.at),
+            Opening::Play => omission.map_or(example.at, |omission| omission.at),
             Opening::Compare => example.at,
         };
         act.emit(UiAction::ShowDialog(None).into());
         act.emit(UiAction::Expand(CHALLENGE, false).into());
         act.emit(Change::OpenAt(Rc::new(example.scenario.clone()), at).into());
         act.emit(UiAction::Compare((opening == Opening::Compare).then(rules::restored)).into());
-        act.emit(UiAction::Select(omission.and_then(|it| it.event).map(Target::Event)).into());
+        act.emit(
+            UiAction::Select(
+                omission
+                    .and_then(|omission| omission.event)
+                    .map(Target::Event),
+            )
+            .into(),
+        );
         act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
         if opening == Opening::Play {
             act.emit(Change::Watch(Rc::new(example.scenario.clone())).into());

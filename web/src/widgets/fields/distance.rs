@@ -11,14 +11,17 @@ use yew::prelude::*;
 /// The list of distances. A scenario's own regions are one more entry.
 pub(crate) fn distance(context: &PageContext) -> ChoiceProps {
     let (id, chosen) = ("distance", spread_of(&context.view.scenario));
-    let titles = SPREADS.iter().map(|it| t(it.0));
+    let titles = SPREADS.iter().map(|spread| t(spread.0));
     let titles = titles.chain(chosen.is_none().then(|| t!("Other regions")));
     let options = titles.enumerate();
     let options = options.map(|(index, title)| (AttrValue::from(index.to_string()), title.into()));
     let setting = Field::Latency.name(context.view.scenario.spec);
     let change = edit(context, setting, |scenario, index: &String| {
-        let spread = index.parse().ok().and_then(|it: usize| SPREADS.get(it));
-        spread.map_or_else(|| scenario.clone(), |it| with_spread(scenario, *it))
+        let spread = index
+            .parse()
+            .ok()
+            .and_then(|number: usize| SPREADS.get(number));
+        spread.map_or_else(|| scenario.clone(), |spread| with_spread(scenario, *spread))
     });
     yew::props!(ChoiceProps {
         id,

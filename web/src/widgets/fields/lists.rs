@@ -100,7 +100,7 @@ fn numbers(text: &str) -> Option<Vec<i64>> {
     let words = text.split([',', ';', ' ']).filter(|word| !word.is_empty());
     let number = |word: &str| word.trim_start_matches(['N', 'K']).parse().ok();
     let numbers: Option<Vec<_>> = words.map(number).collect();
-    numbers.filter(|it| !it.is_empty())
+    numbers.filter(|number| !number.is_empty())
 }
 
 #[cfg(test)]

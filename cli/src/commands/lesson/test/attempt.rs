@@ -18,8 +18,8 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
     let (Some(goal), Some(starter)) = (step.goal(), runs.first().and_then(Scenario::code)) else {
         return Err("a lab needs runs with \"protocol: own\"".into());
     };
-    let mut names = starter.files().iter().map(|it| it.0.as_str());
-    let expected = names.find(|it| !goal.given_files().is_empty() && !goal.is_given(it));
+    let mut names = starter.files().iter().map(|file| file.0.as_str());
+    let expected = names.find(|name| !goal.given_files().is_empty() && !goal.is_given(name));
     let in_folder = expected
         .map(|it| paths[0].join(it))
         .filter(|it| it.is_file());
@@ -40,13 +40,14 @@ pub(super) fn read(step: &Step, paths: &[PathBuf]) -> Result<(Scenario, MainFile
 /// The learner's files without those that are given, the first under a name that the lab has.
 fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Vec<File>, String> {
     let is_asked =
-        |name: &str| !goal.is_given(name) && starter.files().iter().any(|it| it.0 == name);
-    let has_asked = code.files().iter().any(|it| is_asked(&it.0));
+        |name: &str| !goal.is_given(name) && starter.files().iter().any(|file| file.0 == name);
+    let has_asked = code.files().iter().any(|file| is_asked(&file.0));
     let home = code.main().trim_end_matches(|it| it != '/');
     let mut files = code.files().to_vec();
     files.retain(|(name, text)| {
-        let is_copy =
-            |it: &File| goal.is_given(&it.0) && it.1.split_whitespace().eq(text.split_whitespace());
+        let is_copy = |file: &File| {
+            goal.is_given(&file.0) && file.1.split_whitespace().eq(text.split_whitespace())
+        };
         // A learner may have saved the solution under the name of a given file, such as main.js.
         let is_solution = name == code.main() && !has_asked && !starter.files().iter().any(is_copy);
         let is_ignored = goal.is_given(name.strip_prefix(home).unwrap_or(name)) && !is_solution;
@@ -55,7 +56,7 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
         }
         !is_ignored
     });
-    let has_main = files.first().is_some_and(|it| it.0 == code.main());
+    let has_main = files.first().is_some_and(|file| file.0 == code.main());
     if is_asked(code.main()) || has_asked && !has_main {
         return Ok(files);
     }
@@ -69,7 +70,7 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
         ));
     };
     let name = &files[index].0;
-    if files.iter().any(|it| it.0 == expected) {
+    if files.iter().any(|file| file.0 == expected) {
         return Err(format!(
             "--code: both {name} and {expected} could be the lab's {expected}; name {expected} first, or rename it"
         ));
@@ -89,7 +90,9 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
 fn can_rename(files: &[File], old: &str, new: &str) -> bool {
     let path = Path::new(old);
     let stem = format!("/{}", path.file_stem().unwrap_or_default().display());
-    let is_imported = files.iter().any(|it| it.0 != old && it.1.contains(&stem));
+    let is_imported = files
+        .iter()
+        .any(|file| file.0 != old && file.1.contains(&stem));
     files.len() == 1 || path.parent() == Path::new(new).parent() && !is_imported
 }
 
@@ -99,11 +102,11 @@ fn loader(files: &[File], target: &str, name: &str) -> String {
         "./{}{target}",
         "../".repeat(name.matches('/').count())
     ));
-    let package = files.iter().find(|it| it.0 == "package.json");
+    let package = files.iter().find(|file| file.0 == "package.json");
     let package: Value = package.and_then(|it| it.1.parse().ok()).unwrap_or_default();
     let is_module = package["type"]
         .as_str()
-        .map_or(target.ends_with(".mjs"), |it| it == "module");
+        .map_or(target.ends_with(".mjs"), |text| text == "module");
     match is_module || name.ends_with(".mjs") {
         true => format!("export * from {path};\n"),
         false => format!("module.exports = require({path});\n"),

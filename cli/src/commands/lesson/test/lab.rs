@@ -9,7 +9,9 @@ use std::rc::Rc;
 /// The only lab of `input`, or its step with the number or name `wanted`.
 pub(super) fn find(input: &str, wanted: Option<&str>) -> Result<Rc<Step>, String> {
     let lessons = lessons(input)?;
-    let steps = lessons.iter().flat_map(|it| (1_usize..).zip(&it.steps));
+    let steps = lessons
+        .iter()
+        .flat_map(|lesson| (1_usize..).zip(&lesson.steps));
     let mut labs: Vec<_> = steps.filter(|(_, step)| step.is_lab()).collect();
     if labs.is_empty() {
         return Err("the lesson has no lab: no task has `allow: code`".into());
@@ -51,5 +53,5 @@ fn lessons(input: &str) -> Result<Vec<Rc<Lesson>>, String> {
         ));
     }
     let entries = files::open(input)?.lessons.into_iter();
-    Ok(entries.map(|it| it.lesson).collect())
+    Ok(entries.map(|entry| entry.lesson).collect())
 }

@@ -16,7 +16,7 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         let (step, mut reached) = (self.step, Vec::new());
         for choice in 0..screen.choice_count(given) {
             let scenarios = step.scenarios_of_choice(choice)?.into_iter();
-            let scenarios: Vec<_> = scenarios.map(|it| self.reseeded(it)).collect();
+            let scenarios: Vec<_> = scenarios.map(|scenario| self.reseeded(scenario)).collect();
             let mut evaluation = Evaluation::new(step, &scenarios);
             (self.run)(&mut evaluation).await;
             let outcome = evaluation.finish()?;

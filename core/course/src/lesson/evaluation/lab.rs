@@ -262,7 +262,11 @@ fn goal_queries(step: &Step) -> impl Iterator<Item = &Query> {
 fn fatal_violation(step: &Step, world: &dyn World) -> Option<&'static Property> {
     let is_redefined = step.figures.iter().any(|(name, _)| name == "holds");
     let conditions = &step.goal().filter(|_| !is_redefined)?.conditions;
-    let violated = world.properties().iter().filter(|it| !it.holds());
-    let fatal = violated.filter(|it| conditions.iter().any(|one| one.requires(it.promise.name)));
+    let violated = world.properties().iter().filter(|status| !status.holds());
+    let fatal = violated.filter(|status| {
+        conditions
+            .iter()
+            .any(|one| one.requires(status.promise.name))
+    });
     Some(fatal.min_by_key(|it| it.witnesses[0].at)?.promise)
 }

@@ -24,7 +24,7 @@ pub(super) fn equivalents(log: &EventLog, id: EventId) -> Vec<EventId> {
         log.event(id)
             .filter(|it| (it.at, it.node) == (event.at, event.node))
     };
-    let is_rule = |it: &&Event| matches!(it.kind, EventKind::RuleApplied(..));
+    let is_rule = |event: &&Event| matches!(event.kind, EventKind::RuleApplied(..));
     if is_rule(&event) {
         let later = (id + 1..).map_while(in_step).take_while(|it| is_effect(it));
         return later.map(|it| it.id).collect();

@@ -22,7 +22,10 @@ pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str
             }
             Event::End(_) => verbatim = false,
             Event::Start(Tag::HtmlBlock)
-                if source.split("<!--").skip(1).any(|it| !it.contains("-->")) =>
+                if source
+                    .split("<!--")
+                    .skip(1)
+                    .any(|part| !part.contains("-->")) =>
             {
                 warn(t!(
                     "this comment is not closed, so it hides what follows: end it with \"-->\""
@@ -65,7 +68,7 @@ pub(super) fn escapes(before: &str) -> bool {
 
 /// A warning if the plain text at the start of `rest` was meant as markup.
 fn foreign(before: &str, rest: &str) -> Option<&'static str> {
-    let begins = |starts: &[&str]| starts.iter().any(|it| rest.starts_with(it));
+    let begins = |starts: &[&str]| starts.iter().any(|start| rest.starts_with(start));
     if !begins(&["(", "[", "$$", "!!! ", "??? ", ":::"]) {
         return None;
     }
@@ -113,14 +116,14 @@ fn raw_latex(text: &str, range: Range<usize>) -> Option<(usize, &'static str)> {
 /// `$5 + tax, or 6 $` are not formulas.
 fn is_spaced_formula(before: &str, rest: &str) -> bool {
     let is_digit = |sign: char| sign.is_ascii_digit();
-    let Some((inner, after)) = rest.strip_prefix('$').and_then(|it| it.split_once('$')) else {
+    let Some((inner, after)) = rest.strip_prefix('$').and_then(|rest| rest.split_once('$')) else {
         return false;
     };
     let latex = inner.trim();
     let has_command = latex
         .split('\\')
         .skip(1)
-        .any(|it| it.starts_with(char::is_alphabetic));
+        .any(|part| part.starts_with(char::is_alphabetic));
     let is_amount = before.trim_end_matches(' ').ends_with(is_digit)
         || after.starts_with(is_digit)
         || latex.starts_with(is_digit) && !(inner.starts_with(' ') && inner.ends_with(' '));
@@ -140,7 +143,7 @@ fn is_unclosed(source: &str) -> bool {
     let mut inner = source
         .lines()
         .skip(1)
-        .filter_map(|it| it.strip_prefix(fence));
+        .filter_map(|line| line.strip_prefix(fence));
     !source.ends_with(fence) || inner.any(|info| info.starts_with(char::is_alphabetic))
 }
 

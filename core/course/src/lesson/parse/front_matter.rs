@@ -139,14 +139,15 @@ fn unknown_fields(
 
 /// A language with an optional script, region and variants (RFC 5646); `_` may stand for `-`.
 fn language_tag(text: &str) -> Option<String> {
-    let letters =
-        |part: &str, count| part.len() == count && part.bytes().all(|it| it.is_ascii_alphabetic());
+    let letters = |part: &str, count| {
+        part.len() == count && part.bytes().all(|byte| byte.is_ascii_alphabetic())
+    };
     let tag = text.replace('_', "-");
     let mut parts = tag.split('-').peekable();
     parts.next_if(|part| letters(part, 2) || letters(part, 3))?;
     parts.next_if(|part| letters(part, 4));
     parts.next_if(|part| {
-        letters(part, 2) || part.len() == 3 && part.bytes().all(|it| it.is_ascii_digit())
+        letters(part, 2) || part.len() == 3 && part.bytes().all(|byte| byte.is_ascii_digit())
     });
     let is_variant = |part: &str| {
         let shortest = if part.starts_with(char::is_numeric) {
@@ -154,7 +155,8 @@ fn language_tag(text: &str) -> Option<String> {
         } else {
             5
         };
-        (shortest..=8).contains(&part.len()) && part.bytes().all(|it| it.is_ascii_alphanumeric())
+        (shortest..=8).contains(&part.len())
+            && part.bytes().all(|byte| byte.is_ascii_alphanumeric())
     };
     parts.all(is_variant).then_some(tag)
 }

@@ -39,8 +39,8 @@ pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen
         let message = t!("the full page shows this text without placeholders");
         return Err(figure.query.at().refuse(message));
     }
-    let details = items(fields.take("cards")).into_iter().map(|it| {
-        Ok(match it.name(&["traitors", "votes", "timer"])? {
+    let details = items(fields.take("cards")).into_iter().map(|item| {
+        Ok(match item.name(&["traitors", "votes", "timer"])? {
             "traitors" => Detail::Traitors,
             "votes" => Detail::Votes,
             _ => Detail::Timer,
@@ -48,7 +48,7 @@ pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen
     });
     let required = fields
         .take("required")
-        .map(|it| it.name(&["true", "false"]));
+        .map(|field| field.name(&["true", "false"]));
     let prompt = text(fields.take("prompt"))?;
     let choices = choices(fields.take("choices"), &prompt)?;
     Ok(Some(Screen {
@@ -63,7 +63,7 @@ pub(super) fn screen(fields: &mut Fragment, step: &Step) -> Result<Option<Screen
 }
 
 fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError> {
-    if let Some(field) = field.as_ref().filter(|it| !it.is_list()) {
+    if let Some(field) = field.as_ref().filter(|field| !field.is_list()) {
         return field.name(&["camps"]).map(|_| Choices::Camps);
     }
     let listed = few(field)?;

@@ -90,7 +90,9 @@ pub(super) fn step(
         }
         _ => Vec::new(),
     };
-    let through = fields.take("through").map(|it| it.whole(u16::MAX.into()));
+    let through = fields
+        .take("through")
+        .map(|field| field.whole(u16::MAX.into()));
     let mut step = Step {
         name,
         title: heading.title(),
@@ -167,7 +169,9 @@ fn withhold_services(step: &mut Step) {
 
 /// Rejects a step whose `seeds` do not suit its task.
 fn check_seeds(step: &Step) -> Result<(), SourceError> {
-    let has_cases = step.accusation().is_some_and(|it| it.case_count() > 1);
+    let has_cases = step
+        .accusation()
+        .is_some_and(|accusation| accusation.case_count() > 1);
     let refusal = match step.varies {
         true if step.is_lab() => t!("a lab tests every program with the same seeds"),
         false if has_cases => {
@@ -274,7 +278,11 @@ fn task_without_key(
             accepted: unused,
             hint: String::new(),
         })),
-        (_, options) => choice(kind.at(), options.map(|it| it.1).unwrap_or_default(), 0),
+        (_, options) => choice(
+            kind.at(),
+            options.map(|option| option.1).unwrap_or_default(),
+            0,
+        ),
     }
 }
 
@@ -367,7 +375,12 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
 fn lab(fields: &mut Fragment, conditions: &[Query]) -> Result<(u32, Vec<String>), SourceError> {
     let runs = match fields.take("search") {
         Some(runs) => runs.whole(MAX_SEARCH_RUNS)?,
-        None if conditions.iter().any(|it| it.needed_violation().is_some()) => 0,
+        None if conditions
+            .iter()
+            .any(|condition| condition.needed_violation().is_some()) =>
+        {
+            0
+        }
         None => SEARCH_RUNS,
     };
     let given = items(fields.take("given")).into_iter();
@@ -394,7 +407,7 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
             let fields = top_level::ALL
                 .iter()
                 .filter(|it| it.purpose == Purpose::SetUp);
-            known.extend(fields.map(|it| it.name));
+            known.extend(fields.map(|field| field.name));
             known.extend(actions::names());
             return Err(item.refuse(unknown(text!("value"), name, &known)));
         }
@@ -404,7 +417,7 @@ fn allowed(item: &Fragment) -> Result<Option<Allowed>, SourceError> {
 fn score(count: &Fragment, fields: &mut Fragment) -> Result<Score, SourceError> {
     let limits = items(fields.take("stars"))
         .into_iter()
-        .map(|it| it.whole(u32::MAX));
+        .map(|item| item.whole(u32::MAX));
     let stars = match limits.collect::<Result<Vec<_>, _>>()?[..] {
         [three, two] if three <= two => [three, two],
         _ => {
@@ -461,7 +474,7 @@ fn exhibits(field: Option<Fragment>) -> Result<Vec<ExhibitQuery>, SourceError> {
 }
 
 fn plot(field: Option<Fragment>, run: Option<&Run>) -> Result<Option<Plot>, SourceError> {
-    field.map(|it| Plot::parse(it, run)).transpose()
+    field.map(|field| Plot::parse(field, run)).transpose()
 }
 
 fn term(field: &Fragment) -> Result<&'static str, SourceError> {
@@ -508,5 +521,5 @@ pub(super) fn items(field: Option<Fragment>) -> Vec<Fragment> {
 }
 
 pub(super) fn text(field: Option<Fragment>) -> Result<String, SourceError> {
-    field.map_or_else(|| Ok(String::new()), |it| it.text().map(String::from))
+    field.map_or_else(|| Ok(String::new()), |field| field.text().map(String::from))
 }

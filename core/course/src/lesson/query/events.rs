@@ -110,7 +110,9 @@ fn is_of_type(event: &Event, name: &str) -> bool {
 pub(super) fn select<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
     let world = call.world()?;
     let all = finding::events(world).iter();
-    let mut events: Vec<&Event> = all.filter(|it| is_of_type(it, &call.call.name)).collect();
+    let mut events: Vec<&Event> = all
+        .filter(|event| is_of_type(event, &call.call.name))
+        .collect();
     for argument in &call.call.arguments {
         let (name, how, wanted) = condition(call, argument)?;
         let mut kept = Vec::new();
@@ -197,7 +199,7 @@ pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'
         world
             .kinds()
             .get(usize::from(*kind))
-            .map(|it| it.name)
+            .map(|kind| kind.name)
             .into()
     };
     match (name, &event.kind) {
@@ -214,7 +216,7 @@ pub(super) fn field<'a>(world: &dyn World, event: &Event, name: &str) -> Value<'
         ("name", EventKind::ActionStarted(index) | EventKind::ActionEnded(index)) => scenario
             .script
             .get(*index as usize)
-            .map(|it| it.fault.name)
+            .map(|action| action.fault.name)
             .into(),
         ("to", EventKind::Sent { .. }) => finding::recipient(event).map(node).into(),
         ("kind", EventKind::Sent { kind: index, .. }) => kind(index),
@@ -241,7 +243,10 @@ fn of_claim<'a>(world: &dyn World, event: &Event, claim: &Claim, name: &str) -> 
     match (name, claim) {
         ("name", Claim::Reached { stage, .. }) => {
             let stages = world.scenario().spec.stages;
-            stages.get(usize::from(*stage)).map(|it| it.name).into()
+            stages
+                .get(usize::from(*stage))
+                .map(|stage| stage.name)
+                .into()
         }
         ("votes", Claim::Reached { votes: count, .. })
         | ("replies", Claim::Answered { by: count, .. })
@@ -286,7 +291,7 @@ fn of_operation<'a>(world: &dyn World, event: &Event, op: &Op, name: &str) -> Va
         "latency_ms" => {
             let requests = world.event_log().requests.get(usize::from(op.client.0));
             let request = requests.and_then(|requests| {
-                let index = requests.binary_search_by_key(&op.number, |it| it.op.number);
+                let index = requests.binary_search_by_key(&op.number, |request| request.op.number);
                 requests.get(index.ok()?)
             });
             request

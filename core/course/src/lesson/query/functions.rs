@@ -103,7 +103,7 @@ fn pick<'a>(
     let value = call.value(0)?;
     if let Value::List(items) = &value {
         return Ok(index(items.len())
-            .and_then(|it| items.get(it))
+            .and_then(|index| items.get(index))
             .cloned()
             .into());
     }

@@ -19,7 +19,7 @@ pub(super) const ALL: &[Function] = &[
         let (named, properties) = (properties(call)?, call.world()?.properties());
         let mut chosen = properties
             .iter()
-            .filter(|it| named.contains(&it.promise.name));
+            .filter(|property| named.contains(&property.promise.name));
         Ok(Value::Flag(chosen.all(PropertyStatus::holds)))
     }),
     function("violated", 0..=MANY, violations),
@@ -137,7 +137,11 @@ fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
 }
 
 fn properties(call: &Context<'_, '_>) -> Result<Vec<&'static str>, String> {
-    let known = call.world()?.properties().iter().map(|it| it.promise.name);
+    let known = call
+        .world()?
+        .properties()
+        .iter()
+        .map(|status| status.promise.name);
     named_or_all(call, text!("property"), &known.collect::<Vec<_>>())
 }
 
@@ -159,7 +163,7 @@ fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>)
     let (mut up, mut since, mut total) = (nodes.len(), 0, 0);
     for event in finding::events(world)
         .iter()
-        .filter(|it| nodes.contains(&it.node.0))
+        .filter(|event| nodes.contains(&event.node.0))
     {
         let next = match event.kind {
             EventKind::RandomCrash => up.saturating_sub(1),

@@ -37,7 +37,7 @@ impl Query {
 impl Expression {
     /// Whether it, or any part of it, passes a test.
     fn contains<'a>(&'a self, test: &dyn Fn(&'a Self) -> bool) -> bool {
-        let any = |parts: &'a [Self]| parts.iter().any(|it| it.contains(test));
+        let any = |parts: &'a [Self]| parts.iter().any(|part| part.contains(test));
         test(self)
             || match self {
                 Self::Number(_) | Self::Text(_) => false,
@@ -69,7 +69,7 @@ impl Expression {
             Self::Binary(Operator::And, both) => both.iter().any(|it| it.requires(property)),
             Self::Call(call) if call.name == "holds" => {
                 let mut names = call.arguments.iter().filter_map(Self::word);
-                call.arguments.is_empty() || names.any(|it| it.eq_ignore_ascii_case(property))
+                call.arguments.is_empty() || names.any(|name| name.eq_ignore_ascii_case(property))
             }
             _ => false,
         }

@@ -115,7 +115,9 @@ impl<'a> Scope<'a> {
             Expression::Call(call) if call.name == "near" => &call.arguments,
             _ => &[],
         };
-        let values = operands.iter().filter_map(|it| self.evaluate(it, 0).ok());
+        let values = operands
+            .iter()
+            .filter_map(|operand| self.evaluate(operand, 0).ok());
         values.map(|value| value.shown()).collect()
     }
 
@@ -263,7 +265,9 @@ impl<'a> Context<'_, 'a> {
     /// The value of an argument; missing if it is not given.
     pub(super) fn value(&self, index: usize) -> Result<Value<'a>, String> {
         let argument = self.call.arguments.get(index);
-        argument.map_or(Ok(Value::Missing), |it| self.scope.evaluate(it, self.run))
+        argument.map_or(Ok(Value::Missing), |argument| {
+            self.scope.evaluate(argument, self.run)
+        })
     }
 
     pub(super) fn number(&self, index: usize) -> Result<Option<f64>, String> {

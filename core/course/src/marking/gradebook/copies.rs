@@ -31,7 +31,10 @@ pub(super) fn flag_codes(students: &mut [Student]) {
     let mut names: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {
         // Codes without a name are equal whenever the answers are.
-        if let Some(code) = student.progress().filter(|it| !it.who.trim().is_empty()) {
+        if let Some(code) = student
+            .progress()
+            .filter(|progress| !progress.who.trim().is_empty())
+        {
             let code = code.to_value().to_string();
             codes.entry(code).or_default().push(index);
         }
@@ -54,7 +57,7 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
         for mark in &student.marks {
             if let Some(run) = run_of(student, &mark.step) {
                 let runs = steps.entry(mark.step.clone()).or_default();
-                let run = match marker.step(&mark.step).is_some_and(|it| it.is_lab()) {
+                let run = match marker.step(&mark.step).is_some_and(|step| step.is_lab()) {
                     true => format!("{:?}", program(&run)),
                     false => run.canonical().to_string(),
                 };
@@ -94,7 +97,7 @@ fn is_suspect(step: &Step, name: &str, members: &[&Student], class: usize) -> bo
         return false;
     };
     let who = bare_name(members[0]);
-    if who.is_some() && members.iter().all(|it| bare_name(it) == who) {
+    if who.is_some() && members.iter().all(|member| bare_name(member) == who) {
         // These are most likely an earlier and a later code of one student.
         return false;
     }
@@ -114,7 +117,9 @@ fn is_forced(step: &Step, run: &Scenario) -> bool {
     // Ignore the actions' node ids, which change with the cluster size.
     let actions = |scenario: &Scenario| -> Vec<_> {
         let script = scenario.script.iter();
-        script.map(|it| (it.fault.name, it.at, it.until)).collect()
+        script
+            .map(|action| (action.fault.name, action.at, action.until))
+            .collect()
     };
     let is_run = |solution: Scenario| {
         let solution = Scenario {

@@ -76,7 +76,7 @@ impl<'a> Row<'a> {
     /// Whether the name in a code with another id is not that of its row either. Without names:
     /// whether the row has an id of the same form, since another kind of id proves nothing.
     fn has_other_author(&self) -> bool {
-        let shape = |id: &str| id.replace(|it: char| it.is_ascii_digit(), "0");
+        let shape = |id: &str| id.replace(|sign: char| sign.is_ascii_digit(), "0");
         match self.listed_name().is_empty() || self.typed.name.is_empty() {
             true => (self.listed.iter()).any(|(_, id)| shape(id) == shape(&self.id)),
             false => !self.has_own_name(),
@@ -200,7 +200,7 @@ pub(super) fn flag_shared_ids(students: &mut [Student]) {
         let owners = group.iter().filter(|(_, is_own)| *is_own).count();
         for &(index, is_own) in group {
             let mut flags = students[index].flags.iter();
-            let is_told = flags.any(|it| matches!(it, Flag::OtherId(_) | Flag::SameCode(_)));
+            let is_told = flags.any(|flag| matches!(flag, Flag::OtherId(_) | Flag::SameCode(_)));
             if is_told || is_own && owners == 1 {
                 continue;
             }

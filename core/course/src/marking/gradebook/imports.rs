@@ -37,7 +37,7 @@ impl Gradebook {
         if lms == Lms::MoodleWorksheet {
             notes.extend(self.worksheet_notes());
         }
-        let has_plain_id = |it: &Student| column(it, &["id"]).is_some();
+        let has_plain_id = |student: &Student| column(student, &["id"]).is_some();
         if lms == Lms::Canvas && self.lms() != lms && self.students.iter().any(has_plain_id) {
             notes.push(t!("Canvas takes the column ID for its own user ids. If it holds student numbers, rename it to Student ID in the input.").into());
         }
@@ -110,7 +110,7 @@ impl Gradebook {
                 some
             ),
         });
-        let is_changed = |it: &Flag| matches!(it, Flag::LessonChanged(_));
+        let is_changed = |flag: &Flag| matches!(flag, Flag::LessonChanged(_));
         let edits = self.names(|it| it.flags.iter().any(is_changed)).map(|some| {
 t!("The lesson has changed since these students answered. Mark them with the earlier file, or have them answer again: {some}.", some)
 });
@@ -130,12 +130,12 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     pub fn imported(&self, lms: Lms) -> Vec<&Student> {
         let (students, fits) = (self.students.iter(), self.fits(lms));
         students
-            .filter(|it| self.has_points(it) && fits(it))
+            .filter(|student| self.has_points(student) && fits(student))
             .collect()
     }
 
     pub(super) fn brightspace_rows(&self) -> Vec<Vec<String>> {
-        let titles = self.chapters.iter().map(|it| it.title.as_str());
+        let titles = self.chapters.iter().map(|chapter| chapter.title.as_str());
         let mut head = vec![ORG_DEFINED_ID[0].to_owned(), "Username".into()];
         head.extend(
             titles
@@ -214,7 +214,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         let is_known = student
             .marks
             .iter()
-            .any(|it| it.finding != Finding::Unknown);
+            .any(|mark| mark.finding != Finding::Unknown);
         student.is_marked() && (is_known || student.marks.is_empty()) && !self.is_held_back(student)
     }
 
@@ -234,7 +234,11 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     }
 
     fn names(&self, wanted: impl Fn(&Student) -> bool) -> Option<String> {
-        let all: Vec<_> = self.students.iter().filter(|it| wanted(it)).collect();
+        let all: Vec<_> = self
+            .students
+            .iter()
+            .filter(|student| wanted(student))
+            .collect();
         (!all.is_empty()).then(|| flag::list(all.iter().map(|it| it.label()), all.len()))
     }
 }

@@ -74,7 +74,10 @@ fn words(name: &str, with_e: bool) -> Vec<String> {
         }
     }
     let words = plain.split(|sign: char| !sign.is_alphanumeric());
-    words.filter(|it| !it.is_empty()).map(Into::into).collect()
+    words
+        .filter(|word| !word.is_empty())
+        .map(Into::into)
+        .collect()
 }
 
 /// Whether all `words` have a place of their own in the `full` name, or some of them fill it.

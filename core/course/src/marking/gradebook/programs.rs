@@ -17,7 +17,7 @@ impl Gradebook {
         let (mut files, mut taken) = (Vec::new(), BTreeSet::new());
         for student in &self.students {
             for (step, record) in student.progress().into_iter().flat_map(|it| &it.steps) {
-                let is_marked = self.chapters.iter().any(|it| is_in(step, &it.id));
+                let is_marked = self.chapters.iter().any(|chapter| is_in(step, &chapter.id));
                 let run = record.run.as_ref().filter(|_| is_marked);
                 let Some(program) = run.and_then(|run| link::decode(run).ok()?.0.code()) else {
                     continue;
@@ -42,7 +42,7 @@ fn safe_path(name: &str) -> (String, &'static str) {
     let (path, extension) = split.unwrap_or((name, ".js"));
     let mut parts = path.split('/');
     let stem = safe(parts.next_back().unwrap_or_default());
-    let folders = parts.map(|it| safe(&it.replace('.', "_")) + "/");
+    let folders = parts.map(|part| safe(&part.replace('.', "_")) + "/");
     (folders.collect::<String>() + &stem, extension)
 }
 

@@ -28,7 +28,7 @@ impl Marking {
         let replay = |(name, record): (&String, &Record)| {
             let run = record.run.as_ref().filter(|_| self.is_selected(name))?;
             let step = self.marker.step(name);
-            let step = step.filter(|it| it.goal().is_some() && !it.withheld)?;
+            let step = step.filter(|step| step.goal().is_some() && !step.withheld)?;
             let (scenario, extras) = link::decode(run).ok()?;
             let key = ReplayKey::of(&as_handed_out(&step, extras.engine.as_deref()), &scenario);
             self.handed_out.insert(key.clone()).then(|| Replay {

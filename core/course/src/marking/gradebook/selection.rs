@@ -98,7 +98,10 @@ fn built_in(name: &str) -> Option<Vec<Rc<Lesson>>> {
 
 /// The lessons of a curriculum that a name stands for. A single lesson has no number.
 fn named(curriculum: &Curriculum, name: &str) -> Option<Vec<Rc<Lesson>>> {
-    let all = curriculum.lessons.iter().map(|it| Rc::clone(&it.lesson));
+    let all = curriculum
+        .lessons
+        .iter()
+        .map(|lesson| Rc::clone(&lesson.lesson));
     match curriculum.find(name) {
         Some(index) if all.len() > 1 || curriculum.lessons[index].lesson.id == name => {
             Some(all.skip(index).take(1).collect())
@@ -113,7 +116,9 @@ mod tests {
 
     #[test]
     fn names_and_numbers_are_those_of_the_course() {
-        let ids = |lessons: Vec<Rc<Lesson>>| Vec::from_iter(lessons.iter().map(|it| it.id.clone()));
+        let ids = |lessons: Vec<Rc<Lesson>>| {
+            Vec::from_iter(lessons.iter().map(|lesson| lesson.id.clone()))
+        };
         let all = ids(library::lessons().collect());
         let listed = library::by_number().map(String::from).chain(labs::ids());
         assert_eq!(listed.collect::<Vec<_>>(), all);

@@ -66,11 +66,12 @@ impl Gradebook {
         let has = |headings| {
             self.students
                 .iter()
-                .any(|it| column(it, headings).is_some())
+                .any(|student| column(student, headings).is_some())
         };
-        let is_canvas = |it: &Student| {
-            let is_quiz = column(it, &["id"]).is_some() && cell(it, &CANVAS_SECTION_IDS).is_some();
-            is_quiz || is_canvas_download(it)
+        let is_canvas = |student: &Student| {
+            let is_quiz =
+                column(student, &["id"]).is_some() && cell(student, &CANVAS_SECTION_IDS).is_some();
+            is_quiz || is_canvas_download(student)
         };
         if has(CANVAS[2].1) || self.students.iter().any(is_canvas) {
             Lms::Canvas
@@ -119,7 +120,9 @@ impl Gradebook {
         };
         // Canvas would read a bare number in brackets as the identifier of an assignment.
         let chapters = self.chapters.iter();
-        rows[0].extend(chapters.map(|it| format!("{} (out of {})", it.title, it.possible)));
+        rows[0].extend(
+            chapters.map(|chapter| format!("{} (out of {})", chapter.title, chapter.possible)),
+        );
         rows[0].extend(["Total".into(), "Flags".into()]);
         for (row, student) in rows[1..].iter_mut().zip(students) {
             row.extend(self.point_cells(student));
@@ -159,24 +162,31 @@ impl Student {
                 mark.tries.to_string(),
             ]
         };
-        self.marks.iter().map(|it| (Some(it), cells(it))).collect()
+        self.marks
+            .iter()
+            .map(|mark| (Some(mark), cells(mark)))
+            .collect()
     }
 }
 
 /// The head and the rows of the LMS's own columns, with an id and a name where those lack them.
 fn exported_columns(students: &[&Student]) -> Vec<Vec<String>> {
     let mut head: Vec<&str> = Vec::new();
-    for (heading, _) in students.iter().flat_map(|it| &it.submission.columns) {
+    for (heading, _) in students
+        .iter()
+        .flat_map(|student| &student.submission.columns)
+    {
         if !head.iter().any(|known| same(known, heading)) {
             head.push(heading);
         }
     }
-    let lacks_id = |it: &Student| {
-        let mut columns = it.submission.columns.iter();
-        !it.id().is_empty() && !columns.any(|(_, value)| value.trim() == it.id())
+    let lacks_id = |student: &Student| {
+        let mut columns = student.submission.columns.iter();
+        !student.id().is_empty() && !columns.any(|(_, value)| value.trim() == student.id())
     };
-    let lacks_name =
-        |it: &Student| it.submission.columns.is_empty() || it.submission.name.is_none();
+    let lacks_name = |student: &Student| {
+        student.submission.columns.is_empty() || student.submission.name.is_none()
+    };
     let needs_id = head.is_empty() || students.iter().copied().any(lacks_id);
     let needs_name = students.iter().copied().any(lacks_name);
     for (heading, is_needed) in [("id", needs_id), ("name", needs_name)] {
@@ -237,7 +247,7 @@ pub(super) fn column<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a 
 /// As [`column()`], among all columns of the student's row, also those that identify nobody.
 fn cell<'a>(student: &'a Student, headings: &[&str]) -> Option<&'a str> {
     let record = student.submission.record.as_deref()?;
-    Some(record.cell(headings.iter().find_map(|it| record.find(it))?))
+    Some(record.cell(headings.iter().find_map(|heading| record.find(heading))?))
 }
 
 fn same(one: &str, other: &str) -> bool {

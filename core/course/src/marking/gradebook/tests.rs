@@ -114,7 +114,11 @@ fn a_student_with_a_skipped_code_has_no_total_and_no_row_to_import() {
     marking.add(submission("B [s2]", 1));
     marking.skip(submission("B [s2]", 3));
     let book = marking.finish();
-    let totals: Vec<_> = book.students.iter().map(|it| book.total(it)).collect();
+    let totals: Vec<_> = book
+        .students
+        .iter()
+        .map(|student| book.total(student))
+        .collect();
     assert_eq!(totals, [Some(2), None]);
     assert!(book.students_csv(Lms::Moodle).ends_with("\ns1,A,2,2,\r\n"));
     assert!(book.steps_csv().contains("\nB,,not marked,,,,s2,"));

@@ -54,7 +54,7 @@ pub(super) fn of(mut text: &str) -> Vec<&str> {
 /// The text from its first token on.
 fn without_comments(mut text: &str) -> &str {
     loop {
-        text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
+        text = text.trim_start_matches(|sign: char| sign.is_whitespace() || sign == '\u{feff}');
         let rest = if let Some(comment) = text.strip_prefix("//") {
             comment.split_once(['\n', '\r', '\u{2028}', '\u{2029}'])
         } else if let Some(comment) = text.strip_prefix("/*") {

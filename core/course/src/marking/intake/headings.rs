@@ -111,7 +111,9 @@ pub(super) fn without_hash(id: &str) -> &str {
 }
 
 fn position(cells: &[String], headings: &str) -> Option<usize> {
-    cells.iter().position(|it| is_among(headings, &folded(it)))
+    cells
+        .iter()
+        .position(|cell| is_among(headings, &folded(cell)))
 }
 
 /// The columns of Moodle's grading worksheet, if these are its headings.
@@ -181,7 +183,7 @@ impl Header {
     /// The student in a row below this header.
     pub(super) fn person(&self, cells: &[String]) -> Person {
         let cell = |index: usize| {
-            let cell = cells.get(index).filter(|it| !is_blank(it));
+            let cell = cells.get(index).filter(|cell| !is_blank(cell));
             cell.map_or("", |it| without_hash(it)).to_owned()
         };
         let value = |wanted: Kind| {

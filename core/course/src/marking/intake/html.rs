@@ -75,7 +75,7 @@ fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
         }
         if BLOCKS
             .split(' ')
-            .any(|it| it == name.trim_start_matches('/'))
+            .any(|part| part == name.trim_start_matches('/'))
         {
             out.truncate(out.trim_end_matches(' ').len());
             match in_cell {

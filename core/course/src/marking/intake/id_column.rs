@@ -37,7 +37,7 @@ impl Body<'_> {
         let mut decision = Decision::default();
         for mut columns in header.id_columns() {
             columns.truncate(MAX_COLUMNS);
-            columns.retain(|it| self.values(*it).next().is_some());
+            columns.retain(|column| self.values(*column).next().is_some());
             let Some(&first) = columns.first() else {
                 continue;
             };
@@ -46,7 +46,7 @@ impl Body<'_> {
                 decision.candidates.push(first);
                 continue;
             }
-            columns.retain(|it| *it == first || self.differ(first, *it));
+            columns.retain(|column| *column == first || self.differ(first, *column));
             if columns.len() + decision.candidates.len() > 1 {
                 decision.candidates.extend(columns);
             }
@@ -57,16 +57,16 @@ impl Body<'_> {
     }
 
     fn by_shape(&self, has_header: bool) -> Decision {
-        let has_ids = |it: &usize| self.is_usual(|row, _| person::is_id(row.cell(*it)));
-        let has_mail = |it: &usize| self.values(*it).any(|value| value.contains('@'));
+        let has_ids = |number: &usize| self.is_usual(|row, _| person::is_id(row.cell(*number)));
+        let has_mail = |number: &usize| self.values(*number).any(|value| value.contains('@'));
         let (mails, numbers): (Vec<_>, Vec<_>) =
             (0..MAX_COLUMNS).filter(has_ids).partition(has_mail);
         let serials: Vec<_> = (0..MAX_COLUMNS).filter(|it| self.is_serial(*it)).collect();
         let students = self.students();
-        let is_plausible = |it: &usize| {
-            !serials.contains(it)
-                && !self.values(*it).all(person::is_date)
-                && 2 * self.distinct(*it) > students
+        let is_plausible = |number: &usize| {
+            !serials.contains(number)
+                && !self.values(*number).all(person::is_date)
+                && 2 * self.distinct(*number) > students
         };
         // Below an unknown heading, a number may as well be a score.
         let mut plausible = numbers.clone();
@@ -74,7 +74,10 @@ impl Body<'_> {
         if plausible.is_empty() {
             plausible.extend(mails.iter().copied().filter(is_plausible));
         }
-        let confirmed = numbers.iter().copied().find(|it| self.is_in_codes(*it));
+        let confirmed = numbers
+            .iter()
+            .copied()
+            .find(|number| self.is_in_codes(*number));
         let used = confirmed.or_else(|| plausible.first().copied());
         let candidates = match used {
             _ if confirmed.is_some() => Vec::new(),
@@ -82,12 +85,12 @@ impl Body<'_> {
             Some(used) if plausible.len() > 1 || self.distinct(used) < students => plausible,
             Some(_) => Vec::new(),
         };
-        let shared = mails.into_iter().filter(|it| !is_plausible(it));
+        let shared = mails.into_iter().filter(|mail| !is_plausible(mail));
         let others = numbers.into_iter().chain(shared).chain(serials.clone());
         Decision {
             used,
             ignored: others
-                .filter(|it| !has_header && Some(*it) != used)
+                .filter(|number| !has_header && Some(*number) != used)
                 .collect(),
             candidates,
         }
@@ -138,7 +141,9 @@ impl Body<'_> {
         let distinct: BTreeSet<_> = numbers.iter().collect();
         distinct.len() == numbers.len()
             && numbers.len() >= self.values(column).count().max(2)
-            && numbers.iter().all(|it| *it <= 2 * numbers.len() as u64)
+            && numbers
+                .iter()
+                .all(|number| *number <= 2 * numbers.len() as u64)
     }
 }
 

@@ -13,7 +13,8 @@ pub(super) fn rows(text: &str) -> Option<Vec<Row>> {
         record => std::slice::from_ref(record),
     });
     let records: Vec<_> = records.map(Value::as_object).collect::<Option<_>>()?;
-    let keys: std::collections::BTreeSet<_> = records.iter().flat_map(|it| it.keys()).collect();
+    let keys: std::collections::BTreeSet<_> =
+        records.iter().flat_map(|record| record.keys()).collect();
     if keys.len().saturating_mul(records.len()) > text.len() {
         return None;
     }

@@ -36,7 +36,7 @@ fn without_nesting(bytes: &[u8]) -> Result<Vec<u8>, String> {
         let before = bytes[..*colon]
             .iter()
             .rev()
-            .filter(|it| !it.is_ascii_whitespace());
+            .filter(|byte| !byte.is_ascii_whitespace());
         let name = "content-type";
         before
             .take(name.len())
@@ -45,7 +45,7 @@ fn without_nesting(bytes: &[u8]) -> Result<Vec<u8>, String> {
     };
     let colons = (0..bytes.len()).filter(|at| bytes[*at] == b':');
     let mut starts: Vec<usize> = colons.filter(ends_name).map(|at| at + 1).collect();
-    let boundaries = bytes.windows(3).filter(|it| it == b"\n--").count();
+    let boundaries = bytes.windows(3).filter(|pair| pair == b"\n--").count();
     if starts.len().max(boundaries) > MAX_PARTS {
         return Err(t!(
             "the mail has more than {most} parts: save its attachments",
@@ -54,7 +54,7 @@ fn without_nesting(bytes: &[u8]) -> Result<Vec<u8>, String> {
     }
     starts.push(bytes.len());
     let mut flat = bytes[..starts[0]].to_vec();
-    for value in starts.windows(2).map(|it| &bytes[it[0]..it[1]]) {
+    for value in starts.windows(2).map(|pair| &bytes[pair[0]..pair[1]]) {
         let terminated = [value, b"\n\n"].concat();
         let parsed = MessageStream::new(&terminated).parse_content_type();
         match parsed
@@ -93,7 +93,7 @@ fn body(reader: &mut Reader, file: &str, mail: &Message<'_>) -> Vec<Submission> 
             .filter_map(|id| mail.part(*id))
             .filter(|it| it.is_text());
         texts
-            .flat_map(|it| reader.contents(file, it.contents()))
+            .flat_map(|text| reader.contents(file, text.contents()))
             .collect()
     };
     let mut found = read(&mail.text_body);

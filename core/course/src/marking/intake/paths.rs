@@ -39,7 +39,7 @@ fn is_number(text: &str) -> bool {
 fn person(id: &str, name: Option<&str>) -> Person {
     Person {
         id: Some(id.into()),
-        name: name.filter(|it| !it.is_empty()).map(String::from),
+        name: name.filter(|name| !name.is_empty()).map(String::from),
         columns: Vec::new(),
     }
 }
@@ -85,7 +85,9 @@ fn canvas(file: &str) -> Option<Person> {
 /// `s100231.txt`, `Ada Brook_s100231.txt` or `s100231/code.txt`; `parts` begins with the file.
 fn by_hand(parts: &[&str]) -> Option<Person> {
     let stem = parts[0].rsplit_once('.').map_or(parts[0], |(stem, _)| stem);
-    let is_plain = PLAIN_NAMES.split(' ').any(|it| it == stem.to_lowercase());
+    let is_plain = PLAIN_NAMES
+        .split(' ')
+        .any(|part| part == stem.to_lowercase());
     let label = if is_plain { *parts.get(1)? } else { stem };
     let words: Vec<&str> = label.split([' ', '_']).collect();
     // A year or a date is no student number.

@@ -61,7 +61,14 @@ impl Person {
     /// Attributes all submissions in a file to this student; yields `Content::Missing` if there are
     /// none.
     pub(super) fn owns(&self, file: &str, found: Vec<Submission>) -> Vec<Submission> {
-        let own = |it: Submission| Submission::new(&it.file, it.row, self.clone(), it.content);
+        let own = |submission: Submission| {
+            Submission::new(
+                &submission.file,
+                submission.row,
+                self.clone(),
+                submission.content,
+            )
+        };
         let found = found.into_iter().map(own);
         let mut found: Vec<_> = found.filter(|it| it.content != Content::Missing).collect();
         found.dedup_by(|a, b| a.content == b.content);
@@ -74,7 +81,8 @@ impl Person {
 
 /// Whether a file holds one hand-in, possibly repeated, and does not identify its student.
 pub(super) fn is_one_without_id(found: &[Submission]) -> bool {
-    let same = |it: &Submission| it.id.is_none() && it.content == found[0].content;
+    let same =
+        |submission: &Submission| submission.id.is_none() && submission.content == found[0].content;
     !found.is_empty() && found.iter().all(same) && found[0].content != Content::Missing
 }
 
@@ -99,7 +107,10 @@ pub(super) fn is_date(text: &str) -> bool {
         && ("01"..="31").contains(&&digits[6..8]);
     let month = text.trim_matches(|c: char| c.is_ascii_digit());
     is_compact
-        || !text.starts_with(month) && MONTHS.split('|').any(|it| it.eq_ignore_ascii_case(month))
+        || !text.starts_with(month)
+            && MONTHS
+                .split('|')
+                .any(|part| part.eq_ignore_ascii_case(month))
 }
 
 /// Whether a text looks like a person's name, or a part of one.

@@ -34,7 +34,10 @@ pub(crate) struct Record {
 impl Record {
     /// The value in a column; empty in place of a placeholder such as `-`.
     pub(crate) fn cell(&self, column: usize) -> &str {
-        let cell = self.cells.get(column).filter(|it| !headings::is_blank(it));
+        let cell = self
+            .cells
+            .get(column)
+            .filter(|cell| !headings::is_blank(cell));
         cell.map_or("", String::as_str)
     }
 
@@ -45,13 +48,17 @@ impl Record {
             .parse::<usize>()
             .ok()
             .and_then(|it| it.checked_sub(1));
-        let index = index.filter(|it| *it < self.cells.len().max(headings.len()));
-        index.or_else(|| headings.iter().position(|it| it.to_lowercase() == wanted))
+        let index = index.filter(|index| *index < self.cells.len().max(headings.len()));
+        index.or_else(|| {
+            headings
+                .iter()
+                .position(|heading| heading.to_lowercase() == wanted)
+        })
     }
 
     fn column(&self, index: usize) -> Column {
         let (headings, number) = (&self.layout.headings, (index + 1).to_string());
-        let is_unique = |it: &&String| !it.is_empty() && self.find(it) == Some(index);
+        let is_unique = |text: &&String| !text.is_empty() && self.find(text) == Some(index);
         Column {
             name: headings
                 .get(index)
@@ -97,7 +104,7 @@ impl Ambiguity {
     #[must_use]
     pub fn find(submissions: &[Submission], chosen: Option<&str>) -> Vec<Self> {
         let rows = submissions.iter();
-        let rows = rows.filter_map(|it| Some((&it.file, it.record.as_deref()?)));
+        let rows = rows.filter_map(|row| Some((&row.file, row.record.as_deref()?)));
         let mut tables: Vec<_> = rows.collect();
         tables.dedup_by(|(_, one), (_, other)| Arc::ptr_eq(&one.layout, &other.layout));
         let ambiguity = |(file, record): (&String, &Record)| {
@@ -107,7 +114,10 @@ impl Ambiguity {
             let is_chosen = chosen.is_some_and(|it| record.find(it).is_some());
             (!is_chosen && !candidates.is_empty()).then(|| Self {
                 file: file.clone(),
-                candidates: candidates.iter().map(|it| record.column(*it)).collect(),
+                candidates: candidates
+                    .iter()
+                    .map(|candidate| record.column(*candidate))
+                    .collect(),
                 used: used.map(|it| record.column(it)),
             })
         };
@@ -146,16 +156,23 @@ impl Submission {
     /// Returns false, and changes nothing, if it is not from a table with such a column.
     pub fn identify_by(&mut self, column: &str) -> bool {
         let record = self.record.as_deref();
-        let Some((record, index)) = record.and_then(|it| Some((it, it.find(column)?))) else {
+        let Some((record, index)) = record.and_then(|record| Some((record, record.find(column)?)))
+        else {
             return false;
         };
         let (id, layout) = (headings::without_hash(record.cell(index)), &record.layout);
         self.id = (!id.is_empty()).then(|| id.into());
-        if let Some(heading) = layout.headings.get(index).filter(|it| !it.is_empty()) {
+        if let Some(heading) = layout
+            .headings
+            .get(index)
+            .filter(|heading| !heading.is_empty())
+        {
             let has_columns = !self.columns.is_empty();
             // An import must not find the student by a column that the instructor has rejected.
             let rivals = layout.decision.candidates.iter();
-            let rivals: Vec<_> = rivals.filter_map(|it| layout.headings.get(*it)).collect();
+            let rivals: Vec<_> = rivals
+                .filter_map(|rival| layout.headings.get(*rival))
+                .collect();
             self.columns
                 .retain(|(it, _)| it != heading && !rivals.contains(&it));
             if has_columns {

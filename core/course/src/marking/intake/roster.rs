@@ -63,7 +63,7 @@ impl ClassList {
                 ));
             }
             let name = Some(&learner.name).filter(|_| learner.id.is_empty());
-            let name = name.map(|it| it.to_lowercase()).unwrap_or_default();
+            let name = name.map(|name| name.to_lowercase()).unwrap_or_default();
             let key = (learner.id.to_lowercase(), name);
             match known.get(&key) {
                 Some(first) if is_row(first) && is_row(&entry) => {
@@ -127,7 +127,10 @@ fn is_mail(text: &str) -> bool {
 
 fn mail(entry: &Submission) -> String {
     let mut values = entry.columns.iter().map(|(_, it)| it).chain(&entry.id);
-    values.find(|it| is_mail(it)).cloned().unwrap_or_default()
+    values
+        .find(|value| is_mail(value))
+        .cloned()
+        .unwrap_or_default()
 }
 
 /// An entry for each row that may list a student; it is without a person if none is recognized.
@@ -138,7 +141,7 @@ fn entries(file: &str, rows: &[Row]) -> Vec<Submission> {
     }
     let is_entry = |row: &&Row| {
         let mut cells = row.filled().filter(|it| it.contains(char::is_alphanumeric));
-        cells.next().is_some_and(|it| !headings::is_summary(it))
+        cells.next().is_some_and(|cell| !headings::is_summary(cell))
     };
     let rows: Vec<&Row> = rows.iter().filter(is_entry).collect();
     let people = below_header(&rows).unwrap_or_else(|| by_shape(&rows));
@@ -155,7 +158,7 @@ fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
         let cells: Vec<String> = row
             .cells
             .iter()
-            .map(|it| unquoted(it))
+            .map(|cell| unquoted(cell))
             .chain(padding)
             .collect();
         // A role such as "Student" beside an identifier is no heading.
@@ -166,7 +169,7 @@ fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
     let headers = rows.iter().enumerate().rev().filter_map(header);
     let (index, header) = headers.max_by_key(|(_, header)| header.known())?;
     let person = |row: &&Row| {
-        let cells: Vec<String> = row.cells.iter().map(|it| unquoted(it)).collect();
+        let cells: Vec<String> = row.cells.iter().map(|cell| unquoted(cell)).collect();
         let mut person = header.person(&cells);
         // A note below a table fills one cell, whatever that column is for.
         let is_note = is_single(row)
@@ -174,16 +177,17 @@ fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
                 Some(id) => id.contains(' ') || !is_column && !person::is_id(id),
                 None => !is_column && (header.has_id() || !person::is_name(&cells.concat())),
             };
-        if is_note || person.name.as_ref().is_some_and(|it| it.contains(':')) {
+        if is_note || person.name.as_ref().is_some_and(|name| name.contains(':')) {
             person = Person::default();
         }
         (row.number, person)
     };
     let below = rows[index..]
         .iter()
-        .filter(|it| it.cells != rows[index].cells);
-    let is_summary =
-        |it: &Person| it.id.is_none() && it.name.as_deref().is_some_and(headings::is_summary);
+        .filter(|row| row.cells != rows[index].cells);
+    let is_summary = |person: &Person| {
+        person.id.is_none() && person.name.as_deref().is_some_and(headings::is_summary)
+    };
     Some(
         below
             .map(person)
@@ -195,22 +199,27 @@ fn below_header(rows: &[&Row]) -> Option<Vec<(usize, Person)>> {
 /// Strips the quotes and stray separators that remain in the cells of a single-column file.
 fn unquoted(cell: &str) -> String {
     let cell = cell.trim_matches([',', ';']);
-    let inner = cell.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+    let inner = cell
+        .strip_prefix('"')
+        .and_then(|rest| rest.strip_suffix('"'));
     inner.unwrap_or(cell).trim().into()
 }
 
 /// The person in each row of a list without a header.
 fn by_shape(rows: &[&Row]) -> Vec<(usize, Person)> {
-    let rows: Vec<_> = rows.iter().map(|it| (it.number, Parts::of(it))).collect();
+    let rows: Vec<_> = rows
+        .iter()
+        .map(|row| (row.number, Parts::of(row)))
+        .collect();
     let is_usual = |has: &dyn Fn(&Parts) -> bool| {
         rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
     };
-    let is_split = is_usual(&|it| it.texts.first().is_some_and(|it| !it.contains(' ')));
+    let is_split = is_usual(&|it| it.texts.first().is_some_and(|text| !text.contains(' ')));
     let (has_ids, is_table) = (
         is_usual(&|it| !it.ids.is_empty()),
         is_usual(&|it| it.cells > 1),
     );
-    let is_title = |it: &Parts| has_ids && it.ids.is_empty() || is_table && it.cells == 1;
+    let is_title = |parts: &Parts| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
     let titles = rows.iter().take_while(|(_, it)| is_title(it)).count();
     let person = |(index, (number, parts)): (usize, &(usize, Parts))| {
         let person = parts.person(is_split).filter(|_| index >= titles);
@@ -264,7 +273,7 @@ impl Parts {
         let is_name = name.split(' ').count() < 7
             && name.matches(',').count() < 2
             && !name.contains([':', '#']);
-        let columns = mails.iter().map(|it| (String::new(), (*it).clone()));
+        let columns = mails.iter().map(|mail| (String::new(), (*mail).clone()));
         (is_name && ids.len() < 2 && mails.len() < 2).then(|| Person {
             id: ids.first().or(mails.first()).map(|id| (*id).clone()),
             name: (!name.is_empty()).then_some(name),

@@ -171,7 +171,9 @@ fn cause(digit: char, mark: Option<Mark>, data: &str) -> String {
     match link::read_packed(&format!("{head}{data}")) {
         Ok(document) => {
             let problem = Progress::from_value(&document).err();
-            let problem = problem.map(|it| it.to_string()).unwrap_or_default();
+            let problem = problem
+                .map(|problem| problem.to_string())
+                .unwrap_or_default();
             t!("the code holds no valid result: {problem}", problem)
         }
         Err(_) if cut && intact_so_far => t!(

@@ -143,7 +143,7 @@ fn codes(rows: &[Row]) -> Vec<Codes> {
 fn header(rows: &[Row], codes: &[Codes]) -> Option<(usize, Header)> {
     let above = codes
         .iter()
-        .take_while(|it| !it.found.iter().any(is_intact));
+        .take_while(|code| !code.found.iter().any(is_intact));
     let rows = rows[..above.count()].iter().enumerate().rev();
     let headers = rows.filter_map(|(index, row)| Some((index, Header::of(&row.cells)?)));
     headers.max_by_key(|(_, header)| header.known())
@@ -172,10 +172,10 @@ fn layout(rows: &[Row], codes: &[Codes], header: &mut Option<(usize, Header)>) -
         headings.clone_from(&rows[*index].cells);
     } else if let Some((first, _)) = body.with_code.first() {
         // A header in another language still lets the instructor name a column.
-        let mut above = rows.iter().take_while(|it| it.number < first.number);
+        let mut above = rows.iter().take_while(|row| row.number < first.number);
         let width = first.filled().count();
         let head = above.find(|it| it.filled().count() >= width);
-        let head = head.filter(|it| !it.filled().any(|cell| person::is_id(cell)));
+        let head = head.filter(|head| !head.filled().any(|cell| person::is_id(cell)));
         headings.extend(head.into_iter().flat_map(|it| it.cells.clone()));
     }
     Layout {

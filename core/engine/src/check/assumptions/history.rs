@@ -142,8 +142,8 @@ impl FaultAssumptions {
         }
         let mut others = world.begun_actions();
         others.retain(|begun| begun.action.fault.name != names::SILENCE || begun.ended.is_some());
-        others.retain(|it| it.has_acted);
-        self.disturbed = others.iter().any(|it| super::disturbs(it.action));
+        others.retain(|begun| begun.has_acted);
+        self.disturbed = others.iter().any(|begun| super::disturbs(begun.action));
         let statuses = silent.iter().map(|node| world.node_status(*node));
         self.down += statuses.filter(Condition::runs_program).count() as u32;
         *self = self.clone().with_history(world, &others, &silent);
@@ -176,7 +176,7 @@ impl FaultAssumptions {
                 action
                     .args
                     .node(end)
-                    .is_some_and(|it| crashed.contains(&it))
+                    .is_some_and(|node| crashed.contains(&node))
             });
             effects.extend(effect);
             if action.delivers_corruption(scenario.spec) {

@@ -94,7 +94,7 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
             points,
         };
         // The caption takes its room from the chart, so it has one formula for each style.
-        if curves.iter().all(|it| it.key.style != style) {
+        if curves.iter().all(|curve| curve.key.style != style) {
             formulas.push(format!("{}: {}", spec.name, t(decision.formula)));
         }
         curves.push(curve(Stroke::Joined, counted.collect()));

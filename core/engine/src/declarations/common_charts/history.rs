@@ -95,7 +95,7 @@ fn label(world: &dyn World, history: &[Operation], one: &Operation) -> String {
     if one.returned.is_none() {
         let requests = &world.event_log().requests[one.client.index()];
         let request = requests.get((one.number as usize).wrapping_sub(1));
-        return match request.and_then(|it| it.failed) {
+        return match request.and_then(|request| request.failed) {
             Some((at, _)) if at <= world.now() => t!("{op}: no response", op),
             _ => t!("{op}: waiting", op),
         };

@@ -79,7 +79,7 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
             },
             curves,
             marks: mean(&all)
-                .filter(|it| *it <= bin_start(shares.len()))
+                .filter(|mean| *mean <= bin_start(shares.len()))
                 .map(|it| (it, t!("mean").into()))
                 .into_iter()
                 .chain(marks)

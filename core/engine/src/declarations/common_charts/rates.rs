@@ -174,7 +174,7 @@ impl LoadPeriod {
 
 /// When a request was answered or failed.
 fn outcome(request: &RequestRecord) -> Option<Time> {
-    let answered = request.response.map(|it| it.0);
+    let answered = request.response.map(|response| response.0);
     answered.or(request.failed.map(|it| it.0))
 }
 
@@ -193,7 +193,7 @@ fn means(world: &dyn World) -> String {
         .worked()
         .partition_point(|at| *at <= period.last_outcome);
     let answered = issued_requests(world)
-        .filter(|it| it.response.is_some())
+        .filter(|request| request.response.is_some())
         .count();
     let [fallbacks, failed] = [true, false].map(|fallback| unanswered(world, fallback).count());
     let means = [

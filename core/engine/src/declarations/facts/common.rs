@@ -38,7 +38,7 @@ fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
 
 fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
     let (node, slot) = (violation.node(0)?, violation.witness.sequence);
-    let mut own = violation.claims().filter(|it| it.0.node == node);
+    let mut own = violation.claims().filter(|claim| claim.0.node == node);
     let before = own.find_map(|(_, claim)| match claim {
         Claim::Applied { label, .. } | Claim::StateTransferred { label } => Some(label.sequence),
         Claim::RolledBack { to } => Some(*to),

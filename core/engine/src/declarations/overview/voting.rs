@@ -95,7 +95,7 @@ impl Voting {
         };
         let vote = message.and_then(|(voter, kind, mut label)| {
             let name = world.kinds().get(usize::from(kind))?.name;
-            let index = self.votes.iter().position(|it| *it == name)?;
+            let index = self.votes.iter().position(|vote| *vote == name)?;
             if let Subject::Kind(..) = self.subject {
                 label.digest = index as u64;
             }

@@ -64,7 +64,10 @@ impl Principal {
                 ..Self::plain(dial.note)
             },
             Row::Cells(row) => {
-                let mut cells = row.cells.into_iter().filter(|it| it.fill != Fill::Empty);
+                let mut cells = row
+                    .cells
+                    .into_iter()
+                    .filter(|cell| cell.fill != Fill::Empty);
                 match if row.keep_last {
                     cells.next_back()
                 } else {

@@ -416,7 +416,7 @@ impl Run {
         let op = Op {
             key: key.unwrap_or(drawn.key),
             work: work.unwrap_or(drawn.work),
-            ..argument.map_or(drawn, |it| drawn.with_argument(it))
+            ..argument.map_or(drawn, |argument| drawn.with_argument(argument))
         };
         let at = self.state.now;
         let known = self.event_log.requests[index].get(number as usize - 1);

@@ -83,7 +83,9 @@ impl Channels {
 
     /// Removes and returns the original arrival time of a message now scheduled for `arrives_at`.
     fn own_time(&mut self, message: MessageId, to: NodeId, arrives_at: Time) -> Time {
-        let same = |it: &Postponed| (it.message, it.to, it.arrives_at) == (message, to, arrives_at);
+        let same = |postponed: &Postponed| {
+            (postponed.message, postponed.to, postponed.arrives_at) == (message, to, arrives_at)
+        };
         let found = self.postponed.iter().position(same);
         (found.and_then(|index| self.postponed.remove(index))).map_or(arrives_at, |it| it.own)
     }

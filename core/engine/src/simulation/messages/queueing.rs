@@ -43,7 +43,7 @@ impl Station {
 
     /// The index of the first message that is not done.
     fn first_pending(&self, now: Time) -> usize {
-        self.messages.partition_point(|it| it.0 <= now)
+        self.messages.partition_point(|message| message.0 <= now)
     }
 }
 
@@ -134,9 +134,9 @@ impl Queues {
     /// The share of the measured period in which a server's device was busy, or else contended.
     fn utilization(&self, device: Device, node: Option<NodeId>, now: Time) -> f64 {
         let stations = &self.devices[device as usize];
-        let station = node.map_or(&stations.contention, |it| &stations.each[it.index()]);
+        let station = node.map_or(&stations.contention, |node| &stations.each[node.index()]);
         let index = device as usize * (1 + self.devices[0].each.len())
-            + node.map_or(0, |it| 1 + it.index());
+            + node.map_or(0, |node| 1 + node.index());
         let (from, to) = self.meter.period();
         let (end, busy) = to.map_or((now, station.worked(now)), |it| (it.at, it.busy[index]));
         let busy = busy.saturating_sub(from.busy.get(index).copied().unwrap_or(0));
@@ -218,8 +218,8 @@ impl Run {
         let speed = self.state.network.cpu_speed(copy.1).max(1);
         let service = Span((self.scenario.processing().0 * 1000).div_ceil(speed));
         let processors = self.state.stations(Device::Processor, copy.1);
-        let mut stay = processors.map_or_else(Stay::default, |it| {
-            it.serve(copy.1, (now, ready), service, copy)
+        let mut stay = processors.map_or_else(Stay::default, |processor| {
+            processor.serve(copy.1, (now, ready), service, copy)
         });
         stay.queue = stay.queue + ready.since(now);
         if self.recording {
@@ -279,16 +279,16 @@ impl Run {
     /// The most that queues have added to the delay of a message so far.
     pub(crate) fn queueing_delay(&self) -> Span {
         let queues = self.state.servers.as_ref();
-        queues.map_or(Span::ZERO, |it| {
-            it.devices[0].longest + it.devices[1].longest
+        queues.map_or(Span::ZERO, |queue| {
+            queue.devices[0].longest + queue.devices[1].longest
         })
     }
 
     /// Whether a message has waited for a processor for longer than checkers allow.
     pub(crate) fn is_overloaded(&self) -> bool {
         let queues = self.state.servers.as_ref();
-        queues.is_some_and(|it| {
-            it.devices[Device::Processor as usize].longest > self.scenario.queue_allowance()
+        queues.is_some_and(|queue| {
+            queue.devices[Device::Processor as usize].longest > self.scenario.queue_allowance()
         })
     }
 }
@@ -316,7 +316,7 @@ impl dyn World {
 
     /// Like [`Usage::utilization`], for the time in which a message waited for this device anywhere.
     pub fn contention(&self, device: Device) -> f64 {
-        let share = |it: &Queues| it.utilization(device, None, self.now());
+        let share = |queues: &Queues| queues.utilization(device, None, self.now());
         self.queues().map_or(0.0, share)
     }
 
@@ -330,8 +330,8 @@ impl dyn World {
     /// The most that queues have added to a message's delay, and whether that exceeds what
     /// checkers allow.
     pub(crate) fn queueing(&self) -> (Span, bool) {
-        self.run().map_or((Span::ZERO, false), |it| {
-            (it.queueing_delay(), it.is_overloaded())
+        self.run().map_or((Span::ZERO, false), |run| {
+            (run.queueing_delay(), run.is_overloaded())
         })
     }
 }

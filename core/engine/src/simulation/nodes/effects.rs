@@ -214,7 +214,10 @@ impl Run {
         if let Some(asked) = self.event_log.requests[index].get_mut(op.number as usize - 1) {
             note(asked);
             if let Some(servers) = &mut self.state.servers {
-                servers.end_request(now, asked.response.is_some_and(|it| it.0 == now));
+                servers.end_request(
+                    now,
+                    asked.response.is_some_and(|response| response.0 == now),
+                );
             }
         }
         let host = &mut self.state.nodes[client.index()];

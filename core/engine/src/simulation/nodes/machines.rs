@@ -152,14 +152,22 @@ impl dyn World {
     /// A node's current CPU speed under faults, in thousandths of its normal speed.
     pub fn cpu_per_mille(&self, node: NodeId) -> u64 {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
-        simulation.map_or(1000, |it| it.run.state.network.cpu_speed(node))
+        simulation.map_or(1000, |simulation| {
+            simulation.run.state.network.cpu_speed(node)
+        })
     }
 
     /// The remaining time, at the standard speed, of the oldest work item running on a node's CPU.
     pub fn work_left(&self, node: NodeId) -> Span {
         let simulation = (self as &dyn Any).downcast_ref::<Simulation>();
-        let oldest =
-            simulation.and_then(|it| it.run.state.machines.on_cores(node, self.now()).next());
+        let oldest = simulation.and_then(|simulation| {
+            simulation
+                .run
+                .state
+                .machines
+                .on_cores(node, self.now())
+                .next()
+        });
         oldest.map_or(Span::ZERO, |(_, left)| left)
     }
 }

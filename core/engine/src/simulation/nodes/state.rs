@@ -108,7 +108,7 @@ impl NodeState {
             *count = count.saturating_sub(1);
         }
         let index = awaited.iter().position(|it| *it == op.number);
-        index.map(|it| awaited.swap_remove(it)).is_some()
+        index.map(|index| awaited.swap_remove(index)).is_some()
     }
 
     /// Whether it is correct, up and not paused.

@@ -38,7 +38,9 @@ impl Run {
             if !(is_program
                 && matches!(to, To::One(to) if (membership.servers()..membership.total()).contains(&to.0)))
             {
-                let reaches_all = recipients.iter().all(|it| self.twin_reaches(who.1, *it));
+                let reaches_all = recipients
+                    .iter()
+                    .all(|recipient| self.twin_reaches(who.1, *recipient));
                 self.state
                     .deviations
                     .compare(who, to, body, is_program, reaches_all);

@@ -115,7 +115,9 @@ impl Deviations {
             is_withheld: !reaches_all && !is_program,
         };
         let sent = &mut self.0[index].sent;
-        let is_alike = |it: &Statement| is_program && it.twin != twin && it.label == body.label;
+        let is_alike = |statement: &Statement| {
+            is_program && statement.twin != twin && statement.label == body.label
+        };
         if let Some(alike) = sent.iter().position(is_alike) {
             sent.remove(alike);
             return;

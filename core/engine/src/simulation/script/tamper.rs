@@ -23,8 +23,9 @@ impl Run {
         how: Tampering,
     ) -> bool {
         for any_number in [false, !pattern.is_blank()] {
-            let wanted = |it: &Envelope| {
-                (any_number || it.id == message) && pattern.matches(it.from, it.kind, it.label)
+            let wanted = |envelope: &Envelope| {
+                (any_number || envelope.id == message)
+                    && pattern.matches(envelope.from, envelope.kind, envelope.label)
             };
             let found = self.tamper_scheduled(&wanted, to, how);
             let Some(envelope) = found.or_else(|| self.tamper_waiting(&wanted, to, how)) else {

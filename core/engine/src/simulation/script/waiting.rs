@@ -72,6 +72,9 @@ impl Run {
 
     /// Ends the pauses of the node of a restart that must act: they held the old process.
     pub(super) fn end_pauses(&mut self, nodes: &mut dyn Nodes, restart: &FaultInjection) {
+        if !restart.must_act {
+            return;
+        }
         for index in self.state.ongoing.clone() {
             let action = &self.scenario.script[index as usize];
             if action.fault.name == names::PAUSE

@@ -89,7 +89,7 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     };
     let has_faults = run
         .acted()
-        .any(|it| it.action.fault.family != Family::Control);
+        .any(|begun| begun.action.fault.family != Family::Control);
     let requests = scenario.workload.number(REQUESTS.name)?;
     if !is_loaded || has_faults && (is_closed || !run.is_unfinished) {
         return None;

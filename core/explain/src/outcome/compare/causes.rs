@@ -122,7 +122,7 @@ impl Inquiry<'_> {
         }
         let mut calm = self.without_all(|it| !it.is_in_baseline()).await;
         // Stress is a cause only where the failures are not.
-        if calm.is_none() && self.run.acted().any(|it| it.action.is_in_baseline()) {
+        if calm.is_none() && self.run.acted().any(|begun| begun.action.is_in_baseline()) {
             calm = self.without_all(|it| it.kind() != ActionKind::Input).await;
         }
         let calm = calm.filter(|it| !has_no_cost || self.settles_more(&it.replay))?;
@@ -135,7 +135,7 @@ impl Inquiry<'_> {
             others.retain(|cause| {
                 let is_repair = cause
                     .action(self.scenario)
-                    .is_some_and(|it| it.kind() == ActionKind::Repair);
+                    .is_some_and(|action| action.kind() == ActionKind::Repair);
                 !factor.contains(cause) && !is_repair
             });
             if others.is_empty() {
@@ -302,8 +302,8 @@ impl Inquiry<'_> {
     /// Runs a changed scenario for as long as the finding needs.
     async fn measure(&self, scenario: &Scenario) -> Option<Record> {
         let property = self.violated();
-        let is_over = |it: &dyn World| {
-            property.is_some_and(|property| violated_at(it.properties(), property).is_some())
+        let is_over = |world: &dyn World| {
+            property.is_some_and(|property| violated_at(world.properties(), property).is_some())
         };
         let world = self
             .trials
@@ -334,8 +334,8 @@ impl Inquiry<'_> {
         }
         // Another setting gives quite another run. That it lacks the violation is luck, unless it
         // meets the assumption that the run breaks.
-        let is_sound = property.map_or(is_cure && !is_lucky(self.run, &replay), |it| {
-            let [old, new] = [self.run, &replay].map(|run| run.assumptions.guarantee(it));
+        let is_sound = property.map_or(is_cure && !is_lucky(self.run, &replay), |property| {
+            let [old, new] = [self.run, &replay].map(|run| run.assumptions.guarantee(property));
             new.is_guaranteed() || replay.acted().count() > 0 && new.why_not() != old.why_not()
         });
         (!is_setting || is_sound).then(|| Contrast {

@@ -53,7 +53,7 @@ impl Finding {
         };
         run.properties
             .iter()
-            .position(|it| it.promise.name == name && !it.holds())
+            .position(|property| property.promise.name == name && !property.holds())
     }
 
     pub(crate) const fn kind(&self) -> OutcomeKind {
@@ -160,9 +160,9 @@ async fn is_unfelt(world: &dyn World, at: Time) -> bool {
     let Some(calm) = baseline(world).await else {
         return false;
     };
-    let latency = |it: &RequestRecord| Some(it.response?.0.since(it.at).0);
+    let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at).0);
     let mut open = issued_requests(world)
-        .filter(|it| it.at <= at && it.response.is_none_or(|end| end.0 >= at));
+        .filter(|request| request.at <= at && request.response.is_none_or(|end| end.0 >= at));
     open.all(|request| {
         let mut usual = calm.event_log().requests[request.op.client.index()].iter();
         let usual = usual.find(|it| it.op.number == request.op.number);
@@ -219,10 +219,10 @@ async fn finished(
 ) -> Finding {
     let Some(first) = run
         .acted()
-        .find(|it| it.action.fault.family != Family::Control)
+        .find(|begun| begun.action.fault.family != Family::Control)
     else {
         let mut script = world.scenario().script.iter();
-        let idle = script.position(|it| it.fault.family != Family::Control);
+        let idle = script.position(|action| action.fault.family != Family::Control);
         let idle = idle.and_then(|it| {
             Some(Finding::NotAttacked(
                 it,
@@ -239,7 +239,8 @@ async fn finished(
     {
         return Finding::TooLate;
     }
-    let has_evidence = run.requests.answered > 0 || run.properties.iter().any(|it| it.checked);
+    let has_evidence =
+        run.requests.answered > 0 || run.properties.iter().any(|property| property.checked);
     let objection = unguaranteed(run, explainer, true).or_else(|| missed(world));
     objection.unwrap_or(if has_evidence && !run.voters.is_partial {
         Finding::Tolerated
@@ -269,7 +270,11 @@ async fn is_done_before(
     at: Time,
     trials: &Trials,
 ) -> bool {
-    let mut later = world.scenario().script.iter().filter(|it| it.at >= at);
+    let mut later = world
+        .scenario()
+        .script
+        .iter()
+        .filter(|action| action.at >= at);
     let has_input = later.any(FaultInjection::is_in_baseline);
     if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
         return false;
@@ -293,7 +298,8 @@ fn unguaranteed(run: &Record, explainer: &Explainer, has_faults: bool) -> Option
     let spec = run.setup.spec;
     let default = FaultAssumptions::with_byzantine(&Scenario::of(spec), 0);
     let own = run.properties.iter().take(spec.properties.len()).rev();
-    let checked = own.filter(|it| it.holds() && (it.checked || explainer.is_consensus));
+    let checked =
+        own.filter(|property| property.holds() && (property.checked || explainer.is_consensus));
     let ranked = checked.map(|it| (default.guarantee(it.promise).is_guaranteed(), it.promise));
     let (is_usual, gravest) = ranked.max_by_key(|(is_usual, it)| (*is_usual, it.severity))?;
     let is_void = (is_usual || has_faults) && !run.assumptions.guarantee(gravest).is_guaranteed();

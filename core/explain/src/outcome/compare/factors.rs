@@ -52,8 +52,8 @@ pub(crate) type Factor = Vec<Cause>;
 
 /// The script actions of some faults.
 pub(crate) fn actions<'a>(faults: impl IntoIterator<Item = &'a Fault>) -> Factor {
-    let indices = faults.into_iter().flat_map(|it| &it.indices);
-    indices.map(|it| Cause::Action(*it)).collect()
+    let indices = faults.into_iter().flat_map(|fault| &fault.indices);
+    indices.map(|index| Cause::Action(*index)).collect()
 }
 
 /// Whether a fault is one of these causes.
@@ -68,12 +68,12 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
         let is_of_type = |it: &Fault| it.action.fault.name == fault.action.fault.name;
         let are_many = run
             .acted()
-            .filter(|it| is_of_type(it))
+            .filter(|begun| is_of_type(begun))
             .nth(MAX_SEPARATE)
             .is_some();
         match groups
             .iter_mut()
-            .find(|it| are_many && is_of_type(it[0]) || it[0].is_like(fault))
+            .find(|group| are_many && is_of_type(group[0]) || group[0].is_like(fault))
         {
             Some(group) => group.push(fault),
             None => groups.push(vec![fault]),
@@ -99,12 +99,12 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
             && it.value_type != FieldType::Section
             && document.get(it.name).is_some()
     });
-    let mut paths = Vec::from_iter(fields.map(|it| String::from(it.name)));
+    let mut paths = Vec::from_iter(fields.map(|field| String::from(field.name)));
     for section in ["cast", "settings", "workload"] {
         let fields = document[section].as_object().into_iter().flatten();
         paths.extend(fields.map(|(name, _)| format!("{section}.{name}")));
     }
-    let of_bound = run.bound.as_ref().map_or("", |it| it.setting);
+    let of_bound = run.bound.as_ref().map_or("", |bound| bound.setting);
     paths.retain(|path| match (role_at(setup, path), path.split_once('.')) {
         // Any cheaper run finishes sooner, which explains nothing.
         _ if matches!(finding, Finding::OutOfTime(_)) => path == "until_ms",
@@ -126,7 +126,7 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
         _ if path == "latency" && matches!(finding, Finding::TimeoutTooShort) => true,
         _ => !needs_faults || path == "quorum",
     });
-    Vec::from_iter(paths.into_iter().map(|it| vec![Cause::Setting(it)]))
+    Vec::from_iter(paths.into_iter().map(|path| vec![Cause::Setting(path)]))
 }
 
 /// The scenario in which these actions never begin, if dropping them would renumber a random fault.
@@ -158,7 +158,7 @@ pub(crate) fn role_at(scenario: &Scenario, path: &str) -> Option<usize> {
             .spec
             .roles
             .iter()
-            .position(|it| it.plural == plural),
+            .position(|role| role.plural == plural),
         None => top_level::find(path)?.role(scenario.spec),
     }
 }
@@ -181,7 +181,7 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
         .flatten()
         .map(FaultInjection::unbound)
         .collect();
-    for role in paths.iter().filter_map(|it| role_at(scenario, it)) {
+    for role in paths.iter().filter_map(|path| role_at(scenario, path)) {
         let membership = changed
             .membership
             .with(role, scenario.spec.roles[role].default_count);
@@ -191,7 +191,7 @@ pub fn without(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
     let mut document = changed.canonical();
     for path in paths
         .into_iter()
-        .filter(|it| role_at(scenario, it).is_none())
+        .filter(|path| role_at(scenario, path).is_none())
     {
         let (section, name) = match path.split_once('.') {
             Some((section, name)) => (document.get_mut(section)?, name),

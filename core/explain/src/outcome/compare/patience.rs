@@ -26,7 +26,7 @@ pub(super) async fn are_timeouts_to_blame(
     trials: &Trials,
 ) -> bool {
     let (scenario, timeouts, before) = (world.scenario(), explainer.timeouts, run.leaders.needless);
-    let is_tight = headroom(scenario, timeouts).is_some_and(|it| it < 1000);
+    let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
     let fitting = fitting_factor(scenario, timeouts);
     let is_evidence = |trial: &dyn World| {
         let (replay, known) = (Record::of(trial, explainer), run.broken());
@@ -43,17 +43,18 @@ pub(super) async fn are_timeouts_to_blame(
         Some(_) if is_tight => {
             let patient = aligned(world, explainer, scaled(scenario, timeouts, fitting)).await;
             let trial = trials.run(&patient).await;
-            return trial
-                .is_some_and(|it| !work::is_unfinished(&*it, explainer) && is_evidence(&*it));
+            return trial.is_some_and(|trial| {
+                !work::is_unfinished(&*trial, explainer) && is_evidence(&*trial)
+            });
         }
         _ => return false,
     }
     // If the latency alone is no reason, one trial might be spared by chance.
     let factors: &[u64] = if is_tight { &[2] } else { &[4, 16] };
-    for factor in factors.iter().map(|it| it * fitting) {
+    for factor in factors.iter().map(|factor| factor * fitting) {
         let patient = longer(&scaled(scenario, timeouts, factor), factor);
         let trial = trials.run(&aligned(world, explainer, patient).await).await;
-        let Some(trial) = trial.filter(|it| is_evidence(&**it)) else {
+        let Some(trial) = trial.filter(|trial| is_evidence(&**trial)) else {
             // Beyond the budget, the run itself shows that a working leader was replaced.
             return trials.is_exceeded() && before > 0;
         };
@@ -77,7 +78,7 @@ async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario
         return patient;
     };
     let mut beginning = patient.clone();
-    beginning.script.retain(|it| it.at <= old);
+    beginning.script.retain(|action| action.at <= old);
     let new = first_election(&beginning, &trials).await;
     let delay = new.map_or(Span::ZERO, |it| it.max(old).since(old));
     for action in &mut patient.script {
@@ -88,8 +89,9 @@ async fn aligned(world: &dyn World, explainer: &Explainer, mut patient: Scenario
 }
 
 async fn first_election(scenario: &Scenario, trials: &Trials) -> Option<Time> {
-    let has_leader =
-        |it: &dyn World| (0..it.scenario().servers()).any(|node| it.summary(NodeId(node)).leads);
+    let has_leader = |world: &dyn World| {
+        (0..world.scenario().servers()).any(|node| world.summary(NodeId(node)).leads)
+    };
     Some(trials.run_to_first(scenario, has_leader).await?.now())
 }
 

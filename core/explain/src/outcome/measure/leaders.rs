@@ -119,10 +119,12 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
     if last <= first || !trials.afford(world) {
         return Leaders::default();
     }
-    let acted = super::faults(world).into_iter().filter(|it| it.has_acted);
+    let acted = super::faults(world)
+        .into_iter()
+        .filter(|fault| fault.has_acted);
     let mut reader = Reader {
         explainer,
-        onsets: acted.map(|it| it.action.at).collect(),
+        onsets: acted.map(|begun| begun.action.at).collect(),
         leaders: Leaders {
             deadlines: vec![None; world.nodes()],
             ..Leaders::default()
@@ -161,7 +163,8 @@ pub(crate) async fn history(world: &dyn World, explainer: &Explainer, trials: &T
 impl Reader<'_> {
     fn read(&mut self, past: &dyn World, events: &[Event]) {
         // A script action can make a timer expire at once.
-        let is_scripted = (events.iter()).any(|it| matches!(it.kind, EventKind::ActionStarted(_)));
+        let is_scripted =
+            (events.iter()).any(|event| matches!(event.kind, EventKind::ActionStarted(_)));
         for event in events {
             let timers = &mut self.timers[event.node.index()];
             let is_alarm = |timer| past.scenario().spec.timeouts.first() == Some(&timer);
@@ -227,8 +230,8 @@ impl Reader<'_> {
                 let mut requests = past.event_log().requests[op.client.index()].iter().rev();
                 self.returned.take_if(|back| {
                     requests
-                        .find(|it| it.op.number == op.number)
-                        .is_some_and(|it| it.at >= *back)
+                        .find(|request| request.op.number == op.number)
+                        .is_some_and(|request| request.at >= *back)
                 });
             }
             _ => {}
@@ -284,7 +287,7 @@ impl Reader<'_> {
     }
 
     fn follow(&mut self, past: &dyn World, event: &Event, leadership: Leadership) {
-        let slot = self.explainer.slots.map_or(0, |it| (it.of)(event));
+        let slot = self.explainer.slots.map_or(0, |slot| (slot.of)(event));
         match leadership {
             Leadership::Entered(round, leader) if slot > self.slot => {
                 (self.slot, self.current) = (slot, Some((round, leader)));
@@ -308,7 +311,7 @@ impl Reader<'_> {
 
     fn time_out(&mut self, past: &dyn World, event: &Event, round: u32) {
         self.note_round(round, event.at);
-        if self.suspicions.iter().any(|it| it.0 == round) {
+        if self.suspicions.iter().any(|suspicion| suspicion.0 == round) {
             return;
         }
         let node = event.node;
@@ -344,7 +347,7 @@ impl Reader<'_> {
     fn rotate(&mut self, round: u32, leader: NodeId) {
         if self.current.is_none_or(|(current, _)| current < round) {
             self.current = Some((round, leader));
-            self.suspicions.retain(|it| it.0 > round);
+            self.suspicions.retain(|suspicion| suspicion.0 > round);
         }
     }
 
@@ -354,9 +357,12 @@ impl Reader<'_> {
         }
         let at = past.now();
         self.note_round(round, at);
-        let suspicion = self.suspicions.iter().find(|it| it.0 <= round);
+        let suspicion = self
+            .suspicions
+            .iter()
+            .find(|suspicion| suspicion.0 <= round);
         let suspicion = suspicion.map(|it| it.1.clone());
-        self.suspicions.retain(|it| it.0 > round);
+        self.suspicions.retain(|suspicion| suspicion.0 > round);
         self.leaders.elections += 1;
         let Some((_, old)) = self.current.replace((round, new)) else {
             return;
@@ -380,8 +386,11 @@ impl Reader<'_> {
             && std::mem::take(&mut self.is_vacant)
             && old != new
         {
-            let is_outdated =
-                |known: Failover| self.onsets.iter().any(|it| known.at < *it && *it <= at);
+            let is_outdated = |known: Failover| {
+                self.onsets
+                    .iter()
+                    .any(|onset| known.at < *onset && *onset <= at)
+            };
             if self.leaders.failover.is_none_or(is_outdated) {
                 self.leaders.failover = Some(Failover {
                     old,

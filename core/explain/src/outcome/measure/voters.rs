@@ -162,14 +162,16 @@ pub(super) async fn history(
         worst: record.roll.clone(),
         ..Voters::default()
     };
-    let ends = record.acted().filter_map(|it| match it.action.fault.name {
-        names::WEAR => Some(record.end),
-        _ => it.action.until,
-    });
+    let ends = record
+        .acted()
+        .filter_map(|begun| match begun.action.fault.name {
+            names::WEAR => Some(record.end),
+            _ => begun.action.until,
+        });
     let Some(last) = ends.max().filter(|_| record.roll.is_some()) else {
         return found;
     };
-    let spare = |it: &Roll| it.answering() as i64 - it.needed as i64;
+    let spare = |roll: &Roll| roll.answering() as i64 - roll.needed as i64;
     let (setup, mut current, mut before) = (&record.setup, None::<Shortage>, None);
     let past = replay(world, &mut |past, events| {
         let to = past.now();
@@ -177,9 +179,9 @@ pub(super) async fn history(
         if let Some((_, roll)) = before.take_if(|(at, _)| *at < to) {
             found.worst = found.worst.take().into_iter().chain(roll).min_by_key(spare);
         }
-        let has_changed = events.iter().any(|it| {
+        let has_changed = events.iter().any(|event| {
             matches!(
-                it.kind,
+                event.kind,
                 ActionStarted(_) | ActionEnded(_) | RandomCrash | Repaired
             )
         });
@@ -187,7 +189,7 @@ pub(super) async fn history(
         if has_changed || to == Time::ZERO {
             let waiting = (explainer.waiting)(past);
             let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
-            let asker = clients.find(|it| past.node_status(*it).up);
+            let asker = clients.find(|client| past.node_status(*client).up);
             let asker = asker.or(waiting.first().copied());
             before = Some((to, correct_roll(past, explainer, asker.as_slice())));
             if let Some(roll) = shortage(past, explainer, asker.as_slice()) {
@@ -200,9 +202,13 @@ pub(super) async fn history(
                 let from = shortage.from;
                 // Another client may have reached a quorum meanwhile.
                 let has_waited = !waiting.is_empty()
-                    && !issued_requests(past).any(|it| it.at >= from && it.response.is_some());
+                    && !issued_requests(past)
+                        .any(|request| request.at >= from && request.response.is_some());
                 found.shortages.push((from, to));
-                let longest = found.outage.as_ref().map(|it| it.to.since(it.from));
+                let longest = found
+                    .outage
+                    .as_ref()
+                    .map(|outage| outage.to.since(outage.from));
                 if has_waited && to.since(from) > longest.unwrap_or_default() {
                     found.outage = shortage.ended(to);
                 }

@@ -59,7 +59,7 @@ pub(super) struct Finale {
 fn last_decision(seen: &Seen, (from, to): (Time, Time), except: &[NodeId]) -> Option<Time> {
     let mut all = seen.decisions.iter().rev();
     let found = all.find(|(at, node)| (from..to).contains(at) && !except.contains(node));
-    found.map(|it| it.0)
+    found.map(|decision| decision.0)
 }
 
 /// Sorts beats and the `closing` one by their starts. A wait that lies mostly after that beat begins
@@ -116,7 +116,7 @@ impl Plot<'_> {
         let waiting = (explainer.waiting)(world);
         let mut clients = (membership.servers()..membership.total()).map(NodeId);
         let asker = (waiting.first().copied())
-            .or(clients.find(|it| Condition::of(world, *it).is_correct()));
+            .or(clients.find(|client| Condition::of(world, *client).is_correct()));
         let nodes = (0..membership.total()).map(NodeId);
         State {
             at,
@@ -138,7 +138,7 @@ impl Plot<'_> {
 
     fn detections(&self) -> impl Iterator<Item = &Wave<'_>> {
         let waves = self.waves.iter();
-        waves.filter(|it| it.cue.role == Role::Detection)
+        waves.filter(|wave| wave.cue.role == Role::Detection)
     }
 
     fn lateness(&self, request: &RequestRecord, now: Time) -> Option<Span> {
@@ -164,20 +164,20 @@ impl Plot<'_> {
         {
             return None;
         }
-        let all = issued_requests(&*self.run.world).filter(|it| {
-            it.at <= state.at
-                && it.end().is_none_or(|at| at >= self.onset.at)
-                && state.running.contains(&it.op.client)
+        let all = issued_requests(&*self.run.world).filter(|request| {
+            request.at <= state.at
+                && request.end().is_none_or(|at| at >= self.onset.at)
+                && state.running.contains(&request.op.client)
         });
         let all = Vec::from_iter(all);
-        let timeout = self.detections().next().map(|it| it.first);
-        let rank = |it: &&&RequestRecord| {
+        let timeout = self.detections().next().map(|detection| detection.first);
+        let rank = |request: &&&RequestRecord| {
             let is_awaited = timeout.is_some_and(|timeout| {
-                timeout.node == it.op.client
-                    && it.at < timeout.at
-                    && it.end().is_none_or(|at| at >= timeout.at)
+                timeout.node == request.op.client
+                    && request.at < timeout.at
+                    && request.end().is_none_or(|at| at >= timeout.at)
             });
-            (!is_awaited, it.at)
+            (!is_awaited, request.at)
         };
         let suffers = |it: &&&RequestRecord| {
             (!self.is_repair() || it.at < self.onset.at)
@@ -192,17 +192,20 @@ impl Plot<'_> {
         let answered = answered.filter(|it| it.0 <= state.at);
         // One that was under way may have passed the faulty node already.
         let witness = answered.min_by_key(|(end, it)| (it.at < self.onset.at, *end));
-        witness.map(|it| it.1).or(victim)
+        witness.map(|witness| witness.1).or(victim)
     }
 
     /// Why work that waits at the end of the story stands still, if the run shows that it does.
     fn stall(&self, state: &State) -> Option<Ending> {
         // Before the next story, only a timeout that comes again in vain is evidence.
         let has_repeated = || {
-            let mut later = self.detections().map(|it| it.first);
+            let mut later = self.detections().map(|detection| detection.first);
             let first = later.next();
             first.is_some_and(|first| later.any(|it| it.cue == first.cue))
-                && self.waves.iter().all(|it| it.cue.role != Role::Recovery)
+                && self
+                    .waves
+                    .iter()
+                    .all(|wave| wave.cue.role != Role::Recovery)
                 && self.own_words(Role::Blocked).is_some()
         };
         if self.is_final() {
@@ -234,8 +237,8 @@ impl Plot<'_> {
         } else {
             None
         };
-        let later = issued_requests(&*self.run.world).filter(|it| it.at >= done);
-        let responses = later.filter_map(|it| Some(it.response?.0));
+        let later = issued_requests(&*self.run.world).filter(|request| request.at >= done);
+        let responses = later.filter_map(|request| Some(request.response?.0));
         Finale {
             served: match ending {
                 Some(Ending::Failed) => responses.min().unwrap_or(Time::NEVER),
@@ -265,8 +268,9 @@ impl Plot<'_> {
         let usual = last_decision(self.calm, (Time::ZERO, Time::NEVER), &self.subjects);
         // A decision that only the faults have made necessary is late from their beginning.
         let late = at.since(usual.unwrap_or_default().max(self.onset.at));
-        let decides = |seen: &Seen, node: &NodeId| seen.decisions.iter().any(|it| it.1 == *node);
-        let is_left_out = |it: &NodeId| decides(self.calm, it) && !decides(self.run, it);
+        let decides =
+            |seen: &Seen, node: &NodeId| seen.decisions.iter().any(|decision| decision.1 == *node);
+        let is_left_out = |node: &NodeId| decides(self.calm, node) && !decides(self.run, node);
         Some(if late <= self.delay.times(LATE_DELAYS) {
             Ending::OnTime
         } else if state.running.iter().any(is_left_out) {
@@ -285,15 +289,17 @@ impl Plot<'_> {
                 names::SLOW | names::WEAKEN
             )
         };
-        let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
+        let mut actions = self.onset.changes.iter().filter_map(|change| change.action);
         let is_repair = self.is_repair();
-        if is_repair || self.loses_some() || role == Role::Blocked && actions.any(|it| is_slow(&it))
+        if is_repair
+            || self.loses_some()
+            || role == Role::Blocked && actions.any(|action| is_slow(&action))
         {
             return None;
         }
         let sign = Sign::Absent(scenario.membership.role_index(*self.subjects.first()?));
         let mut cues = self.cues.iter();
-        let cue = cues.find(|it| (it.sign, it.role) == (sign, role))?;
+        let cue = cues.find(|cue| (cue.sign, cue.role) == (sign, role))?;
         Some(words::about(scenario, cue.says, &self.subjects))
     }
 
@@ -413,7 +419,7 @@ impl Plot<'_> {
 
     /// Whether the fault leaves its node neither reachable nor absent.
     fn loses_some(&self) -> bool {
-        let mut actions = self.onset.changes.iter().filter_map(|it| it.action);
+        let mut actions = self.onset.changes.iter().filter_map(|change| change.action);
         actions.any(|it| {
             let action = &self.scenario().script[it];
             !matches!(
@@ -433,8 +439,9 @@ impl Plot<'_> {
     /// When a stall shows: once the last timeout that is told has gone unanswered, or else once the
     /// work is overdue.
     fn stall_time(&self, finale: &Finale, told: &[Wave<'_>]) -> Time {
-        let due =
-            |it: RequestRecord| it.at + usual_latency(&it, &*self.calm.world).unwrap_or_default();
+        let due = |request: RequestRecord| {
+            request.at + usual_latency(&request, &*self.calm.world).unwrap_or_default()
+        };
         let usual = last_decision(self.calm, (self.onset.at, self.next), &[]);
         let last = told.last().map(|it| it.first.at);
         let since = last
@@ -452,7 +459,7 @@ impl Plot<'_> {
 
     /// The wait for a slow node: the longest span for which it has kept something of the late work.
     fn holdup(&self, finale: &Finale, late: Span) -> Option<Beat> {
-        let from = (finale.request).map_or(self.onset.at, |it| it.at.max(self.onset.at));
+        let from = (finale.request).map_or(self.onset.at, |request| request.at.max(self.onset.at));
         let within = self.run.holdups.iter().rev().filter(|(node, span)| {
             self.subjects.contains(node) && from < span.end && span.end <= finale.done
         });
@@ -479,7 +486,7 @@ impl Plot<'_> {
             nodes: vec![node],
         };
         let at = self.onset.at;
-        let first = self.waves.first().map(|it| it.first.at);
+        let first = self.waves.first().map(|wave| wave.first.at);
         let until = (first.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));
         let mut beats = vec![beat(Part::Wait, at..until, words::behind(scenario, node))];
         match caught_up {

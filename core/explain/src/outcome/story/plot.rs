@@ -83,8 +83,8 @@ impl<'a> Plot<'a> {
     ) -> Option<Self> {
         let (onset, scenario) = (&run.onsets[index], run.world.scenario());
         let random = |it: &Onset| {
-            let first = it.changes.first().filter(|it| it.action.is_none());
-            first.map(|it| it.is_repair)
+            let first = it.changes.first().filter(|change| change.action.is_none());
+            first.map(|change| change.is_repair)
         };
         let earlier = &run.onsets[..index];
         if random(onset).is_some() && earlier.iter().any(|it| random(it) == random(onset)) {
@@ -96,7 +96,10 @@ impl<'a> Plot<'a> {
             whole,
             cues,
             onset,
-            next: run.onsets.get(index + 1).map_or(Time::NEVER, |it| it.at),
+            next: run
+                .onsets
+                .get(index + 1)
+                .map_or(Time::NEVER, |onset| onset.at),
             delay: watch::delay(scenario),
             subjects: words::subjects(scenario, &onset.changes),
             waves: Vec::new(),
@@ -111,12 +114,12 @@ impl<'a> Plot<'a> {
 
     /// Whether it begins with repairs alone.
     pub(super) fn is_repair(&self) -> bool {
-        self.onset.changes.iter().all(|it| it.is_repair)
+        self.onset.changes.iter().all(|change| change.is_repair)
     }
 
     /// The marks of a run while this story lasts.
     fn marks(&self, seen: &'a Seen) -> &'a [Mark] {
-        let index = |time| seen.marks.partition_point(|it| it.at < time);
+        let index = |time| seen.marks.partition_point(|mark| mark.at < time);
         &seen.marks[index(self.onset.at)..index(self.next)]
     }
 
@@ -124,7 +127,7 @@ impl<'a> Plot<'a> {
     fn find_waves(&self) -> Vec<Wave<'a>> {
         let (marks, usual) = (self.marks(self.run), self.marks(self.calm));
         let is_caused = Vec::from_iter((0..self.cues.len()).map(|cue| {
-            let count = |marks: &[Mark]| marks.iter().filter(|it| it.cue == cue).count();
+            let count = |marks: &[Mark]| marks.iter().filter(|mark| mark.cue == cue).count();
             count(marks) > count(usual)
         }));
         let is_usual = |mark: &Mark| {
@@ -133,7 +136,10 @@ impl<'a> Plot<'a> {
             instant.any(|it| (it.cue, it.node) == (mark.cue, mark.node))
         };
         let mut waves: Vec<Wave<'a>> = Vec::new();
-        for mark in marks.iter().filter(|it| is_caused[it.cue] && !is_usual(it)) {
+        for mark in marks
+            .iter()
+            .filter(|mark| is_caused[mark.cue] && !is_usual(mark))
+        {
             let recent = waves.iter_mut().rev();
             let mut recent = recent.take_while(|it| mark.at.since(it.first.at) < self.delay);
             // One sentence must be true of all nodes of a wave.
@@ -142,7 +148,7 @@ impl<'a> Plot<'a> {
             match recent.find(|wave| key(wave.first) == key(mark)) {
                 Some(wave) if wave.nodes.contains(&mark.node) => {}
                 Some(wave) => {
-                    let place = wave.nodes.partition_point(|it| *it < mark.node);
+                    let place = wave.nodes.partition_point(|node| *node < mark.node);
                     wave.nodes.insert(place, mark.node);
                     wave.marks.insert(place, mark);
                 }
@@ -165,7 +171,7 @@ impl<'a> Plot<'a> {
         for wave in &waves {
             has_own[wave.first.cue] |= is_own(wave);
         }
-        let violation = self.whole.violation.map(|it| it.witness.at);
+        let violation = self.whole.violation.map(|violation| violation.witness.at);
         waves.retain(|wave| {
             is_own(wave) || !has_own[wave.first.cue] || violation == Some(wave.first.at)
         });
@@ -252,7 +258,7 @@ impl<'a> Plot<'a> {
     /// Whether a wave is the last at its node before the work is done, and shortly before that.
     fn leads_to(&self, index: usize, done: Time) -> bool {
         let mark = self.waves[index].first;
-        let mut later = self.waves[index + 1..].iter().map(|it| it.first);
+        let mut later = self.waves[index + 1..].iter().map(|wave| wave.first);
         (mark.at..=mark.at + self.delay.times(RESPONSE_DELAYS)).contains(&done)
             && !later.any(|it| it.at <= done && it.node == mark.node)
     }
@@ -264,8 +270,8 @@ impl<'a> Plot<'a> {
             return false;
         }
         let usurper = self.run.succession.usurper(round);
-        let mut later = self.waves[index..].iter().filter(|it| {
-            it.cue.role != Role::Setback && !self.scenario().membership.is_client(it.first.node)
+        let mut later = self.waves[index..].iter().filter(|wave| {
+            wave.cue.role != Role::Setback && !self.scenario().membership.is_client(wave.first.node)
         });
         later.next().is_some_and(|next| {
             next.cue.role == Role::Detection && usurper.is_none_or(|turn| turn.at <= next.first.at)
@@ -312,8 +318,8 @@ impl<'a> Plot<'a> {
             });
             closing.retain(|beat| !self.is_violated_by(beat.during.start));
         }
-        let actions = Vec::from_iter(changes.iter().filter_map(|it| it.action));
-        let is_attack = |it: &usize| scenario.script[*it].fault.family == Family::Byzantine;
+        let actions = Vec::from_iter(changes.iter().filter_map(|change| change.action));
+        let is_attack = |number: &usize| scenario.script[*number].fault.family == Family::Byzantine;
         let is_attack = !actions.is_empty() && actions.iter().all(is_attack);
         let is_served = matches!(
             worse.or(finale.ending),
@@ -469,13 +475,13 @@ impl<'a> Plot<'a> {
         let [node] = self.subjects[..] else {
             return None;
         };
-        let blames = |it: &Wave<'_>| {
-            it.cue.role == Role::Detection
-                && it.is_reaction()
-                && !it.nodes.contains(&node)
-                && it.first.other.is_none_or(|other| other == node)
+        let blames = |wave: &Wave<'_>| {
+            wave.cue.role == Role::Detection
+                && wave.is_reaction()
+                && !wave.nodes.contains(&node)
+                && wave.first.other.is_none_or(|other| other == node)
         };
-        let change = self.onset.changes.iter().find(|it| !it.is_repair)?;
+        let change = self.onset.changes.iter().find(|change| !change.is_repair)?;
         let action = &self.scenario().script[change.action?];
         (state.running.contains(&node) && told.iter().any(blames))
             .then(|| words::was_alive(self.scenario(), action, node))?
@@ -485,5 +491,5 @@ impl<'a> Plot<'a> {
 fn has_recovery(waves: &[Wave<'_>]) -> bool {
     waves
         .iter()
-        .any(|it| it.cue.role == Role::Recovery && !it.cue.is_minor)
+        .any(|wave| wave.cue.role == Role::Recovery && !wave.cue.is_minor)
 }

@@ -142,7 +142,12 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
                 .is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
         };
         let is_last = |change: &Change| change.action == Some(scenario.script.len() - 1);
-        if scenario.clients() == 0 && first.changes.iter().any(|it| is_news(it) && is_last(it)) {
+        if scenario.clients() == 0
+            && first
+                .changes
+                .iter()
+                .any(|change| is_news(change) && is_last(change))
+        {
             first.changes.retain(is_news);
         }
     }
@@ -218,7 +223,7 @@ impl Watcher<'_> {
                 }
                 EventKind::WorkDone { .. } => {
                     let begun = past.event_log().event(event.cause);
-                    let begun = begun.map_or(event.at, |it| it.at);
+                    let begun = begun.map_or(event.at, |begun| begun.at);
                     self.hold_up(node, self.busy_since(node, begun)..event.at);
                 }
                 EventKind::ActionStarted(_)
@@ -263,7 +268,11 @@ impl Watcher<'_> {
         if !self.slow.contains(&node) {
             return at;
         }
-        let recent = self.holdups.iter().rev().take_while(|it| it.1.end >= at);
+        let recent = self
+            .holdups
+            .iter()
+            .rev()
+            .take_while(|holdup| holdup.1.end >= at);
         let before = recent.filter(|it| it.0 == node && it.1.end == at);
         before.map(|it| it.1.start).min().unwrap_or(at)
     }
@@ -342,7 +351,7 @@ impl Watcher<'_> {
                 if past.scenario().clients() == 0
                     && stages
                         .get(usize::from(*stage))
-                        .is_some_and(|it| it.is_final)
+                        .is_some_and(|stage| stage.is_final)
                     && self.decisions.len() < MAX_NOTES
                     && past.node_status(event.node).honest =>
             {
@@ -401,7 +410,7 @@ impl Watcher<'_> {
 
     fn mark(&mut self, past: &dyn World, event: &Event, expired: Option<(&'static str, Time)>) {
         let cues = self.cues;
-        let find = |sign| cues.iter().position(|it| it.sign == sign);
+        let find = |sign| cues.iter().position(|cue| cue.sign == sign);
         let mut mark = Mark {
             cue: 0,
             at: event.at,
@@ -471,7 +480,7 @@ impl Watcher<'_> {
         let is_shared =
             scenario.spec.timeouts.contains(&timer) && !scenario.membership.is_client(node);
         // One mark of an instant is enough for that.
-        let is_known = self.marks.last().is_some_and(|it| it.at == event.at);
+        let is_known = self.marks.last().is_some_and(|mark| mark.at == event.at);
         if !is_shared || is_known {
             return vec![node];
         }

@@ -37,7 +37,9 @@ impl<'a> Whole<'a> {
 impl Plot<'_> {
     /// Whether a property is violated by an instant.
     pub(super) fn is_violated_by(&self, at: Time) -> bool {
-        self.whole.violation.is_some_and(|it| it.witness.at <= at)
+        self.whole
+            .violation
+            .is_some_and(|violation| violation.witness.at <= at)
     }
 
     /// The ending of the last story, if the run has work left.
@@ -103,8 +105,9 @@ impl Plot<'_> {
         {
             return None;
         }
-        let mut later = issued_requests(world).filter(|it| it.at >= self.onset.at);
-        let has_losses = !self.is_repair() && later.any(|it| self.has_failed(it, state.at));
+        let mut later = issued_requests(world).filter(|request| request.at >= self.onset.at);
+        let has_losses =
+            !self.is_repair() && later.any(|request| self.has_failed(request, state.at));
         let ending = has_losses
             .then_some(Ending::Failed)
             .or(self.unfinished(state))?;

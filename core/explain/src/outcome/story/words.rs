@@ -43,9 +43,9 @@ pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
 
 /// What fails or returns.
 pub(super) fn onset(scenario: &Scenario, onset: &Onset) -> String {
-    let action = |it: &Change| Some(&scenario.script[it.action?]);
+    let action = |change: &Change| Some(&scenario.script[change.action?]);
     let are_all = |name| {
-        let is = |it: &Change| action(it).is_some_and(|it| it.fault.name == name);
+        let is = |it: &Change| action(it).is_some_and(|action| action.fault.name == name);
         onset.changes.iter().all(is)
     };
     let nodes = subjects(scenario, &onset.changes);
@@ -56,22 +56,22 @@ pub(super) fn onset(scenario: &Scenario, onset: &Onset) -> String {
     } else if are_all("restart") && nodes.len() > 1 {
         return about(scenario, "{Who} {who:restarts|restart}.", &nodes);
     }
-    let sentence = |it: &Change| match action(it) {
+    let sentence = |change: &Change| match action(change) {
         Some(action) => brief(
             action,
             scenario,
-            it.is_lifted,
-            onset.leader.filter(|_| !it.is_repair),
+            change.is_lifted,
+            onset.leader.filter(|_| !change.is_repair),
         ),
-        None if it.is_repair => about(scenario, "{Who} is repaired.", &[it.node]),
-        None => about(scenario, "{Who} crashes at random.", &[it.node]),
+        None if change.is_repair => about(scenario, "{Who} is repaired.", &[change.node]),
+        None => about(scenario, "{Who} crashes at random.", &[change.node]),
     };
     let (first, count) = (sentence(&onset.changes[0]), onset.changes.len());
     match &onset.changes[1..] {
         [] => first,
         [second] if sentence(second) == first => first,
         [second] => joined(&[&first, &sentence(second)]),
-        _ if onset.changes.iter().all(|it| it.is_repair) => {
+        _ if onset.changes.iter().all(|change| change.is_repair) => {
             t!("{count} faults end at once.", count)
         }
         _ if are_all("slow") => t!("Messages on {count} links are slowed down.", count),
@@ -229,7 +229,7 @@ pub(super) fn done(
 }
 
 pub(super) fn no_quorum(scenario: &Scenario, roll: &Roll) -> String {
-    let role = roll.members.first().map_or(NodeId(0), |it| it.0);
+    let role = roll.members.first().map_or(NodeId(0), |member| member.0);
     let fields = Fields::new(&scenario.membership)
         .text("many", scenario.membership.role(role).nouns())
         .number("count", roll.answering() as u64)

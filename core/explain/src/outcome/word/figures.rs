@@ -28,7 +28,7 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
     };
     let has_normal = suspicion.late.iter().any(|it| is_normal(it.transit.kind));
     let kinds = (0u8..).zip(run.setup.spec.kinds);
-    for (index, kind) in kinds.filter(|it| is_normal(it.0) || !has_normal) {
+    for (index, kind) in kinds.filter(|kind| is_normal(kind.0) || !has_normal) {
         let of_kind = suspicion.late.iter().filter(|it| it.transit.kind == index);
         let last = of_kind.max_by_key(|it| (it.arrives_at, it.transit.from, it.transit.to));
         bars.extend(last.map(|it| {

@@ -231,11 +231,12 @@ fn idle_traitors(run: &Record) -> Option<String> {
         let all = run
             .faults
             .iter()
-            .filter(move |it| it.is_traitor() && it.has_acted == has_acted);
-        all.filter_map(|it| it.action.args.fixed_node("node"))
+            .filter(move |fault| fault.is_traitor() && fault.has_acted == has_acted);
+        all.filter_map(|fault| fault.action.args.fixed_node("node"))
     };
-    let mut idle =
-        Vec::from_iter(traitors(false).filter(|node| traitors(true).all(|it| it != *node)));
+    let mut idle = Vec::from_iter(
+        traitors(false).filter(|node| traitors(true).all(|traitor| traitor != *node)),
+    );
     idle.sort_unstable();
     idle.dedup();
     let template = "{Who} {who:is|are} Byzantine, but never deviated.";
@@ -259,8 +260,10 @@ fn possible_attack(run: &Record) -> Option<String> {
     let behaviours = run
         .faults
         .iter()
-        .filter_map(|it| it.action.args.name("behaviour"));
-    let false_repliers = behaviours.filter(|it| *it == "corrupt-reply").count() as u32;
+        .filter_map(|fault| fault.action.args.name("behaviour"));
+    let false_repliers = behaviours
+        .filter(|behaviour| *behaviour == "corrupt-reply")
+        .count() as u32;
     // It takes two correct nodes to disagree.
     let can_fork = !run.assumptions.safe() && !sizes.safe_with(traitors) && sizes.n - traitors >= 2;
     let template =

@@ -48,8 +48,8 @@ fn grouped(setup: &Scenario, faults: &[&Fault], has_times: bool) -> Vec<String> 
         // A reference that named nobody is left out; the warning about its action says so.
         let node = each.action.args.fixed_node("node");
         let shared = phrase(each, node.map(|_| NodeId(0)).as_slice());
-        match groups.iter_mut().find(|it| it.0 == shared) {
-            Some((.., nodes)) if node.is_some_and(|it| nodes.contains(&it)) => {}
+        match groups.iter_mut().find(|group| group.0 == shared) {
+            Some((.., nodes)) if node.is_some_and(|node| nodes.contains(&node)) => {}
             Some((.., nodes)) => nodes.extend(node),
             None => groups.push((shared, each, Vec::from_iter(node))),
         }
@@ -97,7 +97,7 @@ fn fault(
     let groups = action.args.groups("groups").iter();
     let count = groups.len();
     let smallest = if action.is_resolved() {
-        groups.min_by_key(|it| it.len())
+        groups.min_by_key(|group| group.len())
     } else {
         None
     };
@@ -110,7 +110,7 @@ fn fault(
     let behaviour = action
         .args
         .name("behaviour")
-        .and_then(|it| scenario.spec.behaviour(it));
+        .and_then(|name| scenario.spec.behaviour(name));
     let share = action
         .args
         .number("per_mille")
@@ -129,7 +129,7 @@ fn fault(
         .nodes("others", smallest.map_or(&[], |it| it))
         .nodes("from", &node("from"))
         .nodes("to", &node("to"))
-        .maybe("how", behaviour.map(|it| it.title));
+        .maybe("how", behaviour.map(|behaviour| behaviour.title));
     let template = match behaviour {
         Some(_) if !nodes.is_empty() => "{who} as {who:a traitor|traitors} (“{how}”)",
         _ if *has_lost_state => "the crash and loss of state[ of {who}]",
@@ -154,8 +154,8 @@ fn with_kinds(scenario: &Scenario, action: &FaultInjection, some: String) -> Str
         .spec
         .kinds
         .iter()
-        .filter(|it| action.args.names("kinds").contains(&it.name));
-    let kinds = Vec::from_iter(kinds.map(|it| t(it.title)));
+        .filter(|kind| action.args.names("kinds").contains(&kind.name));
+    let kinds = Vec::from_iter(kinds.map(|kind| t(kind.title)));
     match kinds.is_empty() {
         true => some,
         false => t!("{some} for {kinds}", some, kinds = kinds.join("/")),
@@ -183,8 +183,8 @@ fn percent(per_mille: i64) -> String {
 
 /// The values that some settings have in a replay, against those of the run.
 pub(super) fn settings([run, replay]: [&Record; 2], causes: &[Cause]) -> String {
-    list(&Vec::from_iter(causes.iter().filter_map(|it| {
-        let Cause::Setting(path) = it else {
+    list(&Vec::from_iter(causes.iter().filter_map(|cause| {
+        let Cause::Setting(path) = cause else {
             return None;
         };
         let some = setting(replay, path);
@@ -206,10 +206,10 @@ pub(super) fn setting(run: &Record, path: &str) -> String {
     };
     let title = parameters
         .iter()
-        .find(|it| it.name == name)
-        .map(|it| it.title);
+        .find(|parameter| parameter.name == name)
+        .map(|parameter| parameter.title);
     let title = top_level::find(path).map(|it| it.title).or(title);
-    let title = title.filter(|it| !it.is_empty()).unwrap_or(name);
+    let title = title.filter(|title| !title.is_empty()).unwrap_or(name);
     let role = role_at(setup, path).map(|it| &setup.spec.roles[it]);
     match (name, value(run, path), role) {
         (_, Some(count), Some(role)) => format!(

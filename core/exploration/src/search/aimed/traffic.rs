@@ -53,7 +53,8 @@ impl Traffic {
                 }
             } else if !scenario.membership.is_client(*to) {
                 traffic.between_servers.push(Message { at_ms, from });
-            } else if kind.is_some_and(|it| it.name.ends_with("_ok") && it.name != "read_ok") {
+            } else if kind.is_some_and(|kind| kind.name.ends_with("_ok") && kind.name != "read_ok")
+            {
                 traffic.acknowledgements.push(Message { at_ms, from });
             }
         }
@@ -68,7 +69,9 @@ impl Traffic {
     /// The millisecond after the first acknowledgement from `start_ms` on, by a server not in `except`.
     pub(super) fn after_update(&self, start_ms: u64, except: &[u16]) -> Option<u64> {
         let mut all = self.acknowledgements.iter();
-        let first = all.find(|it| it.at_ms >= start_ms && !except.contains(&it.from))?;
+        let first = all.find(|acknowledgement| {
+            acknowledgement.at_ms >= start_ms && !except.contains(&acknowledgement.from)
+        })?;
         Some(first.at_ms + 1)
     }
 
@@ -80,7 +83,7 @@ impl Traffic {
             counts[usize::from(message.from)] += u32::from(is_within);
         }
         let candidates = (0..self.servers).rev().filter(|it| !except.contains(it));
-        candidates.max_by_key(|it| counts[usize::from(*it)])
+        candidates.max_by_key(|candidate| counts[usize::from(*candidate)])
     }
 
     /// The server that was the last to send before `end_ms`.

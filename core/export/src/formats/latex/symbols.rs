@@ -57,18 +57,23 @@ fn entries(table: &'static str) -> impl Iterator<Item = (char, &'static str)> {
 fn base(letter: char, forms: &str, bases: &str) -> Option<char> {
     bases
         .chars()
-        .nth(forms.chars().position(|it| it == letter)?)
+        .nth(forms.chars().position(|sign| sign == letter)?)
 }
 
 /// The name of the command for a symbol in a formula.
 pub(super) fn in_math(symbol: char) -> Option<&'static str> {
-    entries(MATH).find(|it| it.0 == symbol).map(|it| it.1)
+    entries(MATH)
+        .find(|entry| entry.0 == symbol)
+        .map(|entry| entry.1)
 }
 
 /// The usual name of a command that a user wrote, if it stands for a known symbol.
 pub(super) fn command(name: &str) -> Option<&'static str> {
-    let alias = ALIASES.iter().find(|it| it.0 == name).map(|it| it.1);
-    alias.or_else(|| entries(MATH).map(|it| it.1).find(|it| *it == name))
+    let alias = ALIASES
+        .iter()
+        .find(|alias| alias.0 == name)
+        .map(|alias| alias.1);
+    alias.or_else(|| entries(MATH).map(|entry| entry.1).find(|it| *it == name))
 }
 
 /// What to write for a character in text, if pdflatex does not know it as it is.
@@ -81,7 +86,7 @@ pub(super) fn in_text(letter: char) -> Option<String> {
             return Some(format!("\\{command}{{{base}}}"));
         }
     }
-    if let Some((_, name)) = entries(T1).find(|it| it.0 == letter) {
+    if let Some((_, name)) = entries(T1).find(|entry| entry.0 == letter) {
         return Some(format!("\\UseTextSymbol{{T1}}{{\\{name}}}"));
     }
     if let Some(base) = base(letter, OGONEK.0, OGONEK.1) {

@@ -61,9 +61,10 @@ impl Axis {
         let (from, to) = (diagram.stretch.from, diagram.stretch.to);
         let room = width - 2.0 * MARGIN;
         let is_tight = typical * room < COMFORTABLE * to.since(from).0 as f64;
-        let arrows = diagram.messages.iter().map(|it| &it.arrow);
-        let mut busy = Vec::from_iter(arrows.map(|it| (it.transit.sent, it.ended.min(to))));
-        busy.extend(diagram.marks.iter().map(|it| (it.at, it.at)));
+        let arrows = diagram.messages.iter().map(|message| &message.arrow);
+        let mut busy =
+            Vec::from_iter(arrows.map(|arrow| (arrow.transit.sent, arrow.ended.min(to))));
+        busy.extend(diagram.marks.iter().map(|mark| (mark.at, mark.at)));
         busy.push((to, to));
         busy.sort_unstable();
         let (mut axis, mut end, mut saved) = (Self::default(), from, 0.0);
@@ -82,7 +83,7 @@ impl Axis {
         axis.stops.push((to, length));
         let scale = room / length.max(1.0);
         let place = |x: &mut f64| *x = MARGIN + *x * scale;
-        axis.stops.iter_mut().for_each(|it| place(&mut it.1));
+        axis.stops.iter_mut().for_each(|stop| place(&mut stop.1));
         for (left, right) in &mut axis.idle {
             place(left);
             place(right);
@@ -137,12 +138,12 @@ impl Axis {
             axis.events.insert(event, x);
             axis.stops.push((stop.at, x));
         }
-        let is_open = diagram.messages.iter().any(|it| it.end.is_none());
+        let is_open = diagram.messages.iter().any(|message| message.end.is_none());
         let needed = right.max(x + if is_open { SLANT } else { MARGIN });
         let scale = (width / needed).max(1.0);
         axis.width = width.max(needed);
         axis.events.values_mut().for_each(|x| *x *= scale);
-        axis.stops.iter_mut().for_each(|it| it.1 *= scale);
+        axis.stops.iter_mut().for_each(|stop| stop.1 *= scale);
         for (index, event, offset, is_below) in owners {
             let half = labels[index].size.0 / 2.0;
             let middle = axis.events[&event] + (offset + half) * scale;
@@ -153,10 +154,10 @@ impl Axis {
 
     /// The position of an event, or else of an instant.
     pub(super) fn x(&self, event: Option<EventId>, at: Time) -> f64 {
-        if let Some(x) = event.and_then(|it| self.events.get(&it)) {
+        if let Some(x) = event.and_then(|event| self.events.get(&event)) {
             return *x;
         }
-        let (before, after) = (self.stops).split_at(self.stops.partition_point(|it| it.0 < at));
+        let (before, after) = (self.stops).split_at(self.stops.partition_point(|stop| stop.0 < at));
         match (before.last(), after.first()) {
             (_, Some(next)) if next.0 == at => next.1,
             (Some(last), Some(next)) => {
@@ -172,7 +173,7 @@ impl Axis {
     pub(super) fn ticks(&self, diagram: &Diagram<'_>) -> Vec<(Time, f64)> {
         if !self.events.is_empty() {
             let mut stops = self.stops.clone();
-            stops.dedup_by_key(|it| it.0);
+            stops.dedup_by_key(|stop| stop.0);
             return stops;
         }
         let mut ticks = Vec::new();
@@ -217,7 +218,7 @@ fn stops(diagram: &Diagram<'_>, labels: &[Label]) -> BTreeMap<EventId, Stop> {
         stop.symbol = mark.node.filter(|_| !is_small);
     }
     for (index, label) in labels.iter().enumerate() {
-        if let Some(stop) = label.event.and_then(|it| stops.get_mut(&it)) {
+        if let Some(stop) = label.event.and_then(|event| stops.get_mut(&event)) {
             stop.labels.push(index);
         }
     }

@@ -91,19 +91,24 @@ pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
 pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
     let diagram = subject.diagram;
     let messages = || diagram.messages.iter();
-    let kinds = messages().filter_map(|it| Some((subject.glyph(it)?, it.kind.to_owned())));
+    let kinds =
+        messages().filter_map(|message| Some((subject.glyph(message)?, message.kind.to_owned())));
     let mut symbols = Vec::from_iter(BTreeMap::from_iter(kinds));
-    if messages().any(|it| diagram.loss(it).is_some()) {
+    if messages().any(|message| diagram.loss(message).is_some()) {
         symbols.push((Symbol::Lost, "lost".into()));
     }
-    for kind in BTreeSet::from_iter(diagram.marks.iter().map(|it| it.kind)) {
+    for kind in BTreeSet::from_iter(diagram.marks.iter().map(|mark| mark.kind)) {
         let (symbol, name) = (Symbol::of(kind), symbols::name(kind));
         match symbols.last_mut().filter(|last| last.0 == symbol) {
             Some(last) => last.1.extend([", ", &name]),
             None => symbols.push((symbol, name)),
         }
     }
-    let mut keys = Vec::from_iter(symbols.into_iter().map(|it| (Key::Symbol(it.0), it.1)));
+    let mut keys = Vec::from_iter(
+        symbols
+            .into_iter()
+            .map(|symbol| (Key::Symbol(symbol.0), symbol.1)),
+    );
     let mut lines = Vec::from_iter((!diagram.cuts.all.is_empty()).then(|| (CUT, t!("cut"))));
     for (crossing, name) in [
         (Crossing::Forward, t!("in flight across the cut")),
@@ -115,10 +120,14 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
         lines.extend((diagram.cuts.has(crossing)).then(|| (highlight(crossing), name)));
     }
     for overlaps in [false, true] {
-        let first = diagram.bars.iter().find(|it| it.overlaps == overlaps);
+        let first = diagram.bars.iter().find(|bar| bar.overlaps == overlaps);
         lines.extend(first.map(|it| (bar(it), it.says())));
     }
-    keys.extend(lines.into_iter().map(|it| (Key::Line(it.0), it.1.into())));
+    keys.extend(
+        lines
+            .into_iter()
+            .map(|line| (Key::Line(line.0), line.1.into())),
+    );
     if subject.has_timestamps {
         let remark = t!("bold: Lamport timestamp · in brackets: vector clock");
         keys.push((Key::None, remark.into()));
@@ -156,7 +165,7 @@ pub(super) fn foot(
     let measure = MEASURE.min(width - 2.0 * MARGIN) - 18.0;
     for (number, line) in notes::list(&diagram.notes, NORMAL, measure) {
         y += NORMAL + 3.0;
-        shapes.extend(number.map(|it| note_number((MARGIN + 7.0, y), it.to_string())));
+        shapes.extend(number.map(|number| note_number((MARGIN + 7.0, y), number.to_string())));
         let font = Font::PLAIN.sized(NORMAL);
         shapes.push(Shape::Text((MARGIN + 18.0, y), line, font));
     }

@@ -91,7 +91,7 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
     };
     let mut joined: Vec<(&Mark, String)> = Vec::new();
     for mark in &diagram.marks {
-        let is_plain = |it: &Mark| it.timestamps.is_none() && !it.label.is_empty();
+        let is_plain = |mark: &Mark| mark.timestamps.is_none() && !mark.label.is_empty();
         let mut together = joined.iter().rev().take_while(|it| it.0.at == mark.at);
         let same = together.position(|(it, text)| {
             let is_alike = (it.node, group(it)) == (mark.node, group(mark));
@@ -115,10 +115,11 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
             lines.push((it.vector.clone(), Font::PLAIN));
         }
         lines.retain(|(text, _)| !text.is_empty());
-        let event = (diagram.timeline.as_ref()).and_then(|it| it.started_by(mark.event));
+        let event =
+            (diagram.timeline.as_ref()).and_then(|timeline| timeline.started_by(mark.event));
         let peers = event.map_or(&[][..], NodeEvent::peers);
         (!lines.is_empty()).then(|| Label {
-            prefers_below: !peers.is_empty() && peers.iter().all(|it| Some(*it) < mark.node),
+            prefers_below: !peers.is_empty() && peers.iter().all(|peer| Some(*peer) < mark.node),
             ..Label::new(Some(mark.event), mark.node, lines)
         })
     };
@@ -172,7 +173,8 @@ impl Space {
     /// Whether an area is within the bounds, and meets no other.
     pub(super) fn is_free(&self, area: Area) -> bool {
         let ([left, top, right, bottom], all) = (area, self.bounds);
-        let meets = |it: &Area| left < it[2] && it[0] < right && top < it[3] && it[1] < bottom;
+        let meets =
+            |area: &Area| left < area[2] && area[0] < right && top < area[3] && area[1] < bottom;
         let mut near = self.strips.range(strips(area)).flat_map(|it| it.1);
         left >= all[0] && top >= all[1] && right <= all[2] && bottom <= all[3] && !near.any(meets)
     }

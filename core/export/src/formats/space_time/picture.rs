@@ -47,22 +47,24 @@ pub(super) struct Subject<'a> {
 
 impl<'a> Subject<'a> {
     pub(super) fn new(diagram: &'a Diagram<'a>, timestamps: bool, size: Option<Size>) -> Self {
-        let arrows = || diagram.messages.iter().map(|it| &it.arrow);
+        let arrows = || diagram.messages.iter().map(|message| &message.arrow);
         let mut lanes = names::order(diagram.world);
         if size.is_some() && lanes.len() > MAX_IDLE_LANES {
-            let mut busy = BTreeSet::from_iter(diagram.marks.iter().filter_map(|it| it.node));
-            busy.extend(arrows().flat_map(|it| [it.transit.from, it.transit.to]));
-            busy.extend(diagram.bars.iter().map(|it| it.node));
+            let mut busy = BTreeSet::from_iter(diagram.marks.iter().filter_map(|mark| mark.node));
+            busy.extend(arrows().flat_map(|arrow| [arrow.transit.from, arrow.transit.to]));
+            busy.extend(diagram.bars.iter().map(|bar| bar.node));
             lanes.retain(|node| busy.contains(node));
         }
-        let due = arrows().filter(|it| it.ended < Time::NEVER && it.ended > it.transit.sent);
+        let due =
+            arrows().filter(|arrow| arrow.ended < Time::NEVER && arrow.ended > arrow.transit.sent);
         let mut latencies = Vec::from_iter(due.map(|it| it.ended.since(it.transit.sent).0));
         latencies.sort_unstable();
         let tenth = diagram.stretch.to.since(diagram.stretch.from).0 / 10;
         Self {
             diagram,
             size,
-            has_timestamps: timestamps && diagram.marks.iter().any(|it| it.timestamps.is_some()),
+            has_timestamps: timestamps
+                && diagram.marks.iter().any(|mark| mark.timestamps.is_some()),
             lanes: lanes.into_iter().zip(0..).collect(),
             typical: *latencies.get(latencies.len() / 2).unwrap_or(&tenth.max(1)) as f64,
         }
@@ -115,7 +117,7 @@ impl Plot<'_> {
 
     /// The line of a node. The labels of what concerns all nodes stand on a line above the plot.
     fn y(&self, node: Option<NodeId>) -> f64 {
-        let lane = node.and_then(|it| self.subject.lanes.get(&it));
+        let lane = node.and_then(|node| self.subject.lanes.get(&node));
         lane.map_or(self.top + CLEAR, |it| self.first + self.gap * *it as f64)
     }
 }
@@ -182,8 +184,8 @@ fn lanes<'a>(
     let row = |is_used: bool| if is_used { ROW } else { 0.0 };
     let rows = [top, top + row(!diagram.notes.is_empty())];
     let top = rows[1] + row(diagram.timeline.is_none());
-    let top = top + row(labels.iter().any(|it| it.node.is_none()));
-    let label = CLEAR + labels.iter().map(|it| it.size.1).fold(LINE, f64::max);
+    let top = top + row(labels.iter().any(|label| label.node.is_none()));
+    let label = CLEAR + labels.iter().map(|label| label.size.1).fold(LINE, f64::max);
     let (least, roomy) = (label + CLEAR, 2.0 * label + 34.0);
     let count = subject.lanes.len().max(2) as f64;
     let mut gap = match label > CLEAR + LINE {
@@ -213,7 +215,10 @@ fn lanes<'a>(
 /// The title and the description for a screen reader.
 fn summary(diagram: &Diagram<'_>) -> (String, String) {
     let (title, description) = diagram.heading();
-    let lost = diagram.messages.iter().filter(|it| it.arrow.lost.is_some());
+    let lost = diagram
+        .messages
+        .iter()
+        .filter(|message| message.arrow.lost.is_some());
     let losses = match diagram.is_exercise {
         true => String::new(),
         false => format!(" of which {} were lost", lost.count()),

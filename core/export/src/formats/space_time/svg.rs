@@ -53,8 +53,8 @@ fn id(symbol: Symbol) -> String {
         Symbol::Lost => "lost".into(),
         Symbol::Mark(kind) => {
             let name = format!("{kind:?}").to_lowercase();
-            let words = name.split(|it: char| !it.is_ascii_alphanumeric());
-            Vec::from_iter(words.filter(|it| !it.is_empty())).join("-")
+            let words = name.split(|sign: char| !sign.is_ascii_alphanumeric());
+            Vec::from_iter(words.filter(|word| !word.is_empty())).join("-")
         }
     }
 }

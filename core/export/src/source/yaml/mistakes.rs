@@ -89,9 +89,11 @@ pub(super) fn check_key(entry: &Entry, previous: Option<&Entry>) -> Result<(), S
     });
     match continues && entry.key.starts_with(digit) && entry.value.is_null() {
         true => Err(entry.at.refuse(numbers::split_by_comma())),
-        false if previous.is_some_and(|it| continues_text(entry, it)) => Err(entry.at.refuse(t!(
-            "a comma ends a text between braces: put the text in quotes"
-        ))),
+        false if previous.is_some_and(|previous| continues_text(entry, previous)) => {
+            Err(entry.at.refuse(t!(
+                "a comma ends a text between braces: put the text in quotes"
+            )))
+        }
         false => Ok(()),
     }
 }

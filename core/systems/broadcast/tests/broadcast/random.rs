@@ -52,7 +52,10 @@ fn violates(world: &dyn World, property: &str) -> bool {
     let states: Vec<Value> = replicas(world)
         .map(|node| world.visuals().state(node))
         .collect();
-    let logs: Vec<Vec<String>> = states.iter().map(|it| ids(&it["delivered"])).collect();
+    let logs: Vec<Vec<String>> = states
+        .iter()
+        .map(|state| ids(&state["delivered"]))
+        .collect();
     let place = |log: &[String], id: &String| log.iter().position(|it| it == id);
     let correct = replicas(world).filter(|node| world.node_status(*node).crashes == 0);
     let correct: Vec<usize> = correct.map(|node| node.0.into()).collect();

@@ -13,7 +13,7 @@ fn card(world: &dyn World, node: u16) -> [String; 3] {
     let card = world.visuals().card(NodeId(node));
     let row = |index: usize| match card.rows.get(index) {
         Some(Row::Cells(row)) => {
-            Vec::from_iter(row.cells.iter().map(|it| &*it.description)).join("; ")
+            Vec::from_iter(row.cells.iter().map(|cell| &*cell.description)).join("; ")
         }
         _ => String::new(),
     };

@@ -69,7 +69,7 @@ impl Connected {
         }
         let ring = &self.ring;
         let members = ring.live.members().iter();
-        for peer in members.filter(|it| ring.first_live_successor(**it).is_none()) {
+        for peer in members.filter(|member| ring.first_live_successor(**member).is_none()) {
             let mut omitted = self.omitted.get(&peer.node).into_iter().flatten();
             self.has_lost_list |= !omitted.any(|it| ring.is_live(it.node));
             let node = self.membership.name(peer.node);
@@ -93,7 +93,7 @@ impl Connected {
 
     fn check_cycles(&self, now: Time) -> Option<Witness> {
         let cycles = self.ring.cycles();
-        let cycle = cycles.iter().min_by_key(|it| it.len())?;
+        let cycle = cycles.iter().min_by_key(|cycle| cycle.len())?;
         let edges = cycle.iter().zip(cycle.iter().cycle().skip(1));
         let turns = edges
             .filter(|(from, to): &(&Peer, &Peer)| to.id <= from.id)

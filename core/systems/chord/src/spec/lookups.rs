@@ -98,7 +98,7 @@ impl Lookups {
 
     fn forget_lookups(&mut self, nodes: &[NodeId]) {
         nodes.iter().for_each(|node| self.open[node.index()] = 0);
-        let is_lost = |it: &Trail| nodes.contains(&it.request.origin.node);
+        let is_lost = |trail: &Trail| nodes.contains(&trail.request.origin.node);
         self.latest.take_if(|it| is_lost(it));
         self.waiting.retain(|it| !is_lost(it));
         self.on_ring_change(false);
@@ -127,7 +127,7 @@ impl Lookups {
     /// is in flight has still answered correctly.
     fn overlooked(&self, key: Id, named: Peer) -> Option<Peer> {
         let owner = self.ring.live.owner(key);
-        owner.filter(|it| in_open(it.id, key.wrapping_sub(1), named.id))
+        owner.filter(|owner| in_open(owner.id, key.wrapping_sub(1), named.id))
     }
 
     fn follow(&mut self, node: NodeId, progress: &Progress) {
@@ -157,7 +157,8 @@ impl Lookups {
                 // The lookups of a node are forgotten when it falls silent.
                 self.open[node.index()] = self.open[node.index()].saturating_sub(1);
                 self.ended = owner.map(|owner| (request, owner));
-                let is_wrong = owner.is_some_and(|it| self.overlooked(request.key, it).is_some());
+                let is_wrong =
+                    owner.is_some_and(|owner| self.overlooked(request.key, owner).is_some());
                 if let Some(trail) = self.trail(request) {
                     (trail.has_ended, trail.owner, trail.is_wrong) = (true, owner, is_wrong);
                 }
@@ -212,7 +213,7 @@ impl Checker for Lookups {
                     && let Some(owner) = self.overlooked(key, named)
                 {
                     let nodes = [context.node, named.node, owner.node];
-                    let [node, some, last] = nodes.map(|it| context.membership.name(it));
+                    let [node, some, last] = nodes.map(|node| context.membership.name(node));
                     let says = t!(
                         "{node} is told that {some} owns key {key}, but its owner is {last}",
                         node,

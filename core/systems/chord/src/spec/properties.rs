@@ -72,7 +72,7 @@ fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
     }
     let initial = (0..nodes)
         .map(NodeId)
-        .filter(|it| !args.nodes("outside").contains(it));
+        .filter(|node| !args.nodes("outside").contains(node));
     let crashed = initial
         .filter(|node| faults.may_have_crashed(|it| it == *node))
         .count();

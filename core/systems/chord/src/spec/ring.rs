@@ -133,7 +133,9 @@ impl Ring {
     /// Whether the first live successor of some member is not the next member.
     pub(crate) fn skips_a_member(&self) -> bool {
         let mut members = self.live.members().iter();
-        members.any(|it| self.first_live_successor(*it) != self.live.successors(it.id).next())
+        members.any(|member| {
+            self.first_live_successor(*member) != self.live.successors(member.id).next()
+        })
     }
 
     /// The cycles that first live successors form.

@@ -118,7 +118,12 @@ impl Settings {
 
     /// All that does not depend on the seed; [`Self::place_nodes`] adds the rest.
     pub(crate) fn read(args: &Args, nodes: u16) -> Self {
-        let list = |name| args.numbers(name).iter().map(|it| *it as Id).collect();
+        let list = |name| {
+            args.numbers(name)
+                .iter()
+                .map(|number| *number as Id)
+                .collect()
+        };
         Self {
             bits: bits(args, nodes),
             ids: list("ids"),
@@ -151,7 +156,7 @@ impl Settings {
         }
         for node in (0..self.nodes)
             .map(NodeId)
-            .filter(|it| !self.outside.contains(it))
+            .filter(|node| !self.outside.contains(node))
         {
             self.initial.insert(self.peer(node));
         }
@@ -168,11 +173,14 @@ impl Settings {
     /// then the others, each by node number.
     pub(crate) fn contact(&self, joiner: Peer, silent: Option<Peer>) -> Peer {
         let is_outside = |node: &NodeId| self.outside.contains(node);
-        let others = (0..self.nodes).map(NodeId).filter(|it| *it != joiner.node);
-        let members = others.clone().filter(|it| !is_outside(it));
+        let others = (0..self.nodes)
+            .map(NodeId)
+            .filter(|node| *node != joiner.node);
+        let members = others.clone().filter(|node| !is_outside(node));
         let mut all = members.chain(others.filter(is_outside));
         let first = all.clone().next();
-        let next = silent.and_then(|silent| all.find(|it| *it == silent.node).and(all.next()));
+        let next =
+            silent.and_then(|silent| all.find(|member| *member == silent.node).and(all.next()));
         next.or(first).map_or(joiner, |it| self.peer(it))
     }
 
@@ -203,7 +211,8 @@ pub(crate) fn initial_members(args: &Args, nodes: u16) -> usize {
 
 pub(crate) fn successors(args: &Args, nodes: u16) -> usize {
     let default = initial_members(args, nodes).clamp(2, 3) - 1;
-    args.number("successors").map_or(default, |it| it as usize)
+    args.number("successors")
+        .map_or(default, |number| number as usize)
 }
 
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
@@ -244,7 +253,7 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     for name in ["stabilize_ms", "timeout_ms"] {
         if args
             .span(name)
-            .is_some_and(|it| it > Span::ZERO && it < Span::from_ms(1))
+            .is_some_and(|span| span > Span::ZERO && span < Span::from_ms(1))
         {
             return refuse(name, t!("must be at least 1 ms"));
         }

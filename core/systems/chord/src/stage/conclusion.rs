@@ -11,7 +11,9 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let lookups = run.world.checker::<Lookups>()?;
     let ring = &run.world.checker::<Connected>()?.ring;
     let members = ring.live.members();
-    let wrong = members.iter().filter(|it| ring.has_wrong_successor(**it));
+    let wrong = members
+        .iter()
+        .filter(|member| ring.has_wrong_successor(**member));
     let mut fields = Fields::new(run.membership())
         .number("count", lookups.answered)
         .number("all", members.len() as u64)

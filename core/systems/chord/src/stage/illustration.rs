@@ -30,7 +30,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     picture.placement = Placement::Angles(
         nodes
             .iter()
-            .map(|it| (it.me.node, circle.angle(it.me.id)))
+            .map(|node| (node.me.node, circle.angle(node.me.id)))
             .collect(),
     );
     picture
@@ -50,11 +50,13 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     let focus = selected
         .or_else(|| trail.map(router))
         .and_then(|it| nodes.get(it.index()));
-    let focus = focus.filter(|it| ring.is_live(it.me.node));
+    let focus = focus.filter(|focus| ring.is_live(focus.me.node));
     // Once a lookup has found its owner, the shaded range is the one that should hold the key.
-    let owner = trail.and_then(|it| it.owner).filter(|_| selected.is_none());
-    let owner = owner.and_then(|it| nodes.get(it.node.index()));
-    let shaded = owner.filter(|it| ring.is_live(it.me.node)).or(focus);
+    let owner = trail
+        .and_then(|trail| trail.owner)
+        .filter(|_| selected.is_none());
+    let owner = owner.and_then(|owner| nodes.get(owner.node.index()));
+    let shaded = owner.filter(|owner| ring.is_live(owner.me.node)).or(focus);
     if let Some((node, predecessor)) = shaded.and_then(|it| Some((it, it.predecessor?))) {
         picture.shapes.push(Shape::Sector(
             circle.angle(predecessor.id),
@@ -166,10 +168,10 @@ impl CircleView<'_> {
                 let sum = Text::from(format!("{start} (+{})", 1_u32 << index));
                 rows.push([sum.or(start.to_string()), self.name(*finger).into()]);
             }
-            let hop = trail.and_then(|it| it.path.windows(2).find(|hop| hop[0] == *me));
+            let hop = trail.and_then(|trail| trail.path.windows(2).find(|hop| hop[0] == *me));
             highlighted = hop.and_then(|hop| match fingers[0] == hop[1] {
                 true => Some(0),
-                false => fingers.iter().rposition(|it| *it == hop[1]),
+                false => fingers.iter().rposition(|finger| *finger == hop[1]),
             });
         }
         let headings = [t(text!("finger" | "start")).into(), t!("node").into()];

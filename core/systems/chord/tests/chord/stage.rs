@@ -73,7 +73,7 @@ fn a_successor_is_wrong_while_it_skips_a_new_member() {
     let wrong = |ms| {
         let shapes = picture("chord-join", ms, None).shapes.into_iter();
         shapes
-            .filter(|it| matches!(it, Shape::Arrow(arrow) if arrow.wrong))
+            .filter(|shape| matches!(shape, Shape::Arrow(arrow) if arrow.wrong))
             .count()
     };
     assert_eq!([10, 300, 500].map(wrong), [0, 1, 0]);

@@ -79,7 +79,11 @@ fn plot(world: &dyn World) -> Plot {
     let present = |node: &ClockNode| error(world, node.context.id());
     let peak = |node: &ClockNode| node.offsets.peak.max(present(node).unsigned_abs());
     // An exact time server would only repeat the line of true time.
-    let mut shown = Vec::from_iter(nodes.iter().filter(|it| !it.is_server() || peak(it) > 0));
+    let mut shown = Vec::from_iter(
+        nodes
+            .iter()
+            .filter(|node| !node.is_server() || peak(node) > 0),
+    );
     let all = shown.len();
     shown.sort_unstable_by_key(|it| (Reverse(peak(it)), it.context.id()));
     shown.truncate(LOOKS.len());

@@ -64,7 +64,7 @@ fn usual_offset(run: &Run<'_>) -> f64 {
         .iter()
         .filter(|action| action.fault.name == names::DRIFT);
     let ppm = drifts
-        .filter_map(|it| it.args.number("ppm"))
+        .filter_map(|drift| drift.args.number("ppm"))
         .map(i64::unsigned_abs)
         .max();
     let drifted = ppm.unwrap_or(0) as f64 * drifts_for as f64 / 1e6;
@@ -244,7 +244,7 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
         if action.fault.name == names::DRIFT && action.args.node("node") == Some(id) {
             let active = begun
                 .iter()
-                .any(|it| it.index == index && it.ended.is_none());
+                .any(|begun| begun.index == index && begun.ended.is_none());
             let ppm = action.args.number("ppm").filter(|_| active);
             *total.get_or_insert(0) += ppm.unwrap_or(0);
         }

@@ -214,7 +214,7 @@ fn a_finished_run_also_shows_its_peak_offset() {
         .visuals()
         .headline()
         .figures;
-    let labels: Vec<&str> = figures.iter().map(|it| it.label.as_str()).collect();
+    let labels: Vec<&str> = figures.iter().map(|figure| figure.label.as_str()).collect();
     assert_eq!(labels, ["final skew", "final offset", "peak offset"]);
     assert_ne!(figures[1].value.full, figures[2].value.full);
 }
@@ -233,10 +233,12 @@ fn last_curve(world: &dyn World) -> Vec<(f64, f64)> {
 #[test]
 fn the_curve_of_a_slow_clock_is_a_sawtooth_through_its_true_offsets() {
     let points = last_curve(&*preset_at("drift-and-resync", 5500));
-    let jumps = points.windows(2).filter(|it| it[1].1 - it[0].1 > 30.0);
+    let jumps = points
+        .windows(2)
+        .filter(|pair| pair[1].1 - pair[0].1 > 30.0);
     assert_eq!(jumps.count(), 4, "{points:?}");
     for ms in (300..5500).step_by(400) {
-        let next = points.partition_point(|it| it.0 < ms as f64);
+        let next = points.partition_point(|point| point.0 < ms as f64);
         let (from, to) = (points[next - 1], points[next]);
         let drawn = from.1 + (to.1 - from.1) * (ms as f64 - from.0) / (to.0 - from.0);
         let measured = offsets(&*preset_at("drift-and-resync", ms))[3] as f64 / 1000.0;

@@ -36,6 +36,6 @@ fn among<'a>(world: &'a dyn World, phases: &'a [Phase]) -> impl Iterator<Item = 
     participants.filter(|node| {
         phases
             .iter()
-            .any(|it| it.name() == world.summary(*node).phase)
+            .any(|phase| phase.name() == world.summary(*node).phase)
     })
 }

@@ -53,7 +53,7 @@ pub(crate) fn timeout_left(run: &Run<'_>, id: NodeId) -> Option<f32> {
     let Algorithm::Heartbeats(beats) = &view.node.algorithm else {
         return run.world.timer_left(id, &[Monitor::timer_name(Timer::Ack)]);
     };
-    let trusted = view.peers.iter().filter(|it| !view.suspects(**it));
+    let trusted = view.peers.iter().filter(|peer| !view.suspects(**peer));
     let levels = trusted.filter_map(|it| view.level(beats, *it));
     levels.reduce(f32::max).map(|it| 1.0 - it)
 }
@@ -278,7 +278,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         Algorithm::Heartbeats(beats) => view
             .peers
             .iter()
-            .filter_map(|it| view.level(beats, *it))
+            .filter_map(|peer| view.level(beats, *peer))
             .fold(0.0, f32::max),
         Algorithm::Probes(probes) => Principal::of_row(view.probe(probes)).level,
     };

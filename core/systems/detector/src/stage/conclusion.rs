@@ -11,7 +11,7 @@ use quorumscope_engine::text::template::{Fields, say};
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let nodes = || (0..run.membership().total()).map(NodeId);
     let live: Vec<NodeId> = nodes()
-        .filter(|it| Condition::of(run.world, *it).takes_part())
+        .filter(|node| Condition::of(run.world, *node).takes_part())
         .collect();
     let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();

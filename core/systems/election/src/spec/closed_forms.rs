@@ -130,7 +130,7 @@ impl Setup {
         let lowest = self
             .starters
             .iter()
-            .map(|it| settings.identifier(*it))
+            .map(|starter| settings.identifier(*starter))
             .min()?;
         let electing = self
             .live

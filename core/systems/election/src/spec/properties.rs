@@ -82,14 +82,14 @@ impl Checker for OneLeader {
     }
 
     fn restarted(&mut self, node: NodeId) {
-        self.claimants.retain(|it| *it != node);
+        self.claimants.retain(|claimant| *claimant != node);
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
         let node = context.node;
         self.has_claim = true;
         match claimed(claim) {
-            Some((ADOPTED, _)) => self.claimants.retain(|it| *it != node),
+            Some((ADOPTED, _)) => self.claimants.retain(|claimant| *claimant != node),
             Some((ELECTED, _)) if !self.claimants.contains(&node) => {
                 if let Some(other) = self
                     .leaders()
@@ -97,7 +97,7 @@ impl Checker for OneLeader {
                     .filter(|_| !self.absent.contains(&node))
                 {
                     let nodes = [other, node];
-                    let [other, node] = nodes.map(|it| context.membership.name(it));
+                    let [other, node] = nodes.map(|node| context.membership.name(node));
                     let says = t!(
                         "{node} became leader while {other} still considered itself the leader",
                         node,
@@ -113,7 +113,7 @@ impl Checker for OneLeader {
 
     fn evaluate(&mut self, context: &EvaluationContext<'_>) -> Option<Evaluation> {
         let violation = self.rivals.map(|(at, nodes)| {
-            let [node, other] = nodes.map(|it| context.membership.name(it));
+            let [node, other] = nodes.map(|node| context.membership.name(node));
             let says = t!(
                 "{node} ended its silence as a leader while {other} was one too",
                 node,
@@ -202,7 +202,7 @@ impl Agreement {
             Algorithm::Bully => self
                 .live()
                 .any(|(_, it)| it.has_started || it.leader.is_some()),
-            _ => self.live().next().is_some() && self.nodes.iter().any(|it| it.has_started),
+            _ => self.live().next().is_some() && self.nodes.iter().any(|node| node.has_started),
         };
         if !has_begun {
             Some(text!("No live node has started an election."))
@@ -268,7 +268,7 @@ impl Checker for Agreement {
         let is_circling = self
             .nodes
             .iter()
-            .any(|it| it.open > 0 && it.open_since < change.now);
+            .any(|node| node.open > 0 && node.open_since < change.now);
         for (id, node) in (0..).map(NodeId).zip(&mut self.nodes) {
             let is_down = change.down.contains(&id);
             self.has_crash_during_lap |= is_down && !node.is_down && (is_circling || node.open > 0);

@@ -105,7 +105,7 @@ impl Settings {
             starters: (args.number("starters").unwrap_or(0) as u16).min(membership.total()),
             timeout: args.span("timeout_ms").unwrap_or_default(),
             wait: args.span("wait_ms").unwrap_or_default(),
-            probe: args.span("probe_ms").filter(|it| *it > Span::ZERO),
+            probe: args.span("probe_ms").filter(|span| *span > Span::ZERO),
         }
     }
 
@@ -118,7 +118,8 @@ impl Settings {
     }
 
     pub(crate) fn node_with(&self, identifier: Identifier) -> Option<NodeId> {
-        self.nodes().find(|it| self.identifier(*it) == identifier)
+        self.nodes()
+            .find(|node| self.identifier(*node) == identifier)
     }
 
     pub(crate) const fn successor(&self, node: NodeId) -> NodeId {
@@ -154,7 +155,7 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     for name in ["timeout_ms", "wait_ms", "probe_ms"] {
         if args
             .span(name)
-            .is_some_and(|it| it > Span::ZERO && it < Span::from_ms(1))
+            .is_some_and(|span| span > Span::ZERO && span < Span::from_ms(1))
         {
             return Err(ValidationError::new(name, t!("must be at least 1 ms")));
         }

@@ -9,8 +9,8 @@ use quorumscope_engine::text::template::{Fields, say};
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let live = live(run);
     let leaders = || live.iter().filter(|it| it.leads());
-    let who: Vec<NodeId> = leaders().map(|it| it.context.id()).collect();
-    let leader = leaders().next().map(|it| it.identifier);
+    let who: Vec<NodeId> = leaders().map(|leader| leader.context.id()).collect();
+    let leader = leaders().next().map(|leader| leader.identifier);
     let informed = live.iter().filter(|it| it.leader_identifier() == leader);
     let template = match who.len() {
         0 => text!("No live node is the leader"),

@@ -26,7 +26,10 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
     let mut picture = Illustration::new(Placement::Ring(order));
     let live = live(run);
     let is_disputed = live.iter().filter(|it| it.leads()).count() > 1;
-    picture.discs = nodes.iter().map(|it| disc(run, it, is_disputed)).collect();
+    picture.discs = nodes
+        .iter()
+        .map(|node| disc(run, node, is_disputed))
+        .collect();
     if is_bully {
         picture
             .description
@@ -36,7 +39,9 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
         picture
             .description
             .push(t!("The nodes form a ring, on which messages travel clockwise.").into());
-        nodes.iter().for_each(|it| draw_hop(run, it, &mut picture));
+        nodes
+            .iter()
+            .for_each(|node| draw_hop(run, node, &mut picture));
     }
     describe_roles(run, &live, &mut picture);
     picture

@@ -54,7 +54,7 @@ fn the_checkers_agree_with_the_states() {
     let mut outcomes = [0; 2];
     for seed in 0..300 {
         let world = &*run(&dense(seed, 4));
-        let live = replicas(world).filter(|it| world.node_status(*it).up);
+        let live = replicas(world).filter(|replica| world.node_status(*replica).up);
         let live: Vec<Value> = live.map(|it| world.visuals().state(it)).collect();
         let leaders = live
             .iter()

@@ -64,7 +64,7 @@ fn two_leaders_have_red_crowns() {
             picture(&*at("election-returns", ms))
                 .discs
                 .iter()
-                .filter_map(|it| it.crown),
+                .filter_map(|disc| disc.crown),
         )
     };
     assert_eq!(crowns(655), [Tone::Bad; 2]);

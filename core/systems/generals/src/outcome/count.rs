@@ -32,8 +32,8 @@ impl Count {
     }
 
     pub(super) fn voters_for(&self, order: Order) -> Vec<NodeId> {
-        let votes = self.votes.iter().filter(|it| it.1 == order);
-        votes.map(|it| it.0).collect()
+        let votes = self.votes.iter().filter(|vote| vote.1 == order);
+        votes.map(|vote| vote.0).collect()
     }
 }
 
@@ -87,7 +87,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
                 is_mixed |= *first_kind.get_or_insert(transit.kind) != transit.kind;
             }
         }
-        for event in events.iter().filter(|it| is_bound(world, it.node)) {
+        for event in events.iter().filter(|event| is_bound(world, event.node)) {
             let (general, index) = (&generals[event.node.index()], event.node.index());
             if matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == rules::LATE.name) {
                 late += 1;
@@ -105,7 +105,7 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
     let count = |(general, (mut votes, decision)): (u16, (Votes, Option<Order>))| {
         let decision = decision?;
         votes.sort_unstable();
-        let support = votes.iter().filter(|it| it.1 == decision).count();
+        let support = votes.iter().filter(|vote| vote.1 == decision).count();
         Some(Count {
             general: NodeId(general),
             is_tied: is_oral && 2 * support <= votes.len(),
@@ -131,7 +131,8 @@ fn update(votes: &mut Votes, general: &General, event: &Event) {
             let settings = &general.context.settings;
             if step(settings, general.round).0 == Step::Values {
                 let senders = (0..general.context.membership.total()).map(NodeId);
-                let received = senders.filter_map(|it| Some((it, king.received_from(it)?)));
+                let received =
+                    senders.filter_map(|sender| Some((sender, king.received_from(sender)?)));
                 *votes = received.collect();
             }
         }

@@ -13,12 +13,13 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         let template = text!("{Who} {who:holds the|hold the same} vector: {vector}");
         return Some(say(template, &fields.text("vector", vector)).text);
     }
-    let commanders = run.nodes.iter().flat_map(|it| it.decisions.last());
+    let commanders = run.nodes.iter().flat_map(|node| node.decisions.last());
     let commander = commanders.map(|(commander, ..)| *commander).max();
     let obeying = |order: Order| -> Vec<NodeId> {
         let obeys = |node: &NodeId| {
             let last = run.node(*node).decisions.last();
-            is_loyal(run, *node) && last.is_some_and(|it| (Some(it.0), it.1) == (commander, order))
+            is_loyal(run, *node)
+                && last.is_some_and(|decision| (Some(decision.0), decision.1) == (commander, order))
         };
         (0..run.membership().total())
             .map(NodeId)

@@ -99,7 +99,10 @@ pub(super) fn check(
 ) -> Result<(), ValidationError> {
     let data_type = Settings::read(settings, membership).data_type;
     let operations = data_type.operations();
-    if args.name("op").is_some_and(|it| !operations.contains(&it)) {
+    if args
+        .name("op")
+        .is_some_and(|name| !operations.contains(&name))
+    {
         let message = t!(
             "must be an operation of this data type: {some}",
             some = operations.join(", ")

@@ -26,7 +26,7 @@ fn raft(scenario: &Scenario) -> Value {
         .collect();
     let mut document = json!({ "protocol": "raft", "nodes": nodes, "clients": nodes,
         "workload": { "requests": 0 }, "script": writes });
-    if let Some(ms @ 1..) = settings.span("period_ms").map(|it| it.0 / 1000) {
+    if let Some(ms @ 1..) = settings.span("period_ms").map(|span| span.0 / 1000) {
         document["settings"] = json!({ "heartbeat_ms": ms, "election_min_ms": 3 * ms,
             "election_max_ms": 6 * ms, "client_timeout_ms": 4 * ms });
     }

@@ -69,7 +69,7 @@ impl Checker for Convergence {
             && let Some((other, theirs)) = self.diverged_from(state)
         {
             let nodes = [other, context.node];
-            let [by, node] = nodes.map(|it| context.membership.name(it));
+            let [by, node] = nodes.map(|node| context.membership.name(node));
             let [some, last] = [theirs, state].map(|it| it.value.to_string());
             self.has_diverged = true;
             let says = t!(

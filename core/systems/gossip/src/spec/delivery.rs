@@ -81,7 +81,7 @@ impl Delivery {
     pub(crate) fn lacking(&self) -> usize {
         self.states
             .iter()
-            .filter(|it| it.seen.len() < self.updates)
+            .filter(|state| state.seen.len() < self.updates)
             .count()
     }
 
@@ -94,25 +94,32 @@ impl Delivery {
     /// The states of the nodes that are up.
     pub(crate) fn live_states(&self) -> impl Iterator<Item = &State> {
         let all = (0..self.settings.nodes).map(NodeId);
-        let live = all.filter(|it| !self.deadline.down.contains(it));
+        let live = all.filter(|node| !self.deadline.down.contains(node));
         live.map(|it| &*self.states[it.index()])
     }
 
     /// Whether a crashed or silent node has an update that no live node has.
     pub(crate) fn has_stranded_update(&self) -> bool {
         // Without this shortcut, a large cluster would compare all pairs in every frame.
-        if self.live_states().any(|it| it.seen.len() == self.updates) {
+        if self
+            .live_states()
+            .any(|state| state.seen.len() == self.updates)
+        {
             return false;
         }
         let down = self.deadline.down.iter();
         let mut held = down.flat_map(|it| &self.states[it.index()].seen);
-        held.any(|id| !self.unheard.contains(id) && !self.live_states().any(|it| it.has_seen(*id)))
+        held.any(|id| {
+            !self.unheard.contains(id) && !self.live_states().any(|state| state.has_seen(*id))
+        })
     }
 
     /// An update that only some live nodes have seen.
     fn undelivered(&self, context: &EvaluationContext<'_>) -> Option<Witness> {
         let all = (0..self.settings.nodes).map(NodeId);
-        let live: Vec<NodeId> = all.filter(|it| !self.deadline.down.contains(it)).collect();
+        let live: Vec<NodeId> = all
+            .filter(|node| !self.deadline.down.contains(node))
+            .collect();
         let state = |node: &NodeId| &*self.states[node.index()];
         let fullest = live.iter().map(state).max_by_key(|it| it.seen.len())?;
         let id = live.iter().find_map(|it| state(it).missing_from(fullest))?;
@@ -191,8 +198,10 @@ impl Checker for Delivery {
         let is_conclusive =
             undelivered.is_none() || self.has_active_fault || self.deadline.has_passed(context.now);
         let is_delivered = self.updates > 0 && undelivered.is_none();
-        self.has_lost_update =
-            is_delivered && self.live_states().all(|it| it.seen.len() < self.updates);
+        self.has_lost_update = is_delivered
+            && self
+                .live_states()
+                .all(|state| state.seen.len() < self.updates);
         let checked = self.updates > 0
             && !self.has_lost_update
             && (is_delivered || has_died_out || is_due && is_conclusive);

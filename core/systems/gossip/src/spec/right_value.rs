@@ -249,7 +249,7 @@ impl Specification for RegisterOrSet {
             DataType::LwwRegister => {
                 Value::Register(self.last_write(seen).and_then(|it| it.element))
             }
-            _ => Value::set(self.survivors(seen).into_iter().map(|it| it.1)),
+            _ => Value::set(self.survivors(seen).into_iter().map(|survivor| survivor.1)),
         }
     }
 }

@@ -52,7 +52,10 @@ impl DataType {
         match args.name("op").unwrap_or(self.operations()[0]) {
             "increment" => Operation::Increment(amount),
             "decrement" => Operation::Decrement(amount),
-            "assign" => Operation::Assign(element, args.number("timestamp").map(|it| it as u32)),
+            "assign" => Operation::Assign(
+                element,
+                args.number("timestamp").map(|number| number as u32),
+            ),
             "add" => Operation::Add(element),
             _ => Operation::Remove(element),
         }
@@ -139,7 +142,7 @@ impl Settings {
                 Some("rumour") => Spread::Rumour,
                 _ => Spread::PushPull,
             },
-            period: args.span("period_ms").filter(|it| *it > Span::ZERO),
+            period: args.span("period_ms").filter(|span| *span > Span::ZERO),
             k: args.number("k").unwrap_or(1) as u8,
             data_type: match args.name("data_type") {
                 Some("pn-counter") => DataType::PnCounter,

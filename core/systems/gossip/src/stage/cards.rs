@@ -107,7 +107,9 @@ fn vector(run: &Run<'_>, entries: &Entries, sign: &str) -> Cells {
         let mut all: Entries = (0..run.nodes.len() as u16)
             .map(|it| (NodeId(it), 0))
             .collect();
-        entries.iter().for_each(|it| all[it.0.index()] = *it);
+        entries
+            .iter()
+            .for_each(|entry| all[entry.0.index()] = *entry);
         row(sign, &all, entry)
     } else {
         row(sign, entries, entry)

@@ -11,7 +11,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let all = delivery.live_states().count();
     let current = delivery
         .live_states()
-        .filter(|it| it.seen.len() >= delivery.updates);
+        .filter(|state| state.seen.len() >= delivery.updates);
     let mut fields = Fields::new(run.membership())
         .number("count", current.count() as u64)
         .number("all", all as u64);

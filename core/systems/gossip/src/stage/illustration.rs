@@ -25,7 +25,7 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
     else {
         return picture;
     };
-    picture.discs = nodes.iter().map(|it| disc(it, delivery)).collect();
+    picture.discs = nodes.iter().map(|node| disc(node, delivery)).collect();
     let (count, all) = (delivery.infections.iter().flatten().count(), nodes.len());
     picture.description.push(match delivery.newest {
         Some((id, _)) => t!(
@@ -38,7 +38,8 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
         None => t!("No node has made an update yet.").into(),
     });
     if all <= MAX_CARDS {
-        picture.placement = Placement::CardRing(nodes.iter().map(|it| it.context.id()).collect());
+        picture.placement =
+            Placement::CardRing(nodes.iter().map(|node| node.context.id()).collect());
     } else {
         picture.shapes = vec![
             infection_tree(delivery),
@@ -80,7 +81,7 @@ fn infection_tree(delivery: &Delivery) -> Shape {
 
 fn key(discs: &[Disc], has_rumours: bool) -> Shape {
     let entry = |fill, name: &str| {
-        let count = discs.iter().filter(|it| it.fill == fill).count();
+        let count = discs.iter().filter(|disc| disc.fill == fill).count();
         (fill, format!("{name} {count}").into())
     };
     let susceptible = entry(None, t!("susceptible"));
@@ -118,7 +119,7 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
     let first = origin.max(last.saturating_sub(MAX_PLOTTED_ROUNDS));
     plot.first_x = first as u32;
     plot.measured = vec![0.0; (last - first + 1) as usize];
-    rounds.for_each(|it| plot.measured[it.saturating_sub(first) as usize] += 1.0);
+    rounds.for_each(|round| plot.measured[round.saturating_sub(first) as usize] += 1.0);
     for index in 1..plot.measured.len() {
         plot.measured[index] += plot.measured[index - 1];
     }
@@ -159,7 +160,7 @@ fn draw_conflicts(world: &dyn World, nodes: &[Node], picture: &mut Illustration)
         picture
             .shapes
             .push(Shape::Conflict(pair[0], pair[1], label));
-        let [by, node] = pair.map(|it| world.scenario().membership.name(it));
+        let [by, node] = pair.map(|pair| world.scenario().membership.name(pair));
         let sentence = t!(
             "The values of {by} and {node} differ, although they have seen the same updates.",
             by,

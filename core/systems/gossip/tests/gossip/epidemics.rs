@@ -15,13 +15,16 @@ fn epidemic(spread: &str, nodes: u16, k: u8) -> Value {
 }
 
 fn predicted(document: &Value, metric: &str) -> Option<f64> {
-    let form = EXTRAS.closed_forms.iter().find(|it| it.metric == metric)?;
+    let form = EXTRAS
+        .closed_forms
+        .iter()
+        .find(|form| form.metric == metric)?;
     (form.predict)(&read(document))
 }
 
 /// Asserts that the mean of each metric in a sweep is within its tolerance of the closed form.
 fn assert_means(document: &Value, seeds: u64, tolerances: &[(&str, f64)]) {
-    let metrics = Vec::from_iter(tolerances.iter().map(|it| it.0));
+    let metrics = Vec::from_iter(tolerances.iter().map(|tolerance| tolerance.0));
     let vary = json!([{ "field": "nodes", "values": document["nodes"].to_string() }]);
     let plan = json!({ "vary": vary, "seeds": seeds, "metrics": metrics });
     let sweep = Sweep::new(&read(document), &plan).expect("a sweep");
@@ -29,7 +32,7 @@ fn assert_means(document: &Value, seeds: u64, tolerances: &[(&str, f64)]) {
     for (index, (name, tolerance)) in tolerances.iter().enumerate() {
         let sum: f64 = rows
             .iter()
-            .map(|it| it.values[index].expect("a value"))
+            .map(|row| row.values[index].expect("a value"))
             .sum();
         let (mean, theory) = (
             sum / seeds as f64,

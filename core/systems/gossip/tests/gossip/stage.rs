@@ -37,7 +37,12 @@ fn the_dots_the_tree_and_the_curve_agree_with_the_residue() {
     let mut infected = vec![NodeId(0)];
     for index in 0..reached {
         let parent = infected[index];
-        infected.extend(edges.iter().filter(|it| it.0 == parent).map(|it| it.1));
+        infected.extend(
+            edges
+                .iter()
+                .filter(|edge| edge.0 == parent)
+                .map(|edge| edge.1),
+        );
     }
     assert_eq!(infected.len(), reached);
     assert_eq!(plot(world).measured.last(), Some(&(reached as f32)));
@@ -56,7 +61,7 @@ fn the_median_run_follows_the_predicted_curve() {
         let fields = |seed| json!({ "nodes": 200, "seed": seed, "settings": settings, "until_ms": round * 200 + 199 });
         let plots = Vec::from_iter((0..21).map(|seed| plot(&*varied("push", &fields(seed)))));
         let at_round = |curve: &[f32]| curve[(curve.len() - 1).min(round)] / 200.0;
-        let mut measured = Vec::from_iter(plots.iter().map(|it| at_round(&it.measured)));
+        let mut measured = Vec::from_iter(plots.iter().map(|plot| at_round(&plot.measured)));
         measured.sort_by(f32::total_cmp);
         let error = measured[10] - at_round(&plots[0].predicted);
         assert!(error.abs() < tolerance, "{spread}: {error}");
@@ -102,7 +107,7 @@ fn cards_show_the_cells_of_each_data_type() {
             Row::Cells(row) => row.cells,
             _ => Vec::new(),
         });
-        let texts = cells.map(|it| "~".repeat(it.is_struck_out().into()) + &it.text.full);
+        let texts = cells.map(|cell| "~".repeat(cell.is_struck_out().into()) + &cell.text.full);
         assert_eq!(Vec::from_iter(texts).join("|"), expected);
     }
 }

@@ -122,7 +122,7 @@ fn a_set_holds_words_and_numbers_and_sentences_name_them() {
         json!("b"),
         json!("eggs"),
     ];
-    let mut script = Vec::from(elements.map(|it| update(0, 0, "add", it)));
+    let mut script = Vec::from(elements.map(|element| update(0, 0, "add", element)));
     script.extend([
         call(20, 0, 1),
         update(40, 0, "remove", "milk"),

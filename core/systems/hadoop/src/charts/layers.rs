@@ -39,7 +39,7 @@ fn layers(world: &dyn World) -> Plot {
     let machines = Vec::from_iter((0..membership.servers()).map(NodeId));
     let drawn = &machines[..machines.len().min(MAX_MACHINES.into())];
     let is_up = |node: &NodeId| world.node_status(*node).up;
-    let running = machines.iter().filter(|it| is_up(it)).count();
+    let running = machines.iter().filter(|machine| is_up(machine)).count();
     let part = |layer, node: &NodeId| match layer {
         HADOOP | OS if !is_up(node) => DOWN,
         NETWORK if is_up(node) && running > 1 && network.reach(*node, &machines) < 2 => CUT_OFF,

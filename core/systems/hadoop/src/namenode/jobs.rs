@@ -153,7 +153,7 @@ impl NameNode {
     ) {
         match *msg {
             Msg::Submit { op, submission } => {
-                self.submit(from, (operation_id(op), submission), moment, out)
+                self.submit(from, (operation_id(op), submission), moment, out);
             }
             Msg::MapDone { attempt } => self.on_attempt_done(from, attempt, 0, moment, out),
             Msg::ReduceDone { attempt, block } => {
@@ -254,7 +254,7 @@ impl NameNode {
         attempt: Attempt,
         out: &mut Out<Hadoop>,
     ) {
-        let Some(job_state) = self.jobs.iter().find(|it| it.id == attempt.job) else {
+        let Some(job_state) = self.jobs.iter().find(|job| job.id == attempt.job) else {
             return;
         };
         let input = if attempt.reduce {

@@ -123,7 +123,11 @@ fn progress(task: Option<(Attempt, u8)>, others: usize) -> Row {
 
 /// Whether its first reduce task is still fetching map outputs, and how many it has.
 fn reduce_phase(datanode: &DataNode) -> Text {
-    match datanode.reduces.first().filter(|it| !it.missing.is_empty()) {
+    match datanode
+        .reduces
+        .first()
+        .filter(|task| !task.missing.is_empty())
+    {
         Some(reduce) => {
             let all = reduce.sources.len();
             let held = all - reduce.missing.len();
@@ -136,7 +140,7 @@ fn reduce_phase(datanode: &DataNode) -> Text {
 /// The data of its first task, and that task's progress.
 fn activity_row(run: &Run<'_>, datanode: &DataNode) -> Row {
     let map = datanode.maps.first().map(|it| it.tenths);
-    let tenths = map.or(datanode.reduces.first().map(|it| it.tenths));
+    let tenths = map.or(datanode.reduces.first().map(|task| task.tenths));
     let percent = |done| format!("{} %", u32::from(done) * 100 / u32::from(TASK_STEPS));
     let note = tenths.filter(|done| *done > 0).map(percent);
     Row::Line(data(run, datanode), note.unwrap_or_default().into())
@@ -174,7 +178,12 @@ fn data(run: &Run<'_>, datanode: &DataNode) -> Text {
 /// Its running tasks, each with its progress.
 pub(super) fn tasks(datanode: &DataNode) -> impl Iterator<Item = (Attempt, u8)> {
     let maps = datanode.maps.iter().map(|it| (it.attempt, it.tenths));
-    maps.chain(datanode.reduces.iter().map(|it| (it.attempt, it.tenths)))
+    maps.chain(
+        datanode
+            .reduces
+            .iter()
+            .map(|task| (task.attempt, task.tenths)),
+    )
 }
 
 /// Its first task, filled by its progress; or else its blocks, in the colour of the newest.
@@ -205,7 +214,7 @@ pub(super) fn principal(datanode: &DataNode) -> Principal {
         0 => names,
         _ => format!("{names} +{more}"),
     };
-    let names = Vec::from_iter(blocks.iter().map(|it| block_name(it.0))).join(" ");
+    let names = Vec::from_iter(blocks.iter().map(|block| block_name(block.0))).join(" ");
     let text = Text::from(and(names, more)).or(and(block_name(newest), more + blocks.len() - 1));
     Principal::new(text, Hue::nth(newest.into()), level)
 }

@@ -8,7 +8,7 @@ use quorumscope_testkit::{finish, read};
 use serde_json::json;
 
 fn plot(world: &dyn World, name: &str) -> Plot {
-    let chart = SYSTEM.charts.iter().find(|it| it.name == name);
+    let chart = SYSTEM.charts.iter().find(|chart| chart.name == name);
     match chart.expect(name).plot {
         Source::Run(plot) => plot(world),
         _ => panic!("{name} is no chart of one run"),

@@ -229,7 +229,7 @@ fn output_blocks_are_told_from_input_blocks() {
     let Row::Cells(disk) = &rows(1)[0] else {
         panic!("a DataNode shows its disk first");
     };
-    let names = Vec::from_iter(disk.cells.iter().map(|it| it.text.full.as_str()));
+    let names = Vec::from_iter(disk.cells.iter().map(|cell| cell.text.full.as_str()));
     assert_eq!(names, ["b1", "b4 out"]);
 }
 

@@ -73,7 +73,7 @@ struct Reader {
 
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let mut script = world.scenario().script.iter();
-    script.find(|it| it.fault.family != Family::Control)?;
+    script.find(|action| action.fault.family != Family::Control)?;
     let mut reader = Reader::default();
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
@@ -95,7 +95,8 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     if let Some(guard) = guards::explain(world, &[]).filter(|_| attack.is_none()) {
         return Some(guard);
     }
-    let (defence, (view, leader)) = attack.or(reader.failover.map(|it| (FAILOVER, it)))?;
+    let (defence, (view, leader)) =
+        attack.or(reader.failover.map(|failover| (FAILOVER, failover)))?;
     let fields = (fields(world).node("who", leader).number("round", view))
         .number("quorum", world.scenario().votes().quorum);
     Some(argue(world, defence, &fields))
@@ -108,7 +109,7 @@ impl Reader {
         }
         match event.kind {
             EventKind::RuleApplied(rule, label) => {
-                self.read_rule(past, event.node, rule.name, label)
+                self.read_rule(past, event.node, rule.name, label);
             }
             EventKind::Claimed(Claim::Reached {
                 stage: CERTIFIED,
@@ -122,7 +123,7 @@ impl Reader {
             }
             EventKind::Claimed(Claim::Entered { round, leader })
                 if leader != self.suspected
-                    && leader.is_some_and(|it| Condition::of(past, it).is_correct()) =>
+                    && leader.is_some_and(|leader| Condition::of(past, leader).is_correct()) =>
             {
                 let failover = self.suspected.take().map(|leader| (round, leader));
                 self.failover = self.failover.or(failover);

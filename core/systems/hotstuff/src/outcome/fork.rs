@@ -37,7 +37,10 @@ pub(super) async fn explain(
     }
     let mut commits = Vec::new();
     let past = replay(world, &mut |past, events| {
-        for event in events.iter().filter(|it| witness.nodes.contains(&it.node)) {
+        for event in events
+            .iter()
+            .filter(|event| witness.nodes.contains(&event.node))
+        {
             if let EventKind::Claimed(Claim::Applied { label, .. }) = event.kind
                 && label.sequence == witness.sequence
             {
@@ -49,7 +52,9 @@ pub(super) async fn explain(
     })
     .await;
     let second = commits.last()?;
-    let first = commits.iter().rfind(|it| it.digest != second.digest)?;
+    let first = commits
+        .iter()
+        .rfind(|commit| commit.digest != second.digest)?;
     let (early, late) = match first.view <= second.view {
         true => (first, second),
         false => (second, first),
@@ -97,7 +102,7 @@ fn commit(past: &dyn World, holder: NodeId, digest: u64) -> Option<Commit> {
 /// A QC of each branch, such that no correct replica votes in both: two of one view, or else the
 /// one that locked the earlier block and the first that abandoned it.
 fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
-    let since = |it: &&Qc| it.view() >= early.view;
+    let since = |qc: &&Qc| qc.view() >= early.view;
     let other = late.qc.chain().take_while(since).last()?;
     let mut own = early.qc.chain().take_while(since);
     let same_view = own.find(|it| it.view() == other.view());

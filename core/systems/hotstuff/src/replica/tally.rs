@@ -30,7 +30,7 @@ impl Replica {
         out: &mut Out<Node>,
     ) {
         let mut all = self.tallies.iter();
-        let known = all.rposition(|it| it.block.id == block.id && it.phase == phase);
+        let known = all.rposition(|tally| tally.block.id == block.id && tally.phase == phase);
         let Some(index) = known.or_else(|| self.open_tally(phase, block)) else {
             return;
         };
@@ -56,7 +56,7 @@ impl Replica {
             return None;
         }
         let all = &mut self.tallies;
-        all.retain(|it| it.block.view >= oldest);
+        all.retain(|tally| tally.block.view >= oldest);
         all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
         all.push(Tally {
             phase,

@@ -37,9 +37,13 @@ impl Load {
         };
         let (settings, requests) = (load.settings, workload.number("requests")?.unsigned_abs());
         let crashes = |node: u64| {
-            let mut all = scenario.script.iter().filter(|it| it.at == Time::ZERO);
-            all.any(|it| {
-                it.fault.name == names::CRASH && it.args.node("node") == Some(NodeId(node as u16))
+            let mut all = scenario
+                .script
+                .iter()
+                .filter(|action| action.at == Time::ZERO);
+            all.any(|action| {
+                action.fault.name == names::CRASH
+                    && action.args.node("node") == Some(NodeId(node as u16))
             })
         };
         let survives = load.dead <= u64::from(scenario.votes().f.min(20))

@@ -46,18 +46,18 @@ fn orphaned(world: &dyn World) -> Option<f64> {
     let mut logs: Vec<&Replica> = Vec::new();
     let extends =
         |one: &Replica, other: &Replica| other.log.last().is_none_or(|tip| is_in(&one.log, tip));
-    for replica in replicas().filter(|it| world.node_status(it.id()).honest) {
-        if replica.executed() > 0 && !logs.iter().any(|it| extends(it, replica)) {
-            logs.retain(|it| !extends(replica, it));
+    for replica in replicas().filter(|replica| world.node_status(replica.id()).honest) {
+        if replica.executed() > 0 && !logs.iter().any(|log| extends(log, replica)) {
+            logs.retain(|log| !extends(replica, log));
             logs.push(replica);
         }
     }
     let (mut known, mut count) = (BTreeSet::new(), 0);
-    for history in replicas().map(|it| &it.history) {
+    for history in replicas().map(|replica| &replica.history) {
         let recent = history.recent.iter().map(|it| &it.block);
         for block in recent.chain(history.strays.iter()) {
             let is_new = known.insert(block.id);
-            count += u32::from(is_new && logs.iter().any(|it| conflicts(it, block)));
+            count += u32::from(is_new && logs.iter().any(|log| conflicts(log, block)));
         }
     }
     Some(count.into())

@@ -103,7 +103,9 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
         false => 0,
     };
     let failures = 0..scenario.votes().f + blamed;
-    let waits: u64 = failures.map(|it| 1 << it.min(MAX_DOUBLINGS)).sum();
+    let waits: u64 = failures
+        .map(|failure| 1 << failure.min(MAX_DOUBLINGS))
+        .sum();
     let timeouts = 4 + (4 + u64::from(settings.views_per_leader)) * waits;
     let each = match scenario.workload.name("arrivals") {
         Some("closed") => 1,

@@ -14,7 +14,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let is_followed = followed(run.world);
     let all = run.nodes.iter().filter_map(Node::replica);
     let replicas = || all.clone().filter(|it| is_followed(it.id()));
-    let rank = |it: &&Replica| (run.world.node_status(it.id()).up, it.view);
+    let rank = |replica: &&Replica| (run.world.node_status(replica.id()).up, replica.view);
     let Some(foremost) = replicas().max_by_key(rank) else {
         return run.world.default_headline();
     };

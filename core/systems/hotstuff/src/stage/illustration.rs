@@ -19,10 +19,12 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
         .iter()
-        .filter_map(|it| nodes.get(it.index())?.replica());
-    let has_refused = |it: &&Replica| {
-        let refused = it.history.refused.as_ref();
-        refused.is_some_and(|(block, _)| it.view.saturating_sub(block.view) < Chain::BLOCKS as u32)
+        .filter_map(|candidate| nodes.get(candidate.index())?.replica());
+    let has_refused = |replica: &&Replica| {
+        let refused = replica.history.refused.as_ref();
+        refused.is_some_and(|(block, _)| {
+            replica.view.saturating_sub(block.view) < Chain::BLOCKS as u32
+        })
     };
     let replica = all.clone().find(has_refused).or_else(|| all.next())?;
     let tree = Tree {
@@ -96,8 +98,8 @@ impl Tree<'_> {
             };
             shown.value = NamedValue::new(name, batch_hue(self.world, &block.batch));
             (shown.view, shown.is_locked) = (block.view.into(), block.id == self.replica.lock.id);
-            shown.parent_view = block.parent().map(|it| it.view.into());
-            shown.parent = block.parent().and_then(|it| self.index(it));
+            shown.parent_view = block.parent().map(|parent| parent.view.into());
+            shown.parent = block.parent().and_then(|parent| self.index(parent));
             shown.state = self.state(block, certified, &blocks);
             shown.certificates = self.certificates(block, certified, shown.state);
             shown.caption = caption(&shown, certified.is_some()).into();
@@ -128,7 +130,7 @@ impl Tree<'_> {
             BlockState::Committed
         } else if certified.is_none() && refused.is_some_and(|it| it.0.id == block.id) {
             BlockState::Refused
-        } else if is_lost(block) || block.parent().is_some_and(|it| is_lost(it)) {
+        } else if is_lost(block) || block.parent().is_some_and(|parent| is_lost(parent)) {
             BlockState::Orphaned
         } else {
             BlockState::Open
@@ -158,7 +160,7 @@ impl Tree<'_> {
         let certificate = |phase: &Phase| {
             let (mut shown, needed) = (Certificate::default(), replica.context.quorums.quorum);
             let mut tallies = collecting.iter().flat_map(|it| &it.tallies);
-            let tally = tallies.find(|it| it.block.id == block.id && it.phase == *phase);
+            let tally = tallies.find(|tally| tally.block.id == block.id && tally.phase == *phase);
             shown.title = match phase {
                 Phase::Prepare => "prepare".into(),
                 Phase::PreCommit => "pre-commit".into(),
@@ -170,7 +172,8 @@ impl Tree<'_> {
                 Some(*phase) <= certified,
             );
             let tally = tally.filter(|_| !shown.is_known);
-            shown.progress = tally.map(|it| (collector, it.voters.count().min(needed), needed));
+            shown.progress =
+                tally.map(|tally| (collector, tally.voters.count().min(needed), needed));
             shown
         };
         let is_settled = state != BlockState::Open;
@@ -227,7 +230,7 @@ impl Tree<'_> {
         let (replica, membership) = (self.replica, &self.world.scenario().membership);
         let mut all = blocks.iter().rev().flat_map(|block| {
             let certificates = block.certificates.iter().rev();
-            certificates.filter_map(|it| Some((block.view, it.progress?)))
+            certificates.filter_map(|certificate| Some((block.view, certificate.progress?)))
         });
         let Some((view, (collector, held, needed))) = all.next() else {
             let (node, view) = (membership.short(replica.leader()), replica.view);
@@ -281,7 +284,11 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
     )];
     for block in &chain.blocks[chain.blocks.len().saturating_sub(SPOKEN)..] {
         let (view, value, status) = (block.view, &block.value.name, &block.caption.full);
-        let count = block.certificates.iter().filter(|it| it.is_known).count();
+        let count = block
+            .certificates
+            .iter()
+            .filter(|certificate| certificate.is_known)
+            .count();
         if let Some(parent) = block.parent_view {
             sentences.push(t!(
                 "View {view}: {value} extends view {parent}, has {count:one QC|# QCs}, and is {status}.",
@@ -292,15 +299,15 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
     if let Some(view) = chain
         .blocks
         .iter()
-        .find(|it| it.is_locked && it.view > 0)
-        .map(|it| it.view)
+        .find(|block| block.is_locked && block.view > 0)
+        .map(|block| block.view)
     {
         sentences.push(t!(
             "The replica is locked on the block of view {view}.",
             view
         ));
     }
-    let views = |ends: &[usize; 2]| ends.map(|it| chain.blocks[it].view);
+    let views = |ends: &[usize; 2]| ends.map(|end| chain.blocks[end].view);
     sentences.extend(match &chain.annotation {
         Some(Annotation::Bracket(ends, text)) => {
             let ([first, last], verdict) = (views(ends), &text.full);

@@ -38,11 +38,11 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
 
 fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, Text) {
     let block = block_of(statement);
-    let Some(block) = block.filter(|it| it.batch.is_empty()) else {
+    let Some(block) = block.filter(|block| block.batch.is_empty()) else {
         let (rank, name) = ranked(
             world,
             audit,
-            block.map_or(statement.value, |it| it.digest),
+            block.map_or(statement.value, |block| block.digest),
             EMPTY,
         );
         return (rank, name.into());

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 /// A network fault or a restart, all over by 3 s.
 fn disturbance(n: u16) -> impl Strategy<Value = Value> {
-    let kinds = select(Vec::from_iter(SPEC.kinds.iter().map(|it| it.name)));
+    let kinds = select(Vec::from_iter(SPEC.kinds.iter().map(|kind| kind.name)));
     (0..6, 0..n, 0..n, kinds, 0..1500u32, 1..1500u32).prop_map(
         |(which, node, other, kind, at, span)| {
             let mut action = match which {
@@ -106,7 +106,7 @@ fn assert_safe_and_live(cases: u32) {
         let world = run(&read(document));
         let is_live = guarantee(&*world, "progress").is_guaranteed();
         let mut violated = broken(&*world);
-        violated.retain(|it| is_live || *it != "progress");
+        violated.retain(|status| is_live || *status != "progress");
         prop_assert!(violated.is_empty(), "{violated:?} in {document}");
         let asked = 8 * usize::from(world.scenario().clients());
         prop_assert!(
@@ -124,7 +124,7 @@ fn assert_accountable(cases: u32) {
         let mut document = document.clone();
         (document["settings"]["audit"], document["until_ms"]) = (true.into(), 4000.into());
         let violated = broken(&*run(&read(&document)));
-        let is_unfair = |it: &&str| ["no-false-accusation", "accountable-safety"].contains(it);
+        let is_unfair = |text: &&str| ["no-false-accusation", "accountable-safety"].contains(text);
         prop_assert!(
             !violated.iter().any(is_unfair),
             "{violated:?} in {document}"

@@ -16,15 +16,15 @@ fn chain(world: &dyn World, candidates: &[u16]) -> Chain {
 
 /// The blocks after genesis, such as `1 committed, 2 locked`.
 fn captions(chain: &Chain) -> String {
-    let blocks = chain.blocks.iter().filter(|it| it.view > 0);
-    Vec::from_iter(blocks.map(|it| format!("{} {}", it.view, it.caption.full))).join(", ")
+    let blocks = chain.blocks.iter().filter(|block| block.view > 0);
+    Vec::from_iter(blocks.map(|block| format!("{} {}", block.view, block.caption.full))).join(", ")
 }
 
 /// The views that the annotation joins, and its words.
 fn annotation(chain: &Chain) -> Option<([u64; 2], &str)> {
     match chain.annotation.as_ref()? {
         Annotation::Bracket(ends, text) | Annotation::Arrow(ends, text) => {
-            Some((ends.map(|it| chain.blocks[it].view), &text.full))
+            Some((ends.map(|end| chain.blocks[end].view), &text.full))
         }
         _ => None,
     }
@@ -67,7 +67,11 @@ fn a_basic_block_gets_three_certificates() {
     let known = [25, 45, 65, 85].map(|ms| {
         let block = chain(&*at("hotstuff-basic", ms), &[3]).blocks.remove(1);
         assert_eq!(block.certificates.len(), 3);
-        let count = block.certificates.iter().filter(|it| it.is_known).count();
+        let count = block
+            .certificates
+            .iter()
+            .filter(|certificate| certificate.is_known)
+            .count();
         format!("{count} {}", block.caption.full)
     });
     assert_eq!(
@@ -79,7 +83,7 @@ fn a_basic_block_gets_three_certificates() {
 #[test]
 fn a_refusal_points_at_the_lock_and_a_fork_orphans_blocks() {
     let mut trees = (0..40).map(|step| chain(&*at("hotstuff-stale-leader", 100 * step), &[3]));
-    let refusing = trees.find(|it| it.annotation.is_some()).unwrap();
+    let refusing = trees.find(|tree| tree.annotation.is_some()).unwrap();
     assert_eq!(captions(&refusing), "1 locked, 2 refused");
     assert_eq!(annotation(&refusing).unwrap().0, [1, 2]);
     assert!(
@@ -93,7 +97,7 @@ fn a_refusal_points_at_the_lock_and_a_fork_orphans_blocks() {
     let orphans = forked
         .blocks
         .iter()
-        .filter(|it| it.state == BlockState::Orphaned);
+        .filter(|block| block.state == BlockState::Orphaned);
     assert_eq!(
         Vec::from_iter(orphans.map(|it| (it.view, it.is_aside))),
         [(2, true), (3, true)]
@@ -111,14 +115,14 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
                 let case = format!("{} at {ms}: {node}", preset.name);
                 assert_eq!(state["view"], chain.view, "{case}");
                 assert_eq!(state["leader"], chain.hub.unwrap().0, "{case}");
-                let locked = Vec::from_iter(chain.blocks.iter().filter(|it| it.is_locked));
+                let locked = Vec::from_iter(chain.blocks.iter().filter(|block| block.is_locked));
                 assert!(
                     matches!(locked[..], [it] if state["locked_view"] == it.view),
                     "{case}"
                 );
                 assert!(chain.blocks.len() <= Chain::BLOCKS, "{case}");
                 for block in &chain.blocks {
-                    let parent = block.parent.map(|it| chain.blocks[it].view);
+                    let parent = block.parent.map(|parent| chain.blocks[parent].view);
                     assert!(parent.is_none() || parent == block.parent_view, "{case}");
                 }
                 if !world.node_status(node).honest {
@@ -127,7 +131,7 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
                 let solid = chain
                     .blocks
                     .iter()
-                    .filter(|it| it.state == BlockState::Committed);
+                    .filter(|block| block.state == BlockState::Committed);
                 let solid = Vec::from_iter(solid.map(|it| it.view).filter(|it| *it > 0));
                 let executed = world
                     .executed(node)

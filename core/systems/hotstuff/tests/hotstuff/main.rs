@@ -70,9 +70,9 @@ fn applications(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
         .event_log()
         .events
         .iter()
-        .filter_map(|it| match it.kind {
+        .filter_map(|event| match event.kind {
             EventKind::RuleApplied(rule, label) if rule.name == name => {
-                Some((it.at.0 / 1000, it.node.0, label.view))
+                Some((event.at.0 / 1000, event.node.0, label.view))
             }
             _ => None,
         });

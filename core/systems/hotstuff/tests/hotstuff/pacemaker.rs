@@ -17,11 +17,11 @@ fn longest_timeout(world: &dyn World) -> Option<u64> {
         .event_log()
         .events
         .iter()
-        .filter_map(|it| match it.kind {
+        .filter_map(|event| match event.kind {
             EventKind::TimerSet {
                 timer: "view",
                 until,
-            } => Some(until.since(it.at).0 / 1000),
+            } => Some(until.since(event.at).0 / 1000),
             _ => None,
         });
     spans.max()
@@ -65,7 +65,11 @@ fn a_leader_that_crashes_while_sending_costs_one_doubling_and_no_other_turn() {
 fn a_dead_leader_fails_two_views_but_doubles_the_timeout_once() {
     let world =
         run(&json!({ "workload": { "requests": 8 }, "script": [{ "do": "crash", "node": 1 }] }));
-    let slow = Vec::from_iter(latencies(&*world).into_iter().filter(|it| *it > 100.0));
+    let slow = Vec::from_iter(
+        latencies(&*world)
+            .into_iter()
+            .filter(|latency| *latency > 100.0),
+    );
     assert_eq!(
         (slow, longest_timeout(&*world)),
         (vec![2120.0; 3], Some(2000))

@@ -26,7 +26,7 @@ fn a_replica_votes_for_only_one_block_of_a_view() {
     let in_view_1 = |rule| {
         applications(&*world, rule)
             .iter()
-            .filter(|it| it.2 == 1)
+            .filter(|application| application.2 == 1)
             .count()
     };
     assert_eq!(

@@ -41,7 +41,7 @@ fn a_card_shows_the_high_qc_the_lock_and_the_branch() {
             cells(&*world, 1, row)
                 .cells
                 .into_iter()
-                .map(|it| it.text.full),
+                .map(|cell| cell.text.full),
         )
     };
     assert_eq!(texts(1), ["QC v3", "lock v2"]);

@@ -62,9 +62,11 @@ pub(super) const ACQUIRE: Fault = ACTION
 
 /// The other nodes to which a node sends its request, in ascending order.
 pub(super) fn recipients(settings: &Args, nodes: u16, from: NodeId) -> Vec<NodeId> {
-    let others = (0..nodes).map(NodeId).filter(|it| *it != from);
+    let others = (0..nodes).map(NodeId).filter(|node| *node != from);
     match Algorithm::of(settings) {
-        Algorithm::Central | Algorithm::Lease => others.filter(|it| it.0 == nodes - 1).collect(),
+        Algorithm::Central | Algorithm::Lease => {
+            others.filter(|node| node.0 == nodes - 1).collect()
+        }
         Algorithm::TokenRing => Vec::new(),
         Algorithm::Lamport | Algorithm::RicartAgrawala => others.collect(),
         Algorithm::Maekawa => voting_sets::others(settings, from, nodes).to_vec(),
@@ -77,7 +79,7 @@ pub(super) fn check(
     membership: &Membership,
 ) -> Result<(), ValidationError> {
     let (node, nodes) = (args.fixed_node("node"), membership.total());
-    if node.is_some_and(|it| Algorithm::of(settings).role(it, nodes) == Role::Storage) {
+    if node.is_some_and(|node| Algorithm::of(settings).role(node, nodes) == Role::Storage) {
         let message = t!("must not be the storage, which never requests the lock");
         return Err(ValidationError::new("node", message));
     }

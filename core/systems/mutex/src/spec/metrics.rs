@@ -71,13 +71,16 @@ fn predicted_messages(scenario: &Scenario) -> Option<f64> {
     let has_faults = scenario
         .script
         .iter()
-        .any(|it| !scenario.spec.owns(it.fault));
+        .any(|action| !scenario.spec.owns(action.fault));
     // The server's own request takes no message.
     let may_be_server = |node: Option<NodeId>| {
         let node = node.unwrap_or(NodeId(nodes - 1));
         algorithm.role(node, nodes) == Role::Server
     };
-    let mut requesters = scenario.script.iter().map(|it| it.args.fixed_node("node"));
+    let mut requesters = scenario
+        .script
+        .iter()
+        .map(|action| action.args.fixed_node("node"));
     if requesters.any(may_be_server) {
         return None;
     }
@@ -102,7 +105,7 @@ fn predicted_wait(scenario: &Scenario) -> Option<f64> {
     let is_timed = scenario
         .script
         .iter()
-        .any(|it| it.args.0.contains_key("arrives_ms"));
+        .any(|action| action.args.0.contains_key("arrives_ms"));
     sole_requester(scenario).filter(|_| !is_timed)?;
     predicted_messages(scenario).filter(|it| *it > 0.0)?;
     Some(scenario.latency.constant()?.times(2).ms())

@@ -97,7 +97,7 @@ impl Checker for MutualExclusion {
         self.most_inside = self.most_inside.max(self.occupancy.inside().len());
         if let [(first, entered), _, ..] = self.occupancy.inside() {
             let nodes = [first.node, context.node];
-            let [holder, node] = nodes.map(|it| context.membership.name(it));
+            let [holder, node] = nodes.map(|node| context.membership.name(node));
             let time = duration(entered.since(Time::ZERO));
             let says = t!(
                 "{node} entered the critical section while {holder}, which had entered at {time}, was still inside",

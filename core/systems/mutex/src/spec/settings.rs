@@ -148,7 +148,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         hold: args.span("hold_ms").unwrap_or_default(),
         lease: args.span("lease_ms").unwrap_or_default(),
         other_voters: voters
-            .map(|it| voting_sets::others(args, NodeId(it), nodes))
+            .map(|voter| voting_sets::others(args, NodeId(voter), nodes))
             .collect(),
     }
 }
@@ -159,8 +159,8 @@ pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
     let requests = scenario
         .script
         .iter()
-        .filter(|it| scenario.spec.owns(it.fault));
-    let scripted = requests.map(|it| it.args.span("hold_ms").unwrap_or(default));
+        .filter(|action| scenario.spec.owns(action.fault));
+    let scripted = requests.map(|request| request.args.span("hold_ms").unwrap_or(default));
     let automatic = (scenario.settings.number("entries") != Some(0)).then_some(default);
     scripted.chain(automatic).max().unwrap_or(default)
 }

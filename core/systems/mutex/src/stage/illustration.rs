@@ -31,7 +31,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         .collect();
     let waiting = in_line(run, record.occupancy.waiting().map(|(it, _)| it));
     let mut picture = Illustration::new(placement(run));
-    picture.discs = nodes.iter().map(|it| disc(run, it)).collect();
+    picture.discs = nodes.iter().map(|node| disc(run, node)).collect();
     add_critical_section(run, &inside, &waiting, &mut picture);
     match algorithm(run) {
         Algorithm::TokenRing => add_ring(run, &mut picture),
@@ -45,7 +45,7 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
         Algorithm::Lamport | Algorithm::RicartAgrawala => {}
     }
     for node in nodes {
-        if let Some(write) = node.writes.last().filter(|it| !it.is_accepted) {
+        if let Some(write) = node.writes.last().filter(|write| !write.is_accepted) {
             let text = format!("{}({})", t!("write"), write.token);
             picture
                 .shapes
@@ -103,7 +103,7 @@ fn disc(run: &Run<'_>, node: &Node) -> Disc {
 fn in_line(run: &Run<'_>, waiting: impl Iterator<Item = Request>) -> Vec<NodeId> {
     let count = run.nodes.len();
     let server = &run.nodes[count - 1];
-    let mut token = run.nodes.iter().position(|it| it.ring.has_token);
+    let mut token = run.nodes.iter().position(|node| node.ring.has_token);
     if algorithm(run) == Algorithm::TokenRing {
         run.world
             .in_flight(&mut |it| token = token.max(Some(it.transit.to.index())));
@@ -130,7 +130,10 @@ fn add_critical_section(
     picture: &mut Illustration,
 ) {
     let names = |nodes: &[NodeId]| -> Vec<String> {
-        nodes.iter().map(|it| run.membership().short(*it)).collect()
+        nodes
+            .iter()
+            .map(|node| run.membership().short(*node))
+            .collect()
     };
     let fields = Fields::new(run.membership()).nodes("who", inside);
     let occupants = match inside {
@@ -142,7 +145,7 @@ fn add_critical_section(
     let sentences = [occupants].into_iter().chain(line);
     picture
         .description
-        .extend(sentences.map(|it| Text::from(it).observed()));
+        .extend(sentences.map(|sentence| Text::from(sentence).observed()));
     picture.panel = Some(Panel::Resource {
         title: t!("Critical section").into(),
         holders: names(inside),
@@ -169,7 +172,7 @@ fn add_voting_set(run: &Run<'_>, node: NodeId, picture: &mut Illustration) {
         let lines = voting_sets::lines(node, run.membership().total());
         picture
             .shapes
-            .extend(lines.map(|it| Shape::Band(it, Hue::SKY)));
+            .extend(lines.map(|line| Shape::Band(line, Hue::SKY)));
     }
     let (requester, voters) = (
         [node],

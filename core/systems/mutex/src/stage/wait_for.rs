@@ -17,7 +17,7 @@ pub(super) struct Wait {
 
 fn is_stuck(run: &Run<'_>) -> bool {
     let mut properties = run.world.properties().iter();
-    properties.any(|it| it.promise.name == "progress" && !it.holds())
+    properties.any(|property| property.promise.name == "progress" && !property.holds())
 }
 
 /// The cycle of a deadlock in Maekawa's algorithm; empty if there is none. While a message is in
@@ -45,7 +45,7 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
             edges.len(),
             edges.iter().fold(0u64, |set, it| set | 1 << it.node.0),
         );
-        edges.retain(|it| tails >> it.holder.0 & 1 == 1);
+        edges.retain(|edge| tails >> edge.holder.0 & 1 == 1);
         if edges.len() == count {
             break;
         }

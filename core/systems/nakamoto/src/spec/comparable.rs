@@ -25,7 +25,7 @@ fn pbft(scenario: &Scenario) -> Value {
     if scenario
         .settings
         .span("block_ms")
-        .is_none_or(|it| it.0 == 0)
+        .is_none_or(|span| span.0 == 0)
     {
         document["workload"] = json!({ "requests": 0 });
     }

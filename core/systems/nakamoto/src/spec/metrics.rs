@@ -64,12 +64,12 @@ pub(crate) fn nodes(world: &dyn World) -> &[Node] {
 pub(crate) fn attackers(world: &dyn World) -> impl Iterator<Item = (&Miner, &Attacker)> {
     nodes(world)
         .iter()
-        .filter_map(|it| Some((&it.miner, it.attacker.as_ref()?)))
+        .filter_map(|node| Some((&node.miner, node.attacker.as_ref()?)))
 }
 
 /// The miner whose chain is the main chain: the first honest one with the greatest height.
 pub(crate) fn main_miner(world: &dyn World) -> Option<&Miner> {
-    let honest = nodes(world).iter().filter(|it| it.attacker.is_none());
+    let honest = nodes(world).iter().filter(|node| node.attacker.is_none());
     honest
         .map(|it| &it.miner)
         .rev()
@@ -88,7 +88,7 @@ fn winning_miner(world: &dyn World) -> Option<&Miner> {
 }
 
 pub(crate) fn blocks(world: &dyn World) -> u32 {
-    nodes(world).iter().map(|it| it.miner.mined).sum()
+    nodes(world).iter().map(|node| node.miner.mined).sum()
 }
 
 pub(crate) fn height(world: &dyn World) -> u32 {

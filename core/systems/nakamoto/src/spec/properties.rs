@@ -132,7 +132,7 @@ impl Agreement {
         let rival = confirmed.find(|(_, it)| longest.1.at(it.height()).id() != it.id())?;
         let height = longest.1.fork_height(rival.1) + 1;
         let nodes = [rival.0, longest.0];
-        let [node, other] = nodes.map(|it| context.membership.name(it));
+        let [node, other] = nodes.map(|node| context.membership.name(node));
         let [first, second] = [rival.1, longest.1].map(|it| it.at(height).id().to_string());
         let description = t!(
             "at height {height}, {node} has confirmed block {first}, but {other} has confirmed {second}",

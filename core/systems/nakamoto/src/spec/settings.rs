@@ -136,7 +136,10 @@ impl Settings {
 
     /// The fraction of all power that these miners have together.
     pub(crate) fn share(&self, miners: impl IntoIterator<Item = NodeId>) -> f64 {
-        let weight: u64 = miners.into_iter().map(|it| self.weights[it.index()]).sum();
+        let weight: u64 = miners
+            .into_iter()
+            .map(|miner| self.weights[miner.index()])
+            .sum();
         weight as f64 / self.total_weight.max(1) as f64
     }
 
@@ -157,7 +160,10 @@ pub(crate) fn percent(fraction: f64) -> u32 {
 /// must not change what happened before it.
 pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
     let (args, membership) = (&scenario.settings, &scenario.membership);
-    let first_actions = scenario.script.iter().filter(|it| it.at == Time::ZERO);
+    let first_actions = scenario
+        .script
+        .iter()
+        .filter(|action| action.at == Time::ZERO);
     let corrupted = first_actions
         .filter(|action| action.fault.name == names::CORRUPT && !args.0.contains_key("attacker"))
         .filter_map(|it| it.unbound().args.fixed_node("node"))

@@ -23,7 +23,7 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
     let usual = usual_weight(nodes);
     picture.discs = nodes.iter().map(|node| disc(node, usual)).collect();
     let mut tree = Tree::default();
-    if let Some(main) = main_miner(world).or(nodes.first().map(|it| &it.miner)) {
+    if let Some(main) = main_miner(world).or(nodes.first().map(|node| &node.miner)) {
         let mut window = Window::of(nodes, &main.tip);
         attackers(world).for_each(|(_, it)| window.mark_attack(it));
         tree.blocks = window.boxes(nodes, main.context.settings.confirmations);
@@ -116,13 +116,16 @@ impl Window {
             }
         }
         // Each kind of branch overrides the ones before it.
-        let honest = nodes.iter().filter(|it| it.attacker.is_none());
+        let honest = nodes.iter().filter(|node| node.attacker.is_none());
         for tip in honest.filter_map(|it| it.miner.dropped_tip.as_ref()) {
             window.mark_chain(tip, Branch::Dropped, true);
         }
         for node in nodes {
             let tip = &node.miner.tip;
-            let secret = node.attacker.as_ref().and_then(|it| it.withheld.front());
+            let secret = node
+                .attacker
+                .as_ref()
+                .and_then(|attacker| attacker.withheld.front());
             window.mark_chain(
                 secret.map_or(tip, Block::parent),
                 Branch::Fork,
@@ -169,7 +172,7 @@ impl Window {
         let Some(conflict) = attacker
             .conflict
             .as_ref()
-            .filter(|it| it.own.height >= self.lowest)
+            .filter(|conflict| conflict.own.height >= self.lowest)
         else {
             return;
         };
@@ -200,7 +203,7 @@ impl Window {
                 block.count = format!("{}/{needed}", entry.confirmations);
             }
             block.note = entry.note.clone();
-            let here = nodes.iter().filter(|it| it.miner.tip.id() == *id);
+            let here = nodes.iter().filter(|node| node.miner.tip.id() == *id);
             block.markers = here.map(|it| (it.id(), miner_hue(it.id()))).collect();
             block
         };
@@ -238,7 +241,7 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
     ))];
     for block in &tree.blocks {
         if !block.markers.is_empty() {
-            let miners: Vec<NodeId> = block.markers.iter().map(|it| it.0).collect();
+            let miners: Vec<NodeId> = block.markers.iter().map(|marker| marker.0).collect();
             let fields = Fields::new(&world.scenario().membership)
                 .nodes("who", &miners)
                 .text("block", &block.name)
@@ -264,7 +267,10 @@ fn describe(world: &dyn World, main: &Miner, tree: &Tree) -> Vec<Text> {
             });
         }
     }
-    let dropped = tree.blocks.iter().filter(|it| it.branch == Branch::Dropped);
+    let dropped = tree
+        .blocks
+        .iter()
+        .filter(|block| block.branch == Branch::Dropped);
     let dropped: Vec<String> = dropped.map(|it| it.name.clone()).collect();
     if !dropped.is_empty() {
         sentences.push(

@@ -18,8 +18,11 @@ fn attack(behaviour: &str, settings: &Value) -> Value {
 }
 
 fn predictions(scenario: &Scenario, metric: &str) -> Vec<f64> {
-    let forms = EXTRAS.closed_forms.iter().filter(|it| it.metric == metric);
-    forms.filter_map(|it| (it.predict)(scenario)).collect()
+    let forms = EXTRAS
+        .closed_forms
+        .iter()
+        .filter(|form| form.metric == metric);
+    forms.filter_map(|form| (form.predict)(scenario)).collect()
 }
 
 /// For each value of a field, the mean of a metric over the seeds, and its predictions.

@@ -33,7 +33,7 @@ fn soak(cases: u64) {
     let mut outcomes = [0; 2];
     for seed in 0..cases {
         let world = &*run(&dense(seed, &[]));
-        let honest = || replicas(world).filter(|it| world.node_status(*it).honest);
+        let honest = || replicas(world).filter(|replica| world.node_status(*replica).honest);
         let blocks = |node| Vec::from_iter(chain(world, node).split_whitespace().map(String::from));
         let main = honest()
             .map(|it| blocks(it.0))
@@ -41,16 +41,19 @@ fn soak(cases: u64) {
             .unwrap_or_default();
         assert_eq!(metric(world, "height"), main.len() as f64, "{seed}");
         let is_attackers = |block: &&String| !honest().any(|it| block.starts_with(&it.to_string()));
-        let attackers = replicas(world).filter(|it| !world.node_status(*it).honest);
+        let attackers = replicas(world).filter(|replica| !world.node_status(*replica).honest);
         let longest = std::iter::once(main)
-            .chain(attackers.map(|it| blocks(it.0)))
+            .chain(attackers.map(|attacker| blocks(attacker.0)))
             .min_by_key(|it| std::cmp::Reverse(it.len()))
             .unwrap_or_default();
         if !longest.is_empty() {
             let share = longest.iter().filter(is_attackers).count() as f64 / longest.len() as f64;
             assert_eq!(metric(world, "attacker_share"), share, "{seed}");
         }
-        let markers = tree(world).blocks.into_iter().flat_map(|it| it.markers);
+        let markers = tree(world)
+            .blocks
+            .into_iter()
+            .flat_map(|block| block.markers);
         assert_eq!(markers.count(), 4, "{seed}");
 
         let live = Vec::from_iter(

@@ -25,14 +25,14 @@ fn blocks(world: &dyn World, branch: Branch) -> String {
         let count = if it.solid { "*" } else { &it.count };
         let mut words = vec![it.name.clone(), count.into(), it.note.full.clone()];
         words.extend(it.markers.iter().map(|(node, _)| format!("M{node}")));
-        words.retain(|it| !it.is_empty());
+        words.retain(|word| !word.is_empty());
         words.join(" ")
     };
     Vec::from_iter(
         tree(world)
             .blocks
             .iter()
-            .filter(|it| it.branch == branch)
+            .filter(|block| block.branch == branch)
             .map(written),
     )
     .join(", ")

@@ -27,7 +27,7 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     let (mut sentences, mut starts) = (Vec::new(), Vec::new());
     for (index, node) in (0..).zip(world.node_states::<Node>()?) {
         let traitor = node.server().and_then(|it| it.traitor.as_ref());
-        if let Some(traitor) = traitor.filter(|it| it.program.is_some()) {
+        if let Some(traitor) = traitor.filter(|traitor| traitor.program.is_some()) {
             sentences.push(traitor.outbox.describe(Address::Server(index)));
             starts.extend(traitor.outbox.start());
         }
@@ -35,7 +35,7 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     let (answered, sentence) = answers(world).unzip();
     sentences.extend(sentence);
     let half_way = Span(world.scenario().latency.p999().0 / 2);
-    let in_flight = starts.into_iter().min().map(|it| it + half_way);
+    let in_flight = starts.into_iter().min().map(|start| start + half_way);
     Some((
         in_flight.or(answered).unwrap_or(world.now()),
         sentences.join(" "),

@@ -72,7 +72,10 @@ pub(crate) fn with_file(code: Code, file: &str) -> Code {
 
 /// The code with the example of a traitor, if the script needs it.
 pub(super) fn with_default_file(scenario: &Scenario, code: Code) -> Code {
-    let files = scenario.script.iter().filter_map(|it| file_of(&it.args));
+    let files = scenario
+        .script
+        .iter()
+        .filter_map(|action| file_of(&action.args));
     files.fold(code, with_file)
 }
 

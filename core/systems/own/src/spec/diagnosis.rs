@@ -20,11 +20,11 @@ pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
     let violation = Violation::new(world, property, 0)?;
     let (clash, witness) = (operations(&violation)?, violation.witness);
     let votes = clash.instance.as_ref();
-    let votes = votes.map_or_else(Vec::new, |it| polls(world, it, clash.last.server));
+    let votes = votes.map_or_else(Vec::new, |vote| polls(world, vote, clash.last.server));
     let mut diagnosis = Diagnosis::default();
     diagnosis.at = votes
         .iter()
-        .map(|it| it.0)
+        .map(|vote| vote.0)
         .max()
         .map_or(witness.at, |it| it.min(witness.at));
     diagnosis.may_be_late = clash.deadline == Some(Deadline::Missed);
@@ -77,7 +77,7 @@ fn polls(world: &dyn World, instance: &Instance, first: NodeId) -> Vec<Clue> {
     if kinds().next().is_none() {
         return Vec::new();
     }
-    let is_bracha = kinds().any(|it| ROUNDS.contains(&it));
+    let is_bracha = kinds().any(|kind| ROUNDS.contains(&kind));
     let rounds: &[&str] = if is_bracha { &ROUNDS } else { &[] };
     let clue = |(id, poll): &(NodeId, &Poll)| {
         (

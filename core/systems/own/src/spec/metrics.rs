@@ -32,15 +32,17 @@ fn messages_per_operation(world: &dyn World) -> Option<f64> {
         .chain(nodes.iter().filter_map(Node::service).map(|it| it.answered))
         .sum();
     let workload = Workload::of(world.scenario());
-    let is_update = |it: &Operation| workload.has_reads() && it.request_type() != "read";
-    let counted = operations(nodes).filter(|it| !it.is_probe || is_update(it));
+    let is_update =
+        |operation: &Operation| workload.has_reads() && operation.request_type() != "read";
+    let counted = operations(nodes).filter(|operation| !operation.is_probe || is_update(operation));
     let count = counted.count();
     (count > 0).then(|| sent as f64 / count as f64)
 }
 
 fn mean_latency(world: &dyn World) -> Option<f64> {
     let nodes = world.node_states::<Node>()?;
-    let answered = || operations(nodes).filter(|it| !it.is_probe && it.is_answered());
+    let answered =
+        || operations(nodes).filter(|operation| !operation.is_probe && operation.is_answered());
     let microseconds: u64 = answered()
         .map(|operation| operation.ended.since(operation.at).0)
         .sum();

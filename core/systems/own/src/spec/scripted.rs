@@ -23,8 +23,8 @@ pub(crate) fn values(scenario: &Scenario) -> Vec<i64> {
     let calls = scenario
         .script
         .iter()
-        .filter(|it| it.fault.name == CALL.name);
-    let bodies = calls.filter_map(|it| it.args.name("body")).map(parsed);
+        .filter(|action| action.fault.name == CALL.name);
+    let bodies = calls.filter_map(|call| call.args.name("body")).map(parsed);
     let numbers = bodies.flat_map(|body| FIELDS.map(|field| body[field].as_f64()));
     let whole = numbers.flatten().filter(|it| it.fract() == 0.0);
     whole.map(|it| it as i64).collect()
@@ -44,7 +44,10 @@ pub(super) fn node_settings(scenario: &Scenario) -> Args {
 /// Replaces the reserved values in a generated request.
 pub(crate) fn avoid(reserved: &[i64], body: &mut Value) {
     for field in FIELDS {
-        while let Some(taken) = body[field].as_i64().filter(|it| reserved.contains(it)) {
+        while let Some(taken) = body[field]
+            .as_i64()
+            .filter(|number| reserved.contains(number))
+        {
             body[field] = (taken + OFFSET).into();
         }
     }
@@ -56,7 +59,7 @@ pub(super) fn workload_default(
     name: &str,
     version: Option<(u32, u32)>,
 ) -> Option<parameter::Value> {
-    let is_up_to = |minor| version.is_some_and(|it| it <= (0, minor));
+    let is_up_to = |minor| version.is_some_and(|version| version <= (0, minor));
     match name {
         "probes" if Workload::of(scenario).has_reads() => {
             let only_reads = is_up_to(8) || !is_up_to(12) && is_fully_scripted(scenario);
@@ -73,7 +76,7 @@ pub(super) fn workload_default(
 
 /// Whether there are requests, and all of them are in the script.
 fn is_fully_scripted(scenario: &Scenario) -> bool {
-    let mut actions = scenario.script.iter().map(|it| it.fault.name);
+    let mut actions = scenario.script.iter().map(|action| action.fault.name);
     scenario.workload.number(REQUESTS.name) == Some(0)
         && actions
             .any(|name| [CALL.name, names::REQUEST, names::READ, names::WRITE].contains(&name))

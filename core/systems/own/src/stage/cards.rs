@@ -34,7 +34,10 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut card = run.world.shared_title(nodes);
-    if nodes.iter().any(|it| run.world.summary(*it).waiting > 0) {
+    if nodes
+        .iter()
+        .any(|node| run.world.summary(*node).waiting > 0)
+    {
         card.tag = Text::from(t!("waiting")).toned(Tone::Active);
     }
     card.rows = vec![answered(progress(nodes.iter().map(|it| run.node(*it))))];

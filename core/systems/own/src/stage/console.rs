@@ -57,7 +57,7 @@ pub fn full_console(world: &dyn World) -> Vec<LogLine> {
 #[must_use]
 pub fn errors(world: &dyn World) -> Vec<ProgramError> {
     let mut all: Vec<_> = servers(world)
-        .flat_map(|it| it.errors.iter())
+        .flat_map(|server| server.errors.iter())
         .cloned()
         .collect();
     all.sort_by_key(|error| error.at);
@@ -66,7 +66,7 @@ pub fn errors(world: &dyn World) -> Vec<ProgramError> {
 
 fn last_lines(world: &dyn World, count: usize) -> Vec<LogLine> {
     let mut all: Vec<_> = servers(world)
-        .flat_map(|it| it.last_lines(count))
+        .flat_map(|server| server.last_lines(count))
         .cloned()
         .collect();
     all.sort_by_key(|line| line.at);

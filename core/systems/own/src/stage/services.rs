@@ -63,7 +63,7 @@ fn key_rows(service: &ServiceNode) -> Vec<Row> {
 
 /// A key's value, or that of each replica while they differ: `1 | 2`.
 fn value_of(service: &ServiceNode, key: &str, shown: fn(&str) -> String) -> String {
-    let text = |value: Option<&std::rc::Rc<str>>| value.map_or("–".into(), |it| shown(it));
+    let text = |value: Option<&std::rc::Rc<str>>| value.map_or("–".into(), |value| shown(value));
     match service.store.replicated(key) {
         [one, other] if one != other => format!("{} | {}", text(one), text(other)),
         [agreed, _] => text(agreed.or(service.store.latest.get(key))),

@@ -69,7 +69,10 @@ pub(crate) fn changes(world: &dyn World, until: Time) -> Vec<(Time, NodeId, Stri
     fields.sort_by_key(|(is_word, indices)| (!is_word, indices.len()));
     let mut chosen = BTreeSet::new();
     for (_, indices) in fields {
-        let added = indices.iter().filter(|it| !chosen.contains(*it)).count();
+        let added = indices
+            .iter()
+            .filter(|index| !chosen.contains(*index))
+            .count();
         if chosen.is_empty() || chosen.len() + added <= MAX_CHANGES {
             chosen.extend(indices.into_iter().rev().take(MAX_CHANGES));
         }

@@ -12,7 +12,10 @@ use quorumscope_engine::t;
 
 /// The broadcast that the cards show, once the run has had an echo.
 fn shown<'a>(run: &Run<'a>) -> Option<&'a Instance> {
-    run.world.kinds().iter().find(|it| it.name == ROUNDS[0])?;
+    run.world
+        .kinds()
+        .iter()
+        .find(|kind| kind.name == ROUNDS[0])?;
     let all = correct_servers(run.world).filter_map(|(_, it)| it.votes.latest.as_ref());
     all.max().map(|it| &it.1)
 }
@@ -34,7 +37,7 @@ pub(super) fn lines(run: &Run<'_>, server: &Server) -> Option<[Text; 2]> {
         .of(shown(run).filter(|_| server.traitor.is_none())?);
     Some(ROUNDS.map(|round| {
         let tallies = poll.into_iter().flat_map(|it| &it.tallies);
-        let received = tallies.filter(|it| it.kind == round && it.received() > 0);
+        let received = tallies.filter(|tally| tally.kind == round && tally.received() > 0);
         let counts = Vec::from_iter(
             received.map(|it| format!("{}×{}", it.received(), clipped(&it.message))),
         );

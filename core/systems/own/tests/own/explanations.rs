@@ -23,7 +23,7 @@ fn a_lost_write_is_named_with_the_meaning_of_the_error() {
     let witness = world
         .properties()
         .iter()
-        .find_map(|it| it.witnesses.first());
+        .find_map(|status| status.witnesses.first());
     let says = &witness.unwrap().says;
     assert!(
         says.contains("“error code=20 (key does not exist)”"),
@@ -80,7 +80,7 @@ fn the_two_requests_that_no_order_explains_come_first() {
         let witness = world
             .properties()
             .iter()
-            .find_map(|it| it.witnesses.first())
+            .find_map(|status| status.witnesses.first())
             .unwrap();
         assert!(
             pair.iter().all(|it| witness.says.contains(it)),

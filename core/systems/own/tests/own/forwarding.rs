@@ -100,7 +100,7 @@ fn a_forged_message_is_an_error_and_is_not_sent() {
     ] {
         let world = handled(handler, &[]);
         let message = state(&*world, 0)["error"]["message"].clone();
-        let is_named = message.as_str().is_some_and(|it| it.contains(cause));
+        let is_named = message.as_str().is_some_and(|text| text.contains(cause));
         assert!(is_named, "{handler}: {message}");
         assert_eq!(hops(&*world), [(3, 0)], "{handler}");
     }

@@ -124,7 +124,10 @@ fn a_program_that_refuses_everything_satisfies_no_property_of_its_history() {
             );
             let world = run(&read(&document(workload, &program, 8000, &[])));
             assert!(broken(&*world).contains(&"progress"), "{workload}, {code}");
-            let satisfied = world.properties().iter().filter(|it| it.is_satisfied());
+            let satisfied = world
+                .properties()
+                .iter()
+                .filter(|status| status.is_satisfied());
             let mut names = satisfied.map(|it| it.promise.name);
             assert!(
                 names.all(|it| it == "no-errors" || it == "validity"),
@@ -174,7 +177,10 @@ fn a_violation_names_the_request_that_it_contradicts() {
         ),
     ] {
         let world = run(&quorumscope_testkit::read(&scripted("lin-kv", &script)));
-        let mut witnesses = world.properties().iter().flat_map(|it| &it.witnesses);
+        let mut witnesses = world
+            .properties()
+            .iter()
+            .flat_map(|status| &status.witnesses);
         let says = &witnesses.next().unwrap().says;
         assert!(says.ends_with(expected), "{says}");
     }

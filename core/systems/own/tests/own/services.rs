@@ -208,7 +208,7 @@ fn lww_kv_loses_acknowledged_writes_and_its_replicas_converge() {
         let count = |value| {
             entries
                 .iter()
-                .filter(|it| it["values"] == json!([value]))
+                .filter(|entry| entry["values"] == json!([value]))
                 .count()
         };
         assert_eq!(count(1) + count(2), 20);
@@ -247,7 +247,7 @@ fn a_service_joins_the_run_with_its_first_message_and_is_no_member() {
     assert_eq!((world.nodes(), early.get("services")), (3, None));
     finish(&mut *world);
     let membership = world.scenario().membership;
-    let names = Vec::from_iter(membership.lanes().map(|it| membership.name(it)));
+    let names = Vec::from_iter(membership.lanes().map(|lane| membership.name(lane)));
     assert_eq!(names, ["n0", "n1", "n2", "seq-kv", "lin-kv"]);
     assert_eq!(
         (membership.total(), membership.clients(), world.nodes()),

@@ -47,7 +47,7 @@ fn has_acted(world: &dyn World) -> bool {
 fn is_checked(document: &Value, property: &str) -> bool {
     let world = run(&read(document));
     let mut all = world.properties().iter();
-    all.any(|it| it.promise.name == property && it.checked)
+    all.any(|status| status.promise.name == property && status.checked)
 }
 
 #[test]
@@ -170,7 +170,11 @@ fn replies_errors_and_storms_of_a_traitor_violate_nothing() {
         let world = run(&read(&document));
         assert_eq!(broken(&*world), [""; 0], "{traitor}");
         assert!(is_checked(&document, "progress"), "{traitor}");
-        let found = Vec::from_iter(errors(&*world).iter().map(|it| (it.node.0, it.kind)));
+        let found = Vec::from_iter(
+            errors(&*world)
+                .iter()
+                .map(|error| (error.node.0, error.kind)),
+        );
         assert_eq!(
             found,
             Vec::from_iter(error.map(|kind| (3, kind))),

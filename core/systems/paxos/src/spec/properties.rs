@@ -95,7 +95,7 @@ fn proposers(faults: &FaultAssumptions) -> impl Iterator<Item = NodeId> {
 /// Notes whether every such proposer reaches a quorum, despite the faults that are in effect.
 pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
     if let Some(checker) = world.checker::<Progress>()
-        && proposers(faults).all(|it| checker.quorate_since(it, world.now()).is_some())
+        && proposers(faults).all(|proposer| checker.quorate_since(proposer, world.now()).is_some())
     {
         faults.add_effect(FaultEffect::SparesProgress);
     }
@@ -166,7 +166,7 @@ impl Agreement {
             let (some, last, slot) = (old.value.shown(), new.value.shown(), new.slot);
             let (first, second) = (old.ballot.number, new.ballot.number);
             let nodes = [old.ballot.proposer, new.ballot.proposer];
-            let [node, by] = nodes.map(|it| context.membership.name(it));
+            let [node, by] = nodes.map(|node| context.membership.name(node));
             let says = t!(
                 "for slot {slot}, {some} was chosen in ballot {first} of {node}, and {last} in ballot {second} of {by}",
                 slot,

@@ -91,7 +91,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         multi: args.flag("multi"),
         all_learn: args.name("learn") == Some("all"),
         starters: args.number("starters").unwrap_or(0) as u16,
-        retry: args.span("retry_ms").filter(|it| *it > Span::ZERO),
+        retry: args.span("retry_ms").filter(|span| *span > Span::ZERO),
         backoff: args.span("backoff_ms").unwrap_or_default(),
         quorums: Quorums::of(args, membership),
     }

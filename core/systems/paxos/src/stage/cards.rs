@@ -50,13 +50,20 @@ fn promised_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
 
 fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     let observer = run.world.checker::<Agreement>();
-    let is_chosen = |it: &Proposal| {
-        observer.is_some_and(|all| all.votes.is_chosen(it.slot, it.value, quorums(run).accept))
+    let is_chosen = |proposal: &Proposal| {
+        observer.is_some_and(|all| {
+            all.votes
+                .is_chosen(proposal.slot, proposal.value, quorums(run).accept)
+        })
     };
     let mut last: Vec<Proposal> = accepted(acceptor.table()).rev().take(MAX_SLOTS).collect();
     last.reverse();
-    let entry = |it: &Proposal| {
-        let (some, number, slot) = (it.value.shown(), it.ballot.number, it.slot);
+    let entry = |proposal: &Proposal| {
+        let (some, number, slot) = (
+            proposal.value.shown(),
+            proposal.ballot.number,
+            proposal.slot,
+        );
         let description = t!(
             "{some} for slot {slot} in ballot {number}",
             some,
@@ -66,9 +73,9 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
         Cell {
             heading: slot.to_string().into(),
             ..cell(
-                it.value,
+                proposal.value,
                 slot,
-                Text::from(format!("{number}:{some}")).or(short(it.value)),
+                Text::from(format!("{number}:{some}")).or(short(proposal.value)),
                 description,
             )
         }

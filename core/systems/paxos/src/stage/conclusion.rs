@@ -22,7 +22,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     );
     let decisions = run.nodes.iter().filter_map(Node::decisions);
     let count = decisions
-        .filter(|it| it.get(latest.slot) == Some(latest.value))
+        .filter(|decision| decision.get(latest.slot) == Some(latest.value))
         .count();
     Some(match other {
         Some(other) => t!(

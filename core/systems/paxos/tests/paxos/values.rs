@@ -32,7 +32,7 @@ fn a_number_or_a_short_text_is_chosen_and_adopted() {
 #[test]
 fn a_log_holds_more_values_than_there_are_letters() {
     let values = Vec::from_iter((0..300).map(|it| format!("v{it}")));
-    let script = values.iter().map(|it| propose(0, 3, it)).collect();
+    let script = values.iter().map(|value| propose(0, 3, value)).collect();
     let report = report(json!({ "starters": 0, "multi": true }), script);
     assert_eq!(decided(&report)[2], json!(values));
     assert_eq!(verdict(&report, "progress"), ("holds", true));

@@ -73,7 +73,7 @@ fn new_view(new: &Signed<NewView>, out: &mut Statements<'_>) {
     let body = new.body();
     let changes = body.changes.iter().map(digest_of_change);
     let proposals = body.proposals.iter();
-    let proposed = proposals.flat_map(|it| [it.sequence, it.digest]);
+    let proposed = proposals.flat_map(|proposal| [proposal.sequence, proposal.digest]);
     out.add(Statement {
         signer: new.by(),
         kind: NEW_VIEW,
@@ -91,7 +91,9 @@ fn new_view(new: &Signed<NewView>, out: &mut Statements<'_>) {
         name(proposal.digest, &proposal.batch, out);
         out.add(about_slot(new.by(), PRE_PREPARE, label));
     }
-    body.changes.iter().for_each(|it| view_change(it, out));
+    body.changes
+        .iter()
+        .for_each(|change| view_change(change, out));
 }
 
 fn digest_of_change(change: &Signed<ViewChange>) -> u64 {
@@ -102,7 +104,7 @@ fn digest_of_change(change: &Signed<ViewChange>) -> u64 {
         body.stable.sequence(),
     ];
     let labels = body.prepared.iter().map(Prepared::label);
-    let prepared = labels.flat_map(|it| [it.view.into(), it.sequence, it.digest]);
+    let prepared = labels.flat_map(|label| [label.view.into(), label.sequence, label.digest]);
     hash(head.into_iter().chain(prepared))
 }
 

@@ -18,7 +18,7 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     let (kind, view) = (audit.kind(statement).title, statement.view);
     if let Some(change) = statement.body::<ViewChange>() {
         let numbers = change.prepared.iter().map(|it| it.label().sequence);
-        let numbers: Vec<_> = numbers.map(|it| it.to_string()).collect();
+        let numbers: Vec<_> = numbers.map(|number| number.to_string()).collect();
         let checkpoint = change.stable.sequence();
         return match numbers.is_empty() {
             true => t!(
@@ -37,7 +37,9 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
         };
     }
     if let Some(new) = statement.body::<NewView>() {
-        let proposal = |it: &Proposal| format!("{}: {}", it.sequence, name_of(audit, it.digest));
+        let proposal = |proposal: &Proposal| {
+            format!("{}: {}", proposal.sequence, name_of(audit, proposal.digest))
+        };
         let proposals: Vec<_> = new.proposals.iter().map(proposal).collect();
         return match proposals.is_empty() {
             true => t!(
@@ -74,9 +76,9 @@ pub(super) fn details(audit: &Audit<'_>, statement: &Statement) -> Value {
         all["signer"] = change.by().0.into();
         all
     });
-    let proposals = new.proposals.iter().map(|it| {
-        object!({ "sequence": it.sequence, "value": name_of(audit, it.digest),
-            "digest": hex(it.digest) })
+    let proposals = new.proposals.iter().map(|proposal| {
+        object!({ "sequence": proposal.sequence, "value": name_of(audit, proposal.digest),
+            "digest": hex(proposal.digest) })
     });
     object!({ "view_changes": changes.collect::<Vec<_>>(),
         "proposals": proposals.collect::<Vec<_>>() })

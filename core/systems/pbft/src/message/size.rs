@@ -34,13 +34,17 @@ fn new_view(view: &NewView, sizes: &Sizes) -> u64 {
         size += sizes.certificate(change.body().stable.voters());
         for prepared in &change.body().prepared {
             size += sizes.certificate(&Voters::default());
-            match votes.iter_mut().find(|it| it.0 == prepared.label()) {
+            match votes.iter_mut().find(|vote| vote.0 == prepared.label()) {
                 Some((_, voters)) => voters.merge(prepared.voters()),
                 None => votes.push((prepared.label(), prepared.voters().clone())),
             }
         }
     }
-    size + SIGNATURE * votes.iter().map(|it| u64::from(it.1.count())).sum::<u64>()
+    size + SIGNATURE
+        * votes
+            .iter()
+            .map(|vote| u64::from(vote.1.count()))
+            .sum::<u64>()
 }
 
 fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
@@ -48,7 +52,7 @@ fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     let mut size = SIGNED + sizes.certificate(proof.voters());
     size += snapshot
         .as_ref()
-        .map_or(0, |it| RECORD * it.last_replies.len() as u64);
+        .map_or(0, |snapshot| RECORD * snapshot.last_replies.len() as u64);
     for committed in &reply.committed {
         size += sizes.certificate(committed.voters());
     }

@@ -119,7 +119,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     }
     let has_changed_view = reader.has_changed_view;
     let mut lies = reader.lies.into_iter();
-    let lie = lies.find(|it| it.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
+    let lie = lies.find(|lie| lie.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
     let Some((defence, senders, count)) = lie else {
         return guards::explain(world, GUARDS).filter(|_| !has_changed_view);
     };
@@ -158,7 +158,7 @@ impl Reader {
             EventKind::RuleApplied(rule, _) if rule.name == rules::UNVERIFIED.name => {
                 let scenario = past.scenario();
                 let mut clients = (scenario.servers()..scenario.total_nodes()).map(NodeId);
-                if let Some(client) = clients.find(|it| !past.node_status(*it).honest) {
+                if let Some(client) = clients.find(|client| !past.node_status(*client).honest) {
                     self.count_lie(UNVERIFIABLE, client);
                 }
             }
@@ -174,7 +174,7 @@ impl Reader {
     }
 
     fn count_lie(&mut self, defence: Defence, sender: NodeId) {
-        match self.lies.iter_mut().find(|it| it.0 == defence) {
+        match self.lies.iter_mut().find(|lie| lie.0 == defence) {
             Some((_, senders, count)) => {
                 senders.insert(sender);
                 *count += 1;

@@ -139,7 +139,9 @@ fn stage_of(kind: u8) -> Option<u8> {
 
 /// The distinct voters for a label at a stage, in ascending order.
 fn voters(votes: &[Vote], stage: u8, label: Label) -> Vec<NodeId> {
-    let matching = votes.iter().filter(|it| (it.0, it.1) == (stage, label));
+    let matching = votes
+        .iter()
+        .filter(|vote| (vote.0, vote.1) == (stage, label));
     let distinct = BTreeSet::from_iter(matching.map(|it| it.2));
     distinct.into_iter().collect()
 }
@@ -192,15 +194,17 @@ impl Reader {
     /// else the COMMITs that reached it inside a state transfer.
     fn behind_execution(&self, holder: NodeId, label: Label) -> Certificate {
         let all = self.certificates.iter();
-        let own = all.filter(|it| (it.holder, it.label) == (holder, label));
-        let own = own.max_by_key(|it| it.stage).cloned();
+        let own =
+            all.filter(|certificate| (certificate.holder, certificate.label) == (holder, label));
+        let own = own.max_by_key(|certificate| certificate.stage).cloned();
         let sent = [COMMITTED, PREPARED].map(|stage| Certificate {
             holder,
             stage,
             label,
             voters: self.with_new_view(&self.sent, stage, label),
         });
-        let is_complete = |it: &Certificate| it.voters.len() >= self.sizes.quorum as usize;
+        let is_complete =
+            |certificate: &Certificate| certificate.voters.len() >= self.sizes.quorum as usize;
         let [committed, prepared] = sent;
         match own {
             Some(own) if own.stage == COMMITTED || !is_complete(&committed) => own,

@@ -28,7 +28,10 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     };
     let (quorums, settings) = (first.context.quorums, first.context.settings);
     let (mut leaving, mut staying, mut next) = (0, 0, u32::MAX);
-    for replica in replicas.iter().filter(|it| is_followed(it.context.id())) {
+    for replica in replicas
+        .iter()
+        .filter(|replica| is_followed(replica.context.id()))
+    {
         if !replica.active && replica.view > view {
             leaving += 1;
             next = next.min(replica.view);

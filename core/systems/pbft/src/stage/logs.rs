@@ -46,7 +46,11 @@ fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
 fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, Text) {
     let digests = match (statement.body::<ViewChange>(), statement.body::<NewView>()) {
         (Some(change), _) => change.prepared.iter().map(|it| it.label().digest).collect(),
-        (_, Some(new)) => new.proposals.iter().map(|it| it.digest).collect(),
+        (_, Some(new)) => new
+            .proposals
+            .iter()
+            .map(|proposal| proposal.digest)
+            .collect(),
         _ => vec![statement.value],
     };
     let named = |digest: &u64| ranked(world, audit, *digest, EMPTY);

@@ -95,11 +95,11 @@ fn commits(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> 
 fn prepared(log: &EventLog, witness: &Witness, index: usize) -> Option<u64> {
     let digest = |index: usize| u64::from_str_radix(&witness.values[index], 16).ok();
     let (earlier, later) = (digest(0)?, digest(1)?);
-    let events = &log.events[log.events.partition_point(|it| it.at < witness.at)..];
-    let mut events = events.iter().take_while(|it| it.at == witness.at);
-    let last = events.find(|it| {
-        matches!(it.kind, EventKind::Claimed(Claim::Reached { label, .. }) if label.digest == later)
-            && witness.nodes.contains(&it.node)
+    let events = &log.events[log.events.partition_point(|event| event.at < witness.at)..];
+    let mut events = events.iter().take_while(|event| event.at == witness.at);
+    let last = events.find(|event| {
+        matches!(event.kind, EventKind::Claimed(Claim::Reached { label, .. }) if label.digest == later)
+            && witness.nodes.contains(&event.node)
     })?;
     let is_last = last.node == witness.nodes[index];
     Some(if is_last { later } else { earlier })

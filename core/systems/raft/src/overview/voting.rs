@@ -63,7 +63,8 @@ fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
         EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::VOTE => {
             let events = &world.event_log().events;
             let earlier = events[..event_index(events, event.id)].iter().rev();
-            let mut own = earlier.filter(|it| it.node == reply.from && it.at <= reply.sent);
+            let mut own =
+                earlier.filter(|event| event.node == reply.from && event.at <= reply.sent);
             let wanted = (reply.label.view, u64::from(reply.to.0));
             own.find_map(claimed)
                 .filter(|it| (it.label.view, it.label.digest) == wanted)

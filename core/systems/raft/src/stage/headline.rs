@@ -57,7 +57,7 @@ fn quorum(members: &Configuration) -> Figure {
 fn no_quorum(run: &Run<'_>, members: &Configuration) -> Option<Text> {
     let is_short = members
         .groups()
-        .any(|it| lacks_quorum(run.world, it, members.quorum_size(it)));
+        .any(|group| lacks_quorum(run.world, group, members.quorum_size(group)));
     is_short.then(|| shortage(run.world, electorates(run.world), None))?
 }
 

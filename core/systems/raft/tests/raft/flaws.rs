@@ -35,9 +35,11 @@ fn loses(from: u16, to: u16, kind: &str) -> Value {
 /// The scenario that demonstrates the bug `flaw` in Raft's documentation, with the bug disabled.
 fn documented(flaw: &str) -> Scenario {
     let page = include_str!("../../../../../docs/systems/raft.md");
-    let blocks = page.split("```json").filter_map(|it| it.split_once("```"));
+    let blocks = page
+        .split("```json")
+        .filter_map(|part| part.split_once("```"));
     let mut documents = blocks.filter_map(|(text, _)| serde_json::from_str::<Value>(text).ok());
-    let found = documents.find(|it| it["settings"]["broken"] == flaw);
+    let found = documents.find(|document| document["settings"]["broken"] == flaw);
     let correct = json!({ "settings": { "broken": "none" } });
     read(&with(found.expect("a documented scenario"), &correct))
 }

@@ -63,7 +63,7 @@ impl Autoscaler {
     /// Notes the number of servers, if it has changed.
     fn record_size(&mut self) {
         if let Some(interval) = self.interval
-            && self.sizes.last().map(|it| it.1) != Some(self.provisioned)
+            && self.sizes.last().map(|size| size.1) != Some(self.provisioned)
         {
             self.sizes
                 .push((interval.times(self.checks), self.provisioned));

@@ -41,7 +41,7 @@ impl Balancer {
     /// Whether a server has not yet replied to the latest health check.
     pub(crate) fn awaits_health_reply(&self) -> bool {
         let HealthChecks { round, servers } = &self.probes;
-        servers.iter().any(|it| it.last_reply != *round)
+        servers.iter().any(|server| server.last_reply != *round)
     }
 
     /// The fraction that is left of the time until a server that has missed a health check leaves
@@ -50,7 +50,7 @@ impl Balancer {
         let HealthChecks { round, servers } = &self.probes;
         let silent = servers
             .iter()
-            .filter(|it| it.last_reply != *round && !it.unhealthy);
+            .filter(|server| server.last_reply != *round && !server.unhealthy);
         let missed = silent.map(|it| it.misses).max()? as f32 + 1.0 - next_check;
         Some(1.0 - missed / self.context.settings.fall.max(1) as f32)
     }

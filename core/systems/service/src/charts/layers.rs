@@ -76,7 +76,7 @@ fn layers(world: &dyn World) -> Plot {
     let (view, system) = match settings(&scenario.settings, membership).by_name {
         true => (Part::Machine, Part::Os),
         false if nodes(BALANCERS).any(serves) => (Part::Image, Part::Balancing),
-        false if nodes(BALANCERS).any(|it| is_up(&it)) => (Part::BrokenImage, Part::Balancing),
+        false if nodes(BALANCERS).any(|node| is_up(&node)) => (Part::BrokenImage, Part::Balancing),
         false => (Part::BrokenImage, Part::NoBalancer),
     };
     let switch = switch(&network, &running);
@@ -94,7 +94,13 @@ fn layers(world: &dyn World) -> Plot {
                 part
             }
         };
-        (head, machines.iter().map(|it| Some(on(it) as u8)).collect())
+        (
+            head,
+            machines
+                .iter()
+                .map(|machine| Some(on(machine) as u8))
+                .collect(),
+        )
     };
     let column = |node: &NodeId| Head {
         name: membership.short(*node),

@@ -14,7 +14,8 @@ fn a_dead_server_is_replaced_and_is_the_first_to_be_released() {
                 "cool_ms": 1000, "start_servers": start_servers },
             "workload": { "requests": 40, "arrivals": "even", "rate_per_s": 4 },
             "script": [{ "at_ms": 100, "do": "crash", "node": 1 }] }));
-        let later = Vec::from_iter(issued_requests(&*world).filter(|it| it.at > Time(3_000_000)));
+        let later =
+            Vec::from_iter(issued_requests(&*world).filter(|request| request.at > Time(3_000_000)));
         assert!(later.len() > 20 && later.iter().all(|it| it.response.is_some()));
     }
 }

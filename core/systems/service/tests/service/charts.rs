@@ -9,7 +9,7 @@ use quorumscope_testkit::inspect::advance;
 use serde_json::{Value, json};
 
 fn plot(world: &dyn World, name: &str) -> Plot {
-    let chart = SYSTEM.charts.iter().find(|it| it.name == name);
+    let chart = SYSTEM.charts.iter().find(|chart| chart.name == name);
     let Source::Run(plot) = chart.expect(name).plot else {
         panic!("{name} is no chart of one run");
     };
@@ -94,12 +94,12 @@ fn the_curves_give_the_bill_and_the_highest_latency() {
     let sizes = points("rented");
     let area: f64 = sizes
         .windows(2)
-        .map(|it| (it[1].0 - it[0].0) * it[0].1)
+        .map(|pair| (pair[1].0 - pair[0].0) * pair[0].1)
         .sum();
     let metric = SYSTEM
         .metrics
         .iter()
-        .find(|it| it.name == "rented_ms")
+        .find(|metric| metric.name == "rented_ms")
         .unwrap();
     let bill = (metric.measure)(&*world).unwrap();
     assert!(
@@ -108,7 +108,7 @@ fn the_curves_give_the_bill_and_the_highest_latency() {
     );
     let highest = points("latency-over-time")
         .iter()
-        .map(|it| it.1)
+        .map(|point| point.1)
         .fold(0.0, f64::max);
     assert!((highest - response_times(&*world).max().unwrap().ms()).abs() < 1e-9);
 }

@@ -168,7 +168,8 @@ fn one_machine_is_a_single_point_and_two_are_not() {
             .properties()
             .iter()
             .find(|one| one.promise.name == "no-single-point");
-        let witness = witness.and_then(|one| one.witnesses.first().map(|it| it.says.clone()));
+        let witness =
+            witness.and_then(|one| one.witnesses.first().map(|witness| witness.says.clone()));
         (broken(&*world).contains(&"no-single-point"), witness)
     };
     let probed = || json!({ "probe_ms": 100, "attempts": 2, "timeout_ms": 300 });
@@ -230,9 +231,11 @@ fn a_lasting_retry_storm_is_named_and_a_pause_of_the_clients_ends_it() {
                 "workload": { "requests": 480, "arrivals": arrivals, "rate_per_s": 32, "work_ms": 50 } }),
             ));
             let mut all = world.properties().iter();
-            let state = all.find(|it| it.promise.name == "recovery").unwrap();
+            let state = all
+                .find(|status| status.promise.name == "recovery")
+                .unwrap();
             assert!(state.checked, "{arrivals} {script}");
-            state.witnesses.first().map(|it| it.says.clone())
+            state.witnesses.first().map(|witness| witness.says.clone())
         };
         assert_eq!(witness(json!([])), None);
         assert!(witness(json!([outage])).unwrap().contains("retry storm"));

@@ -32,7 +32,7 @@ fn one_call(table: &str) -> Value {
 fn is_guaranteed(world: &dyn World) -> bool {
     let mut properties = world.scenario().spec.properties.iter();
     let property = properties
-        .find(|it| it.name == "done-once")
+        .find(|property| property.name == "done-once")
         .expect("the service has it");
     matches!(
         FaultAssumptions::of(world).guarantee(property),

@@ -35,5 +35,5 @@ pub(crate) const ALL: &[&Metric] = &[
 /// Snapshot 1, if it is complete.
 fn first(world: &dyn World) -> Option<&Assembled> {
     let snapshot = world.checker::<Conservation>()?.snapshots.get(&1);
-    snapshot.filter(|it| it.ended.is_some())
+    snapshot.filter(|snapshot| snapshot.ended.is_some())
 }

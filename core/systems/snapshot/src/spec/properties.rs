@@ -126,7 +126,7 @@ impl Checker for ConsistentCut {
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
                     let ([by, node], some) = (
-                        nodes.map(|it| context.membership.name(it)),
+                        nodes.map(|node| context.membership.name(node)),
                         money(amount_in(label)),
                     );
                     let says = t!(

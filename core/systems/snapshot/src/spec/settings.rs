@@ -97,7 +97,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         balances: balances.take(membership.total().into()).collect(),
         transfers: args.number("transfers").unwrap_or(0) as u32,
         gap: args.span("gap_ms").unwrap_or_default(),
-        snapshot_at: args.span("snapshot_ms").filter(|it| *it > Span::ZERO),
+        snapshot_at: args.span("snapshot_ms").filter(|span| *span > Span::ZERO),
     }
 }
 

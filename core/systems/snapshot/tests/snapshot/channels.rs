@@ -20,7 +20,7 @@ fn a_line_of_four_takes_six_markers_and_four_delays() {
     assert_eq!(sent(&*world, "marker"), 6);
     assert_eq!(metric(&*world, "duration_ms"), 40.0);
     let links = world.visuals().arrangement().links.unwrap();
-    let ends = Vec::from_iter(links.iter().map(|it| (it.ends.0.0, it.ends.1.0)));
+    let ends = Vec::from_iter(links.iter().map(|link| (link.ends.0.0, link.ends.1.0)));
     assert_eq!(ends, [(0, 1), (1, 2), (2, 3)]);
 }
 

@@ -65,7 +65,7 @@ fn the_verdicts_the_states_and_the_crossings_agree() {
         let states = || replicas(&*world).map(|node| world.visuals().state(node));
         let part = |name: &str| {
             states()
-                .map(|it| sum(&it["snapshots"][0][name]))
+                .map(|state| sum(&state["snapshots"][0][name]))
                 .sum::<u64>()
         };
         let (balances, channels, total) = (

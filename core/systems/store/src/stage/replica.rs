@@ -264,7 +264,7 @@ pub(super) fn principal(run: &Run<'_>, replica: &Replica) -> Principal {
         let versions =
             keys.flat_map(|(key, it)| it.all().iter().map(move |one| (*key, it.all(), one.stored)));
         versions
-            .max_by_key(|it| (it.1.len(), super::write_number(run, it.2)))
+            .max_by_key(|version| (version.1.len(), super::write_number(run, version.2)))
             .map(|(key, all, stored)| {
                 of(
                     key,

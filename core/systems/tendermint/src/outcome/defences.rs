@@ -83,7 +83,7 @@ impl Reader {
 }
 
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
-    let amnesic = validators(world).filter(|it| it.strategy.has_ignored_lock());
+    let amnesic = validators(world).filter(|validator| validator.strategy.has_ignored_lock());
     let amnesic = Vec::from_iter(amnesic.map(|it| it.context.id()));
     if !amnesic.is_empty() {
         let fact = "{Who} ignored {who:its lock|their locks}, and prevoted for another value.";

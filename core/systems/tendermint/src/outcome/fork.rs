@@ -27,23 +27,25 @@ pub(super) async fn explain(
     // A validator that loses its disk decides again, so the final state may lack a decision.
     let mut decisions: Vec<(NodeId, Decided)> = Vec::new();
     let past = replay(world, &mut |past, events| {
-        for event in events.iter().filter(|it| witness.nodes.contains(&it.node)) {
+        for event in events.iter().filter(|event| witness.nodes.contains(&event.node)) {
             if matches!(event.kind, EventKind::Claimed(Claim::Applied { label, .. }) if label.sequence == slot)
             {
                 let holder = validators(past).nth(event.node.index());
-                let decided = holder.and_then(|it| it.decisions.get(slot as usize - 1));
+                let decided = holder.and_then(|holder| holder.decisions.get(slot as usize - 1));
                 decisions.extend(decided.map(|it| (event.node, it.clone())));
             }
         }
         until(
             past.properties()
                 .iter()
-                .any(|it| it.promise.name == property.name && !it.holds()),
+                .any(|status| status.promise.name == property.name && !status.holds()),
         )
     }).await;
     let digest = |it: &(NodeId, Decided)| it.1.proposal.body().value.digest;
     let second = decisions.last()?;
-    let first = decisions.iter().rfind(|it| digest(it) != digest(second))?;
+    let first = decisions
+        .iter()
+        .rfind(|decision| digest(decision) != digest(second))?;
     let kind = KINDS[usize::from(first.1.kind.index().min(second.1.kind.index()))].title;
     let mut both = [first, second].map(|it| {
         let ((rank, name), voters) = (

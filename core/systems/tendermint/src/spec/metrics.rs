@@ -46,7 +46,7 @@ pub(crate) fn highest_round(world: &dyn World) -> Option<u32> {
         .node_states::<Node>()?
         .iter()
         .filter_map(Node::validator);
-    let correct = validators.filter(|it| world.node_status(it.context.id()).honest);
+    let correct = validators.filter(|validator| world.node_status(validator.context.id()).honest);
     correct.map(|it| it.highest_round).max()
 }
 
@@ -78,9 +78,10 @@ fn latency(scenario: &Scenario) -> Option<f64> {
     let Latency::Constant(delay) = scenario.latency else {
         return None;
     };
-    let crashed = scenario.script.iter().map(|it| {
-        let is_dead = it.fault.name == names::CRASH && it.at == Time::ZERO;
-        it.args
+    let crashed = scenario.script.iter().map(|action| {
+        let is_dead = action.fault.name == names::CRASH && action.at == Time::ZERO;
+        action
+            .args
             .node("node")
             .filter(|node| is_dead && node.0 < scenario.servers())
     });
@@ -98,7 +99,9 @@ fn latency(scenario: &Scenario) -> Option<f64> {
     let failed = |height| {
         let rounds =
             (0..sizes.n).take_while(move |it| dead.contains(&proposer(height, *it, sizes.n)));
-        rounds.map(|it| own.propose_timeout_in(it) + own.vote_timeout_in(it) + delay.times(2))
+        rounds.map(|round| {
+            own.propose_timeout_in(round) + own.vote_timeout_in(round) + delay.times(2)
+        })
     };
     let heights = 1..=is_plain.then_some(requests)?;
     let total = heights

@@ -45,7 +45,7 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
         let why = t!("Without gossip, a validator that misses a vote can wait forever.");
         Guarantee::Never(why.into())
     } else if settings.timeout_step == Span::ZERO
-        && !spread.is_some_and(|it| suffices(&settings, it))
+        && !spread.is_some_and(|spread| suffices(&settings, spread))
     {
         let why = t!("The timeouts do not grow, and may be too short for any round to succeed.");
         Guarantee::NotNow(why.into())
@@ -101,7 +101,7 @@ fn backlog(scenario: &Scenario) -> u64 {
     let scripted = scenario
         .script
         .iter()
-        .filter(|it| it.fault.family == Family::Control);
+        .filter(|action| action.fault.family == Family::Control);
     let planned = match scenario.workload.name("arrivals") {
         Some("closed") => 1,
         _ => scenario

@@ -93,7 +93,7 @@ pub(crate) fn read(args: &Args) -> Settings {
         propose_timeout: span("propose_timeout_ms"),
         vote_timeout: span("vote_timeout_ms"),
         timeout_step: span("timeout_step_ms"),
-        gossip: args.span("gossip_ms").filter(|it| *it > Span::ZERO),
+        gossip: args.span("gossip_ms").filter(|span| *span > Span::ZERO),
         client_timeout: span("client_timeout_ms"),
         batch: args.number("batch").unwrap_or(1) as usize,
         is_audited: audit::is_on(args),

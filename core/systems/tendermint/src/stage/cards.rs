@@ -163,11 +163,11 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         return client_principal(run.world, node);
     };
     let round = validator.current();
-    let proposal = round.and_then(|it| it.proposals().next());
+    let proposal = round.and_then(|round| round.proposals().next());
     let (Value { batch, .. }, level) =
         match (&validator.locked, proposal, validator.decisions.last()) {
             (Some(lock), ..) => (&lock.value, 0.5),
-            _ if round.is_some_and(|it| it.why_nil.is_some()) => {
+            _ if round.is_some_and(|round| round.why_nil.is_some()) => {
                 return Principal::new("nil", Hue::SLATE, 0.0);
             }
             (_, Some(proposal), _) => (&proposal.value, 0.0),

@@ -61,7 +61,7 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     }
     let mut clients =
         (membership.servers()..membership.total()).map(|it| world.summary(NodeId(it)));
-    if validator.step == Step::Idle || !clients.any(|it| it.phase != "idle") {
+    if validator.step == Step::Idle || !clients.any(|client| client.phase != "idle") {
         return None;
     }
     let proposer = validator.proposer();

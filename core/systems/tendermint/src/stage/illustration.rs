@@ -19,8 +19,8 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
     let nodes = world.node_states::<Node>()?;
     let mut all = candidates
         .iter()
-        .filter_map(|it| nodes.get(it.index())?.validator());
-    let refuses = |it: &&Validator| last_refusal(Height::shown(it).log).is_some();
+        .filter_map(|candidate| nodes.get(candidate.index())?.validator());
+    let refuses = |validator: &&Validator| last_refusal(Height::shown(validator).log).is_some();
     let validator = all.clone().find(refuses).or_else(|| all.next())?;
     let (mut table, id) = (VoteTable::default(), validator.context.id());
     let (membership, reader) = (&world.scenario().membership, Reader { world, validator });
@@ -55,10 +55,15 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
         }
         table.rounds.push(round);
     }
-    let lock = |it: &Validator| Some((it.context.id(), named(world, &it.locked.as_ref()?.value)));
+    let lock = |validator: &Validator| {
+        Some((
+            validator.context.id(),
+            named(world, &validator.locked.as_ref()?.value),
+        ))
+    };
     table.locks = nodes
         .iter()
-        .filter_map(|it| lock(it.validator()?))
+        .filter_map(|node| lock(node.validator()?))
         .collect();
     Some(table)
 }
@@ -116,15 +121,15 @@ fn last_refusal(log: &Rounds) -> Option<u32> {
 /// A height with one round has its neighbour beside it.
 fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
     let (shown, lock) = (Height::shown(validator), validator.locked.as_ref());
-    let cause = lock.map(|it| it.round).filter(|it| *it < shown.round);
+    let cause = lock.map(|lock| lock.round).filter(|it| *it < shown.round);
     let cause = cause.or_else(|| last_refusal(shown.log).filter(|it| *it < shown.round));
     let first = (shown.round + 1).saturating_sub(VoteTable::ROUNDS as u32 - 1);
     let numbers = cause
-        .filter(|it| *it < first)
+        .filter(|cause| *cause < first)
         .into_iter()
         .chain(first..=shown.round);
     let is_pinned = |number| number == shown.round || Some(number) == cause;
-    let mut all = Vec::from_iter(numbers.map(|it| (shown, it, is_pinned(it))));
+    let mut all = Vec::from_iter(numbers.map(|number| (shown, number, is_pinned(number))));
     if shown.round == 0 && shown.number < validator.height {
         all.push((Height::current(validator), 0, false));
     } else if let Some(previous) = Height::previous(validator).filter(|_| shown.round == 0) {
@@ -159,7 +164,7 @@ impl Reader<'_> {
         shown.proposer = Text::from(t!("{node} proposes", node)).or(format!("{node}:"));
         shown.proposals = held
             .proposals()
-            .map(|it| named(self.world, &it.value))
+            .map(|proposal| named(self.world, &proposal.value))
             .collect();
         for kind in [VoteKind::Prevote, VoteKind::Precommit] {
             shown.tallies.push(self.tally(height, (round, held), kind));
@@ -172,7 +177,9 @@ impl Reader<'_> {
         for (digest, voters) in votes.iter() {
             let value = (digest != NIL).then(|| self.value(height.log, number, digest));
             let voters = Vec::from_iter(voters.iter());
-            let place = tally.votes.partition_point(|it| it.1.len() >= voters.len());
+            let place = tally
+                .votes
+                .partition_point(|vote| vote.1.len() >= voters.len());
             tally.votes.insert(place, (value, voters));
         }
         let (held, nil, needed) = (votes.best(), votes.count(NIL), validator.quorum());
@@ -200,7 +207,7 @@ impl Reader<'_> {
     /// The value of a vote. A validator may hold the vote without the proposal.
     fn value(&self, log: &Rounds, round: u32, digest: u64) -> NamedValue {
         let mut proposals = log.get(round).into_iter().flat_map(Round::proposals);
-        if let Some(proposal) = proposals.find(|it| it.value.digest == digest) {
+        if let Some(proposal) = proposals.find(|proposal| proposal.value.digest == digest) {
             return named(self.world, &proposal.value);
         }
         let (name, hue) = digest_name_and_hue(self.world, digest);
@@ -214,17 +221,20 @@ impl Reader<'_> {
         let (validator, world) = (self.validator, self.world);
         let (round, lock) = (validator.current(), validator.locked.as_ref());
         let name = |value: &Value| batch_name(world, &value.batch);
-        let proposal = round.and_then(|it| it.proposals().next());
+        let proposal = round.and_then(|round| round.proposals().next());
         let (node, needed) = (
             self.proposer(validator.height, validator.round),
             validator.quorum(),
         );
-        if let Some(lock) = lock.filter(|it| it.round == validator.round) {
+        if let Some(lock) = lock.filter(|lock| lock.round == validator.round) {
             let value = name(&lock.value);
             return Text::from(t!("On a polka, it locked and precommitted {value}.", value))
                 .or(t!("It locked {value} on a polka.", value));
         }
-        match (validator.step, round.and_then(|it| it.why_nil.as_ref())) {
+        match (
+            validator.step,
+            round.and_then(|round| round.why_nil.as_ref()),
+        ) {
             (Step::Idle, _) => self.last_decision(),
             (Step::Propose, _) => Text::from(t!("It waits for the proposal of {node}.", node)),
             (_, Some(WhyNil::Timeout)) => Text::from(t!(
@@ -241,7 +251,7 @@ impl Reader<'_> {
             }
             (_, Some(WhyNil::Locked(lock))) => {
                 let (value, own) = (
-                    proposal.map_or_else(String::new, |it| name(&it.value)),
+                    proposal.map_or_else(String::new, |proposal| name(&proposal.value)),
                     name(&lock.value),
                 );
                 Text::from(t!(
@@ -284,7 +294,12 @@ impl Reader<'_> {
     /// A round in sentences.
     fn describe(&self, shown: &VoteRound, height: Height<'_>, round: u32) -> Vec<String> {
         let (slot, node) = (height.number, self.proposer(height.number, round));
-        let proposed = Vec::from_iter(shown.proposals.iter().map(|it| it.name.as_str()));
+        let proposed = Vec::from_iter(
+            shown
+                .proposals
+                .iter()
+                .map(|proposal| proposal.name.as_str()),
+        );
         let mut sentences = vec![match proposed.join(", ") {
             value if value.is_empty() => {
                 t!(
@@ -305,7 +320,7 @@ impl Reader<'_> {
         for (index, tally) in shown.tallies.iter().enumerate() {
             for (value, voters) in &tally.votes {
                 let is_quorum = value.is_some() && voters.len() >= self.validator.quorum() as usize;
-                let value = value.as_ref().map_or("nil", |it| &it.name);
+                let value = value.as_ref().map_or("nil", |value| &value.name);
                 let from = names(voters, &self.world.scenario().membership);
                 sentences.push(match index {
                     0 if is_quorum => t!("A polka for {value}: {from}.", value, from),

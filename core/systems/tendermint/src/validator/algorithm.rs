@@ -90,7 +90,7 @@ impl Validator {
                     .get(*round)
                     .and_then(|it| it.prevotes.voters(value.digest));
                 debug_assert!(voters.is_some_and(|it| it.count() >= self.quorum()));
-                (value.clone(), voters.map(|it| (*round, it.clone())))
+                (value.clone(), voters.map(|voter| (*round, voter.clone())))
             }
             None => {
                 let value = self.new_value();
@@ -141,8 +141,11 @@ impl Validator {
             return false;
         };
         if self.step == Step::Propose {
-            let proposal = round.proposals().find(|it| self.is_justified(it));
-            let proposal = proposal.map(|it| (it.value.clone(), it.valid_round()));
+            let proposal = round
+                .proposals()
+                .find(|proposal| self.is_justified(proposal));
+            let proposal =
+                proposal.map(|proposal| (proposal.value.clone(), proposal.valid_round()));
             return proposal
                 .map(|(value, since)| self.prevote(&value, since, out))
                 .is_some();

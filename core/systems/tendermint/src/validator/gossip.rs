@@ -52,7 +52,7 @@ impl Validator {
         {
             if matches!(purpose, Purpose::Answer(_)) {
                 let proposals = rounds.iter().flat_map(|(_, round)| &round.proposals);
-                proposals.for_each(|it| log.add_proposal(it));
+                proposals.for_each(|proposal| log.add_proposal(proposal));
             }
             log.merge_votes(rounds);
             self.on_logged(height, 0..rounds.end(), out);
@@ -96,7 +96,7 @@ impl Validator {
             && let Some(number) = self.begin_answer(to, received, out)
         {
             let first = self.decisions.get(height as usize - 1);
-            let holds_first = first.is_some_and(|it| held.holds(it.proposal.body()));
+            let holds_first = first.is_some_and(|decision| held.holds(decision.proposal.body()));
             let body = Decisions {
                 all: self.decisions.clone(),
                 values_from: height + u64::from(holds_first),

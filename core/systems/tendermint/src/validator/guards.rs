@@ -26,7 +26,9 @@ impl Validator {
     /// Whether gossip has only such proposals, all of its own height.
     pub(super) fn is_well_formed(&self, height: u64, gossip: &Rounds) -> bool {
         let mut proposals = gossip.iter().flat_map(|(_, round)| &round.proposals);
-        height > 0 && proposals.all(|it| it.body().height == height && self.is_in_turn(it))
+        height > 0
+            && proposals
+                .all(|proposal| proposal.body().height == height && self.is_in_turn(proposal))
     }
 
     /// Whether a proposal has no valid round (line 22), or the polka of an earlier one (line 28).

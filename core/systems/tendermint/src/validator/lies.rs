@@ -60,8 +60,8 @@ impl Validator {
         self.strategy = Strategy {
             deviation: DEVIATIONS
                 .iter()
-                .find(|it| it.0 == behaviour)
-                .map(|it| it.1),
+                .find(|deviation| deviation.0 == behaviour)
+                .map(|deviation| deviation.1),
             splits_clients: args.flag(SPLIT_CLIENTS) && self.context.membership.clients() > 1,
             ..Strategy::default()
         };

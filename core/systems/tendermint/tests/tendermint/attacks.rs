@@ -34,7 +34,7 @@ fn within_the_bound_every_behaviour_acts_and_is_tolerated() {
     for behaviour in SPEC
         .behaviours
         .iter()
-        .map(|it| it.name)
+        .map(|behaviour| behaviour.name)
         .filter(|it| *it != "puppet")
     {
         for (n, f, ms) in [(4, 1, 1), (4, 1, 40), (4, 1, 120), (7, 2, 40), (10, 3, 40)] {

@@ -63,7 +63,7 @@ fn a_validator_that_unlocks_is_cleared_and_no_smaller_pool_convicts_it() {
     // Validator 3 has the lock of validator 0 and its later prevote, but not the polka between.
     let mut document = audited(preset("unlock"));
     let script = document["script"].as_array_mut().expect("a script");
-    script.retain(|it| it["do"] != "crash");
+    script.retain(|action| action["do"] != "crash");
     script.push(json!({ "at_ms": 1100, "do": "silence", "node": 3 }));
     script.push(
         json!({ "at_ms": 1100, "do": "cut", "to": 3, "kinds": ["proposal", "gossip", "decision"] }),

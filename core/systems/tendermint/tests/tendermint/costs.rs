@@ -8,7 +8,7 @@ use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
 fn predicted(document: &Value, name: &str) -> Option<f64> {
-    let form = EXTRAS.closed_forms.iter().find(|it| it.metric == name);
+    let form = EXTRAS.closed_forms.iter().find(|form| form.metric == name);
     (form.expect(name).predict)(&read(document))
 }
 

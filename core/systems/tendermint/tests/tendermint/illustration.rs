@@ -44,7 +44,11 @@ fn a_polka_is_framed_and_the_decided_height_stays_at_rest() {
         ("m1 1", 4)
     );
     let rest = table(&*recorded(&normal), &[1]);
-    let titles = Vec::from_iter(rest.rounds.iter().map(|it| (&*it.title.full, it.is_pinned)));
+    let titles = Vec::from_iter(
+        rest.rounds
+            .iter()
+            .map(|round| (&*round.title.full, round.is_pinned)),
+    );
     assert_eq!(
         titles,
         [("height 1, round 0", true), ("height 2, round 0", false)]
@@ -82,19 +86,22 @@ fn every_table_agrees_with_the_state_of_its_validator() {
                 let (table, state) = (table(&*world, &[node]), world.visuals().state(NodeId(node)));
                 let case = format!("{} at {ms}: {node}", preset.name);
                 let since = format!("since round {}", state["locked_round"]);
-                let lock = table.lock.as_ref().map(|it| it.1.full.ends_with(&since));
+                let lock = table
+                    .lock
+                    .as_ref()
+                    .map(|lock| lock.1.full.ends_with(&since));
                 assert_eq!(lock, state["locked_value"].as_str().map(|_| true), "{case}");
                 assert_eq!(table.locks.iter().any(|it| it.0.0 == node), lock.is_some());
                 let current = format!("height {}, round {}", state["height"], state["round"]);
                 let is_shown = table
                     .rounds
                     .iter()
-                    .any(|it| it.is_pinned && it.title.full == current);
+                    .any(|round| round.is_pinned && round.title.full == current);
                 assert!(is_shown || state["step"] == "idle", "{case}");
                 assert!(table.rounds.len() <= VoteTable::ROUNDS, "{case}");
-                for tally in table.rounds.iter().flat_map(|it| &it.tallies) {
-                    let mut values = tally.votes.iter().filter(|it| it.0.is_some());
-                    let has_quorum = values.any(|it| it.1.len() >= table.quorum as usize);
+                for tally in table.rounds.iter().flat_map(|round| &round.tallies) {
+                    let mut values = tally.votes.iter().filter(|vote| vote.0.is_some());
+                    let has_quorum = values.any(|value| value.1.len() >= table.quorum as usize);
                     assert_eq!(tally.is_framed, has_quorum, "{case}");
                     framed += usize::from(has_quorum);
                 }

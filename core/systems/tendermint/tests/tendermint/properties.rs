@@ -112,7 +112,7 @@ fn is_safe_and_live(scenario: &Scenario) -> bool {
     let has_forgotten = scenario
         .script
         .iter()
-        .any(|it| it.args.name("keeps").is_some());
+        .any(|action| action.args.name("keeps").is_some());
     broken.retain(|it| !has_forgotten || *it != "no-false-accusation");
     assert_eq!(broken, [""; 0], "{}", scenario.canonical());
     assert_eq!(metric(&*world, "answered"), 6.0, "{}", scenario.canonical());

@@ -8,7 +8,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let deciders = |value| {
         run.nodes
             .iter()
-            .filter(|it| it.decided == Some(value))
+            .filter(|node| node.decided == Some(value))
             .count()
     };
     let (zeros, ones, all) = (deciders(false), deciders(true), run.nodes.len());

@@ -11,7 +11,7 @@ pub(super) fn is_about_block(statement: &Value) -> bool {
 /// Whether its block's parent is older than the view before, as it must be to be older than a lock.
 pub(super) fn follows_gap(statement: &Value) -> bool {
     let parent = statement["parent_view"].as_u64();
-    parent.is_some_and(|it| it + 1 < number(&statement["view"]))
+    parent.is_some_and(|parent| parent + 1 < number(&statement["view"]))
 }
 
 /// The offence that two statements of one signer show.

@@ -72,18 +72,31 @@ impl LinkView {
         };
         let compares = (tabs.side == Some(Panel::Comparison)).then(|| COMPARISON.into());
         let pooled = |all: u64| (0..64u16).filter(|node| all >> node & 1 == 1).collect();
-        let range = |it: Window| json!([it.span as u64, (!it.follow).then_some(it.from as u64)]);
+        let range = |window: Window| {
+            json!([
+                window.span as u64,
+                (!window.follow).then_some(window.from as u64)
+            ])
+        };
         let rest = |it: RestPoint| it.action.map_or(true.into(), Value::from);
         put("panel", name(&SIDE_PANELS, tabs.side).or(compares));
         put("level", name(&LEVELS, tabs.level));
         put("deck", name(&BOTTOM_PANELS, tabs.bottom));
-        put("through", tabs.viewpoint.map(|it| it.0.into()));
-        put("request", tabs.request.map(|it| json!([it.0.0, it.1])));
+        put(
+            "through",
+            tabs.viewpoint.map(|viewpoint| viewpoint.0.into()),
+        );
+        put(
+            "request",
+            tabs.request.map(|request| json!([request.0.0, request.1])),
+        );
         put("failing", tabs.failing.map(|it| it.0.into()));
         put("audit", tabs.witnesses.map(pooled));
         put(
             "beside",
-            self.comparison.as_ref().map(|it| it.to_string().into()),
+            self.comparison
+                .as_ref()
+                .map(|comparison| comparison.to_string().into()),
         );
         put("aligned", tabs.aligned.map(Value::from));
         put("selected", self.selected.map(selection));
@@ -110,7 +123,7 @@ impl LinkView {
         let compares = (view["panel"].as_str() == Some(COMPARISON)).then_some(Panel::Comparison);
         let number = view["request"][1]
             .as_u64()
-            .and_then(|it| it.try_into().ok());
+            .and_then(|number| number.try_into().ok());
         let micros = |index: usize| Some(view["zoom"][index].as_u64()?.min(MAX_MICROS) as f64);
         self.tabs = Tabs {
             side: named(&SIDE_PANELS, &view["panel"]).or(compares),
@@ -140,13 +153,13 @@ impl LinkView {
         self.plays = view["plays"].as_bool() == Some(true);
         self.selected = target(&view["selected"]);
         self.comparison = view["beside"].as_str().and_then(|text| text.parse().ok());
-        self.sweep = view.get("sweep").filter(|it| it.is_object()).cloned();
+        self.sweep = view.get("sweep").filter(|view| view.is_object()).cloned();
         (self.rate, self.case) = (view["rate"].as_f64(), view["case"].as_u64());
     }
 }
 
 fn name<T: Copy + PartialEq>(names: &[(&str, T)], value: Option<T>) -> Option<Value> {
-    Some(names.iter().find(|it| Some(it.1) == value)?.0.into())
+    Some(names.iter().find(|name| Some(name.1) == value)?.0.into())
 }
 
 fn named<T: Copy>(names: &[(&str, T)], name: &Value) -> Option<T> {

@@ -100,7 +100,7 @@ impl List<'_> {
 
     /// The other ways to restart a node. Its common faults are those of [`by_hand`](crate::edit::by_hand).
     fn node(&mut self, node: NodeId, actors: &[Actor]) {
-        if actors.get(node.index()).is_none_or(|it| it.status.up) {
+        if actors.get(node.index()).is_none_or(|actor| actor.status.up) {
             return;
         }
         let id = node.to_string();

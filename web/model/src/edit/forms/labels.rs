@@ -162,7 +162,7 @@ fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
         _ => match parameter.value_type {
             // A behaviour that offers several of the system's lies tells the first.
             ParameterType::Choice([first, ..])
-                if spec.choices.iter().any(|it| it.name == *first) =>
+                if spec.choices.iter().any(|choice| choice.name == *first) =>
             {
                 first
             }

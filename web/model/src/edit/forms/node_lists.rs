@@ -40,15 +40,15 @@ pub fn active(
     let mut lists = fault
         .parameters
         .iter()
-        .filter(|it| candidates(it, scenario).is_some());
-    lists.find(|it| chosen.is_none_or(|name| name == it.name))
+        .filter(|parameter| candidates(parameter, scenario).is_some());
+    lists.find(|list| chosen.is_none_or(|name| name == list.name))
 }
 
 /// The nodes in a list.
 pub fn listed(draft: &Draft, list: &str) -> Vec<NodeId> {
     let numbers = draft.get(list).split(',');
     numbers
-        .filter_map(|it| it.trim().parse().ok().map(NodeId))
+        .filter_map(|number| number.trim().parse().ok().map(NodeId))
         .collect()
 }
 

@@ -123,7 +123,9 @@ impl<'a> Outline<'a> {
     }
 
     pub(super) fn part_at(&self, offset: usize) -> &Part {
-        let after = self.parts.partition_point(|it| it.range.start <= offset);
+        let after = self
+            .parts
+            .partition_point(|part| part.range.start <= offset);
         &self.parts[after - 1]
     }
 
@@ -203,10 +205,11 @@ impl<'a> Outline<'a> {
         let fence = &opening[..opening.len() - info.len()];
         let closing = self.find(first + 1, |line| {
             let near = !line.starts_with("    ");
-            near && line.trim().starts_with(fence) && line.trim().chars().all(|it| it == character)
+            near && line.trim().starts_with(fence)
+                && line.trim().chars().all(|sign| sign == character)
         });
         let last = closing.unwrap_or(self.lines.len() - 1);
-        let start = |index: usize| self.lines.get(index).map_or(self.length, |it| it.start);
+        let start = |index: usize| self.lines.get(index).map_or(self.length, |line| line.start);
         self.blocks.push(Block {
             info: info.trim(),
             range: start(first)..start(last + 1),

@@ -21,7 +21,10 @@ fn edited(mut scenario: Scenario, field: &'static str, value: &'static str) -> S
 fn every_preset_takes_every_data_type() {
     let set = presets::find("gossip-naive-set").unwrap().scenario();
     let script = edited(set, SETTING, "pn-counter").script;
-    let operations: Vec<_> = script.iter().filter_map(|it| it.args.name("op")).collect();
+    let operations: Vec<_> = script
+        .iter()
+        .filter_map(|action| action.args.name("op"))
+        .collect();
     assert_eq!(operations, ["increment", "increment", "decrement"]);
     for preset in presets_of("gossip") {
         for name in [

@@ -59,7 +59,7 @@ mod tests {
             let of_servers = spec
                 .behaviours
                 .iter()
-                .filter(|it| it.by != NodeFilter::Requesting);
+                .filter(|behaviour| behaviour.by != NodeFilter::Requesting);
             assert_eq!(menu.len(), of_servers.count());
             let groups: Vec<_> = menu.chunk_by(|a, b| a.0 == b.0).map(|it| it[0].0).collect();
             assert!((0..groups.len()).all(|at| !groups[..at].contains(&groups[at])));

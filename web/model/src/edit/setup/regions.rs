@@ -34,7 +34,7 @@ pub const SPREADS: [Spread; 4] = [
 #[must_use]
 pub fn spread_of(scenario: &Scenario) -> Option<usize> {
     match &scenario.latency {
-        Latency::Regions(regions) => SPREADS.iter().position(|it| regions.names == it.1),
+        Latency::Regions(regions) => SPREADS.iter().position(|spread| regions.names == spread.1),
         _ => Some(0),
     }
 }
@@ -74,7 +74,7 @@ pub fn neighbours(scenario: &Scenario, node: NodeId) -> Vec<NodeId> {
     };
     let servers = (0..scenario.servers()).map(NodeId);
     servers
-        .filter(|it| regions.region_of(*it) == regions.region_of(node))
+        .filter(|server| regions.region_of(*server) == regions.region_of(node))
         .collect()
 }
 
@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn every_system_takes_every_spread_and_each_is_slower_than_the_last() {
         for spec in systems::known() {
-            let all = SPREADS.map(|it| with_spread(&Scenario::of(spec), it));
+            let all = SPREADS.map(|spread| with_spread(&Scenario::of(spec), spread));
             for (index, scenario) in all.iter().enumerate() {
                 assert!(check(scenario).is_ok(), "{}", spec.name);
                 assert_eq!(spread_of(scenario), Some(index), "{}", spec.name);

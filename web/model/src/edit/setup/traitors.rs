@@ -34,15 +34,15 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     let is_initial = |action: &FaultInjection| is_initial_corruption(action, &scenario.membership);
     let mut alone = with_traitors(scenario, 1, behaviour.name);
     let mut models = scenario.script.iter().chain(&alone.script);
-    let model =
-        models.find(|it| is_initial(it) && it.args.name("behaviour") == Some(behaviour.name));
+    let model = models
+        .find(|model| is_initial(model) && model.args.name("behaviour") == Some(behaviour.name));
     let mut action = model?.unbound();
     action.args.0.insert("node", Value::Node(node));
     // Paths name their sender, so they do not fit another node.
     for parameter in behaviour
         .parameters
         .iter()
-        .filter(|it| it.value_type == ParameterType::Paths)
+        .filter(|parameter| parameter.value_type == ParameterType::Paths)
     {
         action.args.0.remove(parameter.name);
     }
@@ -52,7 +52,8 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
     } else {
         tolerance::lowered(scenario)
     };
-    let is_earlier = |it: &FaultInjection| is_initial(it) && it.args.node("node") < Some(node);
+    let is_earlier =
+        |action: &FaultInjection| is_initial(action) && action.args.node("node") < Some(node);
     let index = changed
         .script
         .iter()
@@ -64,8 +65,8 @@ fn with(scenario: &Scenario, node: NodeId) -> Option<Scenario> {
 
 fn without(scenario: &Scenario, node: NodeId) -> Scenario {
     let mut changed = tolerance::lowered(scenario);
-    (changed.script).retain(|it| {
-        !is_initial_corruption(it, &scenario.membership) || it.corrupts(node).is_none()
+    (changed.script).retain(|action| {
+        !is_initial_corruption(action, &scenario.membership) || action.corrupts(node).is_none()
     });
     let (others, attacks) = (byzantine_nodes(&changed), attacks(scenario.spec.name));
     let has_lost_leader = others.iter().any(|&(other, behaviour)| {

@@ -15,7 +15,7 @@ use quorumscope_engine::t;
 pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<&'static str>) {
     let spec = from.spec;
     // What an attack has set up is no choice of the user's.
-    let plain = |it: &Scenario| with_loss(&with_traitors(it, 0, ""), 0);
+    let plain = |scenario: &Scenario| with_loss(&with_traitors(scenario, 0, ""), 0);
     let (own, usual) = (plain(from), [Scenario::of(spec), opening_run(spec)]);
     let (mut next, mut left) = (opening_run(to), Vec::new());
     for field in Field::all(spec) {

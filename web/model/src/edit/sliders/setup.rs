@@ -78,7 +78,7 @@ impl Setup {
         let first_nodes = link
             .traitors
             .as_ref()
-            .filter(|it| it.placement == Placement::FirstNodes);
+            .filter(|traitor| traitor.placement == Placement::FirstNodes);
         let setup = Self {
             base: base.with_timeouts_following(&link.base),
             origin: Some(link.origin),
@@ -141,7 +141,7 @@ impl Setup {
     /// The same, unless the base has as many of that kind. It may have placed them by hand.
     fn own_traitors(&self) -> Option<&Traitors> {
         self.traitors()
-            .filter(|it| **it != Traitors::of(&self.base))
+            .filter(|traitor| **traitor != Traitors::of(&self.base))
     }
 
     /// Sets f. If neither the setup nor its base has traitors, they are of the kind `next`.

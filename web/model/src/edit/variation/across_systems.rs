@@ -123,7 +123,7 @@ fn comparable_behaviours_exist_and_all_are_mapped_or_explained() {
             else {
                 continue;
             };
-            for other in systems::LISTED.iter().map(|it| it.name) {
+            for other in systems::LISTED.iter().map(|listed| listed.name) {
                 let made = apply_variation(&first, &Variation::System(other.into())).unwrap();
                 let traitors = made.scenario.byzantine_by(Time::ZERO).count();
                 assert_eq!(traitors + made.omitted.len(), 1);

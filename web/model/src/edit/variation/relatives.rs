@@ -10,7 +10,8 @@ pub(super) fn with_shared_settings(first: &Scenario, mut other: Scenario) -> Sce
     let defaults = first.spec.defaults();
     for ours in first.spec.parameters {
         let mut theirs = other.spec.parameters.iter();
-        let is_shared = theirs.any(|it| (it.name, it.value_type) == (ours.name, ours.value_type));
+        let is_shared =
+            theirs.any(|their| (their.name, their.value_type) == (ours.name, ours.value_type));
         let value = first.settings.0.get(ours.name);
         if is_shared && value != defaults.0.get(ours.name) {
             let changed = Scenario {
@@ -45,7 +46,7 @@ pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack
     }
     let class = Comparable::of(first.spec).classify(ours)?.attack;
     let mut all = Comparable::of(other.spec).behaviours.iter();
-    let theirs = all.find(|it| it.attack == class)?.behaviour;
+    let theirs = all.find(|behaviour| behaviour.attack == class)?.behaviour;
     let scenario = with_traitors(other, traitors, theirs);
     let rest = attacks(first.spec.name).without_traitors(first).script;
     (byzantine_nodes(&scenario).len() == traitors).then(|| OwnAttack {

@@ -24,7 +24,11 @@ const PRELUDE_MS: f64 = 6_000.0;
 /// The beats that captions tell. A traitor's attack is told by the phases, so its story begins with
 /// the wait for its first timeout.
 fn beats(story: &Story) -> &[Beat] {
-    match story.beats.iter().position(|it| it.part == Part::Detection) {
+    match story
+        .beats
+        .iter()
+        .position(|beat| beat.part == Part::Detection)
+    {
         _ if !story.is_attack => &story.beats,
         Some(first) => &story.beats[(first - 1).max(1)..],
         None => &[],
@@ -44,7 +48,8 @@ pub(crate) struct Position<'a> {
 
 impl<'a> Position<'a> {
     pub(crate) fn of(stories: &'a [Story], now: Time) -> Self {
-        let (begun, later) = stories.split_at(stories.partition_point(|it| it.start() <= now));
+        let (begun, later) =
+            stories.split_at(stories.partition_point(|story| story.start() <= now));
         let own = begun.last().map_or(&[][..], beats);
         let (told, untold) = own.split_at(own.partition_point(|it| it.during.start <= now));
         let mut next = untold.iter().chain(later.iter().flat_map(beats));

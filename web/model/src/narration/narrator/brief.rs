@@ -194,11 +194,11 @@ impl Narrator<'_> {
         let participants = Participants::of(events);
         let ends: Vec<NodeId> = [&participants.nodes[..], &participants.to].concat();
         let fields = self.who(&participants);
-        match events.first().map(|it| &it.kind) {
+        match events.first().map(|event| &event.kind) {
             Some(&EventKind::Sent { kind, label, .. }) => {
                 let fields = self
                     .message(fields, kind)
-                    .maybe("kind", self.kind(kind).map(|it| it.title));
+                    .maybe("kind", self.kind(kind).map(|kind| kind.title));
                 self.labelled(fields, self.label_meaning(kind, label), label, &ends)
             }
             Some(&EventKind::RuleApplied(rule, label)) => {
@@ -316,7 +316,7 @@ impl Narrator<'_> {
         let earlier = self.events()[..event_index(self.events(), first.id)]
             .iter()
             .rev();
-        let mut step = earlier.take_while(|it| (it.at, it.node) == (first.at, first.node));
+        let mut step = earlier.take_while(|event| (event.at, event.node) == (first.at, first.node));
         step.find_map(|it| match (&it.kind, &first.kind) {
             (EventKind::RuleApplied(rule, about), EventKind::Sent { label, .. })
                 if about.sequence == label.sequence =>
@@ -360,7 +360,7 @@ impl Narrator<'_> {
         let awaited = links.max_by_key(|it| {
             it.at.since(
                 event(it.cause)
-                    .map_or(during.start, |it| it.at)
+                    .map_or(during.start, |event| event.at)
                     .max(during.start),
             )
         });

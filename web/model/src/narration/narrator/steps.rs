@@ -118,7 +118,7 @@ pub(crate) struct Steps {
 impl Steps {
     /// Leaves faults, losses and timers to these stories while they last.
     pub(crate) fn yield_to(&mut self, stories: &[Story]) {
-        let told = stories.iter().filter(|it| !it.is_attack);
+        let told = stories.iter().filter(|story| !story.is_attack);
         let spans = told.map(|it| it.start()..it.end() + Span(1));
         if !spans.clone().eq(self.stories.iter().cloned()) {
             (self.stories, self.viewer) = (spans.collect(), None);
@@ -231,7 +231,7 @@ impl Steps {
         present: EventId,
     ) {
         let events = narrator.events();
-        let first = events.first().map_or(0, |it| it.id);
+        let first = events.first().map_or(0, |event| event.id);
         if self.viewer != Some(viewer) || self.indexed.start != first {
             *self = Self {
                 viewer: Some(viewer),
@@ -249,7 +249,7 @@ impl Steps {
             let topic = narrator.topic(event, viewer).filter(|(class, ..)| {
                 let is_beat = matches!(*class, "action:" | "lifted:" | "lost:" | "timer:");
                 viewer.sees(event)
-                    && !(is_beat && self.stories.iter().any(|it| it.contains(&event.at)))
+                    && !(is_beat && self.stories.iter().any(|story| story.contains(&event.at)))
             });
             if let Some(topic) = topic {
                 self.add(narrator, stretches, viewer, (event, topic));
@@ -274,8 +274,8 @@ impl Steps {
         let (at, is_new) = (event.at, is_action || !self.topics.contains(&topic));
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
         // A phase has its own caption, and leaves no room for one just before it.
-        let near = stretches.partition_point(|it| it.from <= at + viewer.glimpse());
-        let phase = stretches[..near].last().filter(|it| at < it.to);
+        let near = stretches.partition_point(|stretch| stretch.from <= at + viewer.glimpse());
+        let phase = stretches[..near].last().filter(|stretch| at < stretch.to);
         let mut moment = self.all.iter().rev().take_while(|it| it.at == at);
         if phase.is_some() && !is_urgent || moment.any(|it| it.topic == topic) {
             return;
@@ -336,6 +336,11 @@ fn is_gravest(narrator: Narrator<'_>, event: &Event) -> bool {
 
 /// When the first stretch after an instant begins.
 fn next_stretch(phases: &Phases, at: Time) -> Time {
-    let next = phases.stretches.partition_point(|it| it.from <= at);
-    phases.stretches.get(next).map_or(Time::NEVER, |it| it.from)
+    let next = phases
+        .stretches
+        .partition_point(|stretch| stretch.from <= at);
+    phases
+        .stretches
+        .get(next)
+        .map_or(Time::NEVER, |stretch| stretch.from)
 }

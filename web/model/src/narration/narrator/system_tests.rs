@@ -90,8 +90,8 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
     let names = spec
         .kinds
         .iter()
-        .map(|it| it.name)
-        .chain(spec.stages.iter().map(|it| it.name));
+        .map(|kind| kind.name)
+        .chain(spec.stages.iter().map(|stage| stage.name));
     let names: Vec<&str> = names.collect();
     words.retain(|word| {
         !own.iter().any(|it| it == word.trim_end_matches('s'))

@@ -61,7 +61,10 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membershi
     sheet.y = top + 2.0 * LINE + 3.0 * GAP;
     for (number, row) in table.rows.iter().enumerate() {
         let [heading, result] = [&row.heading, &row.result].map(|it| wrap(it, side - GAP));
-        let most = columns.iter().map(|it| it.cells[number].len()).max();
+        let most = columns
+            .iter()
+            .map(|column| column.cells[number].len())
+            .max();
         let height = (BOX + GAP) * most.unwrap_or(0).max(1) as f32;
         let height = height.max(LINE * heading.len().max(result.len()) as f32 + GAP);
         let middle = sheet.y + height / 2.0;
@@ -86,7 +89,7 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membershi
         }
         sheet.y += height;
     }
-    let marked = columns.iter().filter(|it| it.is_marked).count();
+    let marked = columns.iter().filter(|column| column.is_marked).count();
     if marked > 0 {
         let frame = rect(side, top, step * marked as f32, sheet.y + 2.0 - top);
         let edge = Some((Ink::Observer, 1.5));
@@ -108,7 +111,10 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
     let step = (sheet.width / all.max(1) as f32).min(90.0);
     let mut x = 0.0;
     sheet.y = top + 32.0 + LINE + 2.0 * GAP;
-    for (presence, title) in presences.into_iter().filter(|it| roll.count(it.0) > 0) {
+    for (presence, title) in presences
+        .into_iter()
+        .filter(|presence| roll.count(presence.0) > 0)
+    {
         let (fill, edge, ink) = match presence {
             Presence::Correct => (Ink::Paper, Ink::Good, Ink::Good),
             Presence::Traitor => (Ink::Traitor, Ink::Traitor, Ink::OnTraitor),
@@ -117,7 +123,7 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
         };
         let mut areas = vec![rect(0.0, sheet.y + 2.0, 11.0, 11.0)];
         let mut names = Vec::new();
-        for (node, _) in roll.members.iter().filter(|it| it.1 == presence) {
+        for (node, _) in roll.members.iter().filter(|member| member.1 == presence) {
             let area = rect(x + 0.05 * step, top, 0.9 * step, 32.0);
             names.extend((step >= 28.0).then(|| (area, membership.short(*node))));
             areas.push(area);
@@ -155,9 +161,9 @@ fn threshold(sheet: &mut Sheet, x: f32, (top, bottom): (f32, f32), title: String
 
 pub(super) fn timeline(sheet: &mut Sheet, timeline: &Timeline) {
     let (bars, deadline, top) = (&timeline.bars, timeline.deadline, sheet.y);
-    let start = bars.iter().map(|it| it.from).fold(deadline, Time::min);
-    let end = bars.iter().map(|it| it.to).fold(deadline, Time::max);
-    let titles = bars.iter().map(|it| width(&it.title, TEXT, false));
+    let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
+    let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
+    let titles = bars.iter().map(|bar| width(&bar.title, TEXT, false));
     let left = titles.fold(0.0, f32::max).min(0.45 * sheet.width) + 2.0 * GAP;
     let room = sheet.width - left - 70.0;
     let x = |at: Time| left + room * at.since(start).0 as f32 / end.since(start).0.max(1) as f32;

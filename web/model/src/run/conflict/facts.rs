@@ -23,10 +23,11 @@ fn is_disagreement(witness: &Witness) -> bool {
 /// The gravest violation in which two nodes have different values.
 pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
     let firsts = present.properties.iter();
-    let firsts = firsts.filter_map(|it| Some((it.promise.severity, it.witnesses.first()?)));
+    let firsts =
+        firsts.filter_map(|first| Some((first.promise.severity, first.witnesses.first()?)));
     let gravest = firsts
-        .filter(|it| is_disagreement(it.1))
-        .max_by_key(|it| it.0);
+        .filter(|first| is_disagreement(first.1))
+        .max_by_key(|first| first.0);
     Some(gravest?.1)
 }
 
@@ -34,10 +35,10 @@ pub(super) fn disagreement(present: &Present) -> Option<&Witness> {
 /// the caption, and otherwise the first of the gravest property, as in the verdict.
 fn chosen(present: &Present) -> Option<(usize, usize)> {
     let mut flashes = present.flashes.iter();
-    let latest = flashes.find(|it| matches!(it.kind, FlashKind::Violation(_)));
+    let latest = flashes.find(|flash| matches!(flash.kind, FlashKind::Violation(_)));
     let all = present.properties.iter().enumerate().rev();
     let all = all.filter(|it| !it.1.holds()).map(|(property, status)| {
-        let mut times = status.witnesses.iter().map(|it| it.at);
+        let mut times = status.witnesses.iter().map(|witness| witness.at);
         let recent = latest.and_then(|flash| times.position(|at| at == flash.at));
         let rank = (recent.is_some(), status.promise.severity);
         (rank, (property, recent.unwrap_or(0)))

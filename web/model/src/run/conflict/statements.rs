@@ -67,7 +67,8 @@ fn around(index: usize, log: &EventLog, present: &Present, values: &Values) -> V
 
 /// Whether the run has ended or answered all its requests; timers may still repeat for ever.
 pub(super) fn is_over(world: &dyn World, present: &Present) -> bool {
-    let is_answered = |it: &&RequestRecord| it.response.is_some_and(|(at, _)| at <= present.now);
+    let is_answered =
+        |request: &&RequestRecord| request.response.is_some_and(|(at, _)| at <= present.now);
     let answered = issued_requests(world).filter(is_answered).count() as u64;
     present.ended || answered >= forecast::requests(world.scenario()).max(1)
 }
@@ -140,19 +141,27 @@ pub(super) fn contested(
 ) -> Option<Contested> {
     let log = world.event_log();
     if let Some((witness, pair)) = violation {
-        let index = log.events.partition_point(|it| it.at <= witness.at);
+        let index = log.events.partition_point(|event| event.at <= witness.at);
         let all = around(index, log, present, values);
         let contests = contests(&all);
-        let found = contests.iter().find(|it| it.0.1 == witness.sequence);
-        return Some(Contested::new(all, &contests, found.map(|it| it.0), pair));
+        let found = contests
+            .iter()
+            .find(|contest| contest.0.1 == witness.sequence);
+        return Some(Contested::new(
+            all,
+            &contests,
+            found.map(|contest| contest.0),
+            pair,
+        ));
     }
     let all = current(world, present, values);
     let contests = contests(&all);
     let first = contests.first()?;
     let is_in_flight = |(topic, _): &&Contest| {
         let mut flights = present.flights.iter().map(|flight| &flight.transit);
-        flights.any(|it| {
-            topic_of(it.label) == *topic && (values.stated)(log, it.kind, it.label).is_some()
+        flights.any(|flight| {
+            topic_of(flight.label) == *topic
+                && (values.stated)(log, flight.kind, flight.label).is_some()
         })
     };
     // A conflict lasts until the nodes go on to another value.
@@ -162,7 +171,8 @@ pub(super) fn contested(
         false => (contests.iter().find(is_in_flight)).or_else(|| contests.iter().rfind(is_latest)),
     }?;
     // The same two values in the other order, at the next sequence number, are the same conflict.
-    let (topic, pair) = *(contests.iter()).find(|it| it.1 == [a, b] || it.1 == [b, a])?;
+    let (topic, pair) =
+        *(contests.iter()).find(|contest| contest.1 == [a, b] || contest.1 == [b, a])?;
     Some(Contested::new(all, &contests, Some(topic), pair))
 }
 

@@ -15,7 +15,9 @@ fn active_phases(document: &str, until_ms: u64) -> String {
         session.advance(Time(ms * 1000), &mut || true);
         let present = session.present(Span::ZERO);
         let states = marks.phases.states(&present);
-        let current = states.iter().find(|it| it.progress == Progress::Current);
+        let current = states
+            .iter()
+            .find(|state| state.progress == Progress::Current);
         titles.push(current.map_or("-", |it| quorumscope_engine::t(it.phase.title)));
     }
     titles.dedup();
@@ -104,7 +106,7 @@ fn the_first_senders_do_not_begin_a_phase() {
 fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
     for spec in systems::known() {
         let mut phases = systems::overview(spec.name).phases.iter();
-        let Some(change) = phases.find(|it| it.occurs == Occurs::LeaderChange) else {
+        let Some(change) = phases.find(|phase| phase.occurs == Occurs::LeaderChange) else {
             continue;
         };
         let document = format!(
@@ -136,12 +138,12 @@ fn the_phases_before_one_that_is_done_are_done() {
             for ms in (0..200).map(|it| it * step) {
                 session.advance(Time(ms * 1000), &mut || true);
                 let mut states = marks.phases.states(&session.present(Span::ZERO));
-                states.retain(|it| it.phase.occurs == Occurs::Always);
+                states.retain(|state| state.phase.occurs == Occurs::Always);
                 let is_ordered = states.is_sorted_by_key(|it| it.progress == Progress::Ahead);
                 assert!(is_ordered, "{} at {ms} ms", spec.name);
                 has_filled |= states
                     .last()
-                    .is_some_and(|it| it.progress != Progress::Ahead);
+                    .is_some_and(|state| state.progress != Progress::Ahead);
             }
         }
         assert!(has_filled, "{} never reaches its last phase", spec.name);

@@ -142,8 +142,8 @@ impl Traffic {
         let brief = overview
             .briefs
             .iter()
-            .position(|it| it.names.contains(&name))?;
-        let lists = |it: &Phase| it.kinds.contains(&name);
+            .position(|brief| brief.names.contains(&name))?;
+        let lists = |phase: &Phase| phase.kinds.contains(&name);
         let Some(first) = overview.phases.iter().position(lists) else {
             // A vote that no phase lists belongs to the proposal that it answers.
             let proposal = self
@@ -237,7 +237,7 @@ impl Traffic {
             let requests = log.requests.get(op.client.index());
             let request = requests.and_then(|all| all.get((op.number as usize).checked_sub(1)?));
             request
-                .and_then(|it| it.response)
+                .and_then(|request| request.response)
                 .is_some_and(|(at, _)| at < self.last_leader_change)
         };
         self.open > Some(0)
@@ -253,7 +253,7 @@ impl Traffic {
             waves
                 .clone()
                 .find(|(_, it)| 2 * it.in_flight > it.copies)
-                .map(|it| it.0)
+                .map(|wave| wave.0)
         };
         let Some(leading) = &self.leading else {
             return fresh();
@@ -273,7 +273,7 @@ fn last_phase(overview: &Overview) -> usize {
     overview
         .phases
         .iter()
-        .rposition(|it| it.occurs == Occurs::Always)
+        .rposition(|phase| phase.occurs == Occurs::Always)
         .unwrap_or(0)
 }
 
@@ -351,7 +351,7 @@ impl Phases {
     /// Passes the lead on, after all events of an instant.
     fn end_instant(&mut self) {
         let (now, traffic) = (self.traffic.now, &mut self.traffic);
-        traffic.waves.retain(|it| it.in_flight > 0);
+        traffic.waves.retain(|wave| wave.in_flight > 0);
         let next = traffic.next().map(|it| traffic.waves.remove(it));
         let over = traffic
             .leading

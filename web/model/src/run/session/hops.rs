@@ -24,7 +24,10 @@ pub(crate) fn message_delays(scenario: &Scenario) -> Option<usize> {
         json!({ "protocol": scenario.spec.name, "latency": { "model": "constant", "ms": 1 } });
     let is_small = scenario.servers() <= MAX_SERVERS;
     let size = ["nodes", "cast", "quorum"].into_iter().filter(|_| is_small);
-    for field in size.chain(["settings"]).filter(|it| !given[it].is_null()) {
+    for field in size
+        .chain(["settings"])
+        .filter(|size| !given[size].is_null())
+    {
         document[field] = given[field].clone();
     }
     let mut world = open(&Scenario::from_value(&document).ok()?);
@@ -34,9 +37,10 @@ pub(crate) fn message_delays(scenario: &Scenario) -> Option<usize> {
     let hops = |response: &Event| {
         let chain = log.causal_chain(response.id);
         let own = chain.take_while(|it| !matches!(it.kind, EventKind::Requested { .. }));
-        own.filter(|it| matches!(it.kind, EventKind::Delivered(_)))
+        own.filter(|chain| matches!(chain.kind, EventKind::Delivered(_)))
             .count()
     };
-    let is_response = |it: &&Event| matches!(it.kind, EventKind::Claimed(Claim::Answered { .. }));
+    let is_response =
+        |event: &&Event| matches!(event.kind, EventKind::Claimed(Claim::Answered { .. }));
     log.events.iter().filter(is_response).map(hops).min()
 }

@@ -30,7 +30,7 @@ impl Point {
             Self::End => Time::NEVER,
             Self::Instant(at) => at,
             Self::FirstResponse => {
-                let has_one = |it: &dyn World| first_response(it).is_some();
+                let has_one = |world: &dyn World| first_response(world).is_some();
                 let world = trials.run_until(scenario, Time::NEVER, &has_one).await?;
                 match first_response(&*world) {
                     Some(at) => at,
@@ -85,6 +85,6 @@ impl Recording {
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {
-    let responses = issued_requests(world).filter_map(|it| Some(it.response?.0));
+    let responses = issued_requests(world).filter_map(|request| Some(request.response?.0));
     responses.min()
 }

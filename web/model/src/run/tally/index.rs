@@ -60,7 +60,10 @@ pub(super) fn read<T>(
     reader: impl FnOnce(&Phases, &[Slot]) -> T,
 ) -> T {
     let mut runs = RUNS.take();
-    let mut index = match runs.iter().rposition(|it| it.scenario == *world.scenario()) {
+    let mut index = match runs
+        .iter()
+        .rposition(|run| run.scenario == *world.scenario())
+    {
         Some(known) => runs.remove(known),
         None => Index {
             scenario: world.scenario().clone(),
@@ -81,7 +84,7 @@ pub(super) fn read<T>(
     }
     index.votes.update(world, votings, holder);
     let slots = &index.votes.slots;
-    let begun = slots.partition_point(|it| it.votes[0].0 < world.events());
+    let begun = slots.partition_point(|slot| slot.votes[0].0 < world.events());
     let result = reader(&index.phases, &slots[..begun]);
     if runs.len() == MAX_RUNS {
         runs.remove(0);
@@ -94,7 +97,7 @@ pub(super) fn read<T>(
 impl Votes {
     fn update(&mut self, world: &dyn World, votings: &[Voting], holder: Option<NodeId>) {
         let events = &world.event_log().events;
-        let first = events.first().map_or(0, |it| it.id);
+        let first = events.first().map_or(0, |event| event.id);
         if holder != self.holder || world.events() < self.indexed.start || first > self.indexed.end
         {
             *self = Self {
@@ -129,7 +132,7 @@ impl Votes {
             .iter()
             .rev()
             .take(MAX_OPEN)
-            .position(|it| it.key == key);
+            .position(|slot| slot.key == key);
         if known.is_none() {
             self.slots.push(Slot {
                 key,

@@ -89,7 +89,7 @@ pub fn set_land(file: &[u8]) {
     PROJECTED.set(Recent::EMPTY);
     LAND.set(
         outlines
-            .map(|it| it.as_chunks().0.iter().map(degrees).collect())
+            .map(|outline| outline.as_chunks().0.iter().map(degrees).collect())
             .collect(),
     );
 }

@@ -40,10 +40,10 @@ fn check(present: &Present, what: &str) {
         }
         let atlas = layout.atlas.as_ref().expect(&what);
         assert!(layout.has_pins() || !needs_land(present), "{what}");
-        for site in atlas.sites.iter().filter(|it| it.has_nodes()) {
+        for site in atlas.sites.iter().filter(|site| site.has_nodes()) {
             let what = format!("{} of {what}", site.title);
             assert!(site.bounds.contains(site.at), "{what} is off its pin");
-            let is_named = texts(&scene).iter().any(|it| it.0 == site.title);
+            let is_named = texts(&scene).iter().any(|text| text.0 == site.title);
             let may_keep_tiers = present.spec.quorums.is_none() && !layout.has_pins();
             assert!(is_named || may_keep_tiers, "{what} has no name");
             for &node in &site.nodes {
@@ -59,10 +59,10 @@ fn check(present: &Present, what: &str) {
         for place in layout.nodes.iter().filter(|_| layout.has_pins()) {
             let Rect { x, y, w, h } = place.bounds();
             let crowned = rect(x, y - crown, w, h + crown).inflate(-0.01);
-            let mut names = atlas.sites.iter().filter_map(|it| it.name);
+            let mut names = atlas.sites.iter().filter_map(|site| site.name);
             assert!(!names.any(|it| it.intersects(crowned)), "{what}");
             let touching =
-                (layout.nodes.iter()).filter(|it| it.bounds().intersects(place.bounds()));
+                (layout.nodes.iter()).filter(|node| node.bounds().intersects(place.bounds()));
             assert_eq!(touching.count(), 1, "{what}");
         }
     }
@@ -158,7 +158,7 @@ fn a_chart_of_regions_has_the_land_and_reads_the_region_under_the_pointer() {
         .into_iter()
         .flat_map(<[f32; 2]>::from);
     set_land(&Vec::from_iter(
-        corners.flat_map(|it| (it as i16 * 10).to_le_bytes()),
+        corners.flat_map(|corner| (corner as i16 * 10).to_le_bytes()),
     ));
     let scene = chart::chart(&plot, STAGES[0], None);
     set_land(&[]);

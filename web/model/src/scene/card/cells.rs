@@ -68,7 +68,7 @@ fn lacking(row: &Cells, end: Option<u64>, room: (f32, usize)) -> usize {
     let own = row
         .cells
         .last()
-        .and_then(|it| it.key)
+        .and_then(|cell| cell.key)
         .filter(|_| row.keep_last);
     let count = end
         .zip(own)

@@ -67,8 +67,8 @@ impl<'a> Status<'a> {
                 .filter(|_| nodes.len() == 1),
             membership: Some(present.membership),
             log_end: present.board.log_end,
-            timeout: (nodes.iter().filter(|it| view.knows(**it)))
-                .filter_map(|it| *present.board.timeouts.get(it.index())?)
+            timeout: (nodes.iter().filter(|node| view.knows(**node)))
+                .filter_map(|node| *present.board.timeouts.get(node.index())?)
                 .reduce(f32::min)
                 .filter(|left| !view.is_figure || *left < ABOUT_TO_EXPIRE),
             conflict: conflict::shown(present, view).filter(|it| it.has_values()),
@@ -91,7 +91,10 @@ impl<'a> Status<'a> {
         let has_byzantine = actors().any(|actor| !actor.status.honest);
         status.tags = status.fault_tags(first, down, has_byzantine, view);
         if let (Some(conflict), &[node]) = (&present.board.conflict, nodes) {
-            status.counts = conflict.parts.get(node.index()).and_then(|it| it.counts);
+            status.counts = conflict
+                .parts
+                .get(node.index())
+                .and_then(|part| part.counts);
             status.tells = if status.down {
                 &[]
             } else {

@@ -38,12 +38,16 @@ impl Axes {
         match shape {
             Shape::Curves(shape) => {
                 let (x, y) = shape.extent();
-                let values = shape.curves.iter().flat_map(|it| &it.points).map(|it| it.1);
+                let values = shape
+                    .curves
+                    .iter()
+                    .flat_map(|curve| &curve.points)
+                    .map(|it| it.1);
                 Self {
                     x,
                     y,
                     min_y: values.clone().fold(0.0, f64::min),
-                    min_positive: values.filter(|it| *it > 0.0).fold(y, f64::min),
+                    min_positive: values.filter(|value| *value > 0.0).fold(y, f64::min),
                 }
             }
             Shape::Bars(shape) => horizontal(bars::longest(shape).max(1.0)),
@@ -81,7 +85,7 @@ pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
         };
         let sums = bins
             .chunks((common / own) as usize)
-            .map(|bins| bins.iter().map(|it| it.1).sum());
+            .map(|bins| bins.iter().map(|bin| bin.1).sum());
         let heights = sums.chain(is_steps.then_some(0.0)).enumerate();
         curve.points = heights
             .map(|(bin, height)| ((bin as f64 + offset) * width, height))

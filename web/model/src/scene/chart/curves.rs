@@ -118,8 +118,13 @@ impl Scale {
     fn ticks(self) -> Vec<f64> {
         let Some(min) = self.min else {
             let mut all = ticks(self.max - self.low, 3);
-            let below = Vec::from_iter(all[1..].iter().map(|it| -it).filter(|it| *it >= self.low));
-            all.retain(|it| *it <= self.max * 1.001);
+            let below = Vec::from_iter(
+                all[1..]
+                    .iter()
+                    .map(|tick| -tick)
+                    .filter(|it| *it >= self.low),
+            );
+            all.retain(|tick| *tick <= self.max * 1.001);
             all.extend(below);
             return all;
         };

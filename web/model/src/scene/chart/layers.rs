@@ -94,7 +94,7 @@ fn component(scene: &mut Scene, bounds: Rect, key: Key) {
     }
     let (name, middle) = (t(key.name), bounds.center());
     let mut forms = [name, name.split(',').next().unwrap_or(name)].into_iter();
-    match forms.find(|it| text_width(it) <= bounds.w - 2.0) {
+    match forms.find(|form| text_width(form) <= bounds.w - 2.0) {
         Some(text) if fits_bold(text, bounds.w - 6.0) => scene.bold(middle, text, SMALL, ink),
         Some(text) => scene.text(middle, text, SMALL, ink, Align::Middle),
         None if key.style == Look::Bad => {

@@ -22,7 +22,7 @@ const LABEL_OFFSET: f32 = 9.0;
 
 /// The longitude and the latitude of each spot, if all are built-in regions.
 fn coordinates(shape: &Map) -> Option<Vec<(f32, f32)>> {
-    regions::coordinates(shape.spots.iter().map(|it| &it.head.name)).filter(|it| !it.is_empty())
+    regions::coordinates(shape.spots.iter().map(|spot| &spot.head.name)).filter(|it| !it.is_empty())
 }
 
 /// Whether a plot is drawn on the world map.
@@ -176,13 +176,15 @@ impl Occupancy {
             0.0,
             -frame.bottom,
             frame.outer_width,
-            frame.world.map_or(frame.top, |it| it.1.y) - LINE / 2.0,
+            frame.world.map_or(frame.top, |world| world.1.y) - LINE / 2.0,
         ];
         Self {
             taken: points.iter().map(around).chain([legend]).collect(),
             lines: Vec::new(),
             right: frame.outer_width - 2.0,
-            bottom: frame.world.map_or(frame.bottom + LINE, |it| it.1.bottom()),
+            bottom: frame
+                .world
+                .map_or(frame.bottom + LINE, |world| world.1.bottom()),
         }
     }
 

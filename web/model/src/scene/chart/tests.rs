@@ -286,8 +286,8 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
     let level = |wanted| {
         texts(&scene)
             .iter()
-            .find(|it| it.0 == wanted)
-            .map(|it| it.2.center().y)
+            .find(|text| text.0 == wanted)
+            .map(|text| text.2.center().y)
     };
     let expected = [0.25, 80.0 / 120.0].map(|it| frame.top + frame.height() * it);
     for (tick, expected) in ["0", "−50"].into_iter().zip(expected) {

@@ -329,8 +329,13 @@ fn place(
         return placed;
     }
     for fact in &conflict.facts {
-        let total =
-            |it: &Label| it.cost + placed.iter().map(|other| overlap(it, other)).sum::<f32>();
+        let total = |label: &Label| {
+            label.cost
+                + placed
+                    .iter()
+                    .map(|other| overlap(label, other))
+                    .sum::<f32>()
+        };
         let best = options(fact)
             .into_iter()
             .min_by(|a, b| total(a).total_cmp(&total(b)));

@@ -17,8 +17,8 @@ fn count(scene: &Scene, ink: Ink) -> usize {
 
 fn texts_in(scene: &Scene, area: Rect) -> Vec<&str> {
     let all = texts(scene).into_iter();
-    all.filter(|it| area.intersects(it.2))
-        .map(|it| it.0)
+    all.filter(|text| area.intersects(text.2))
+        .map(|text| text.0)
         .collect()
 }
 
@@ -63,7 +63,7 @@ fn at_every_size_traitors_stand_out_and_both_values_are_legible() {
                 let (layout, scene) = render(&present, size);
                 let place = format!("{traitors} of {nodes} at {ms} ms on {size:?}");
                 assert_eq!(problems(&layout, &scene), [""; 0], "{place}");
-                let is_large = |it: &&Mark| matches!(it, Mark::Path { segs, fill: Some(Ink::Traitor), .. } if segs.len() > 4 && segs.last() == Some(&Seg::Close) && (!layout.cards.is_empty() || segs.len() > 8));
+                let is_large = |mark: &&Mark| matches!(mark, Mark::Path { segs, fill: Some(Ink::Traitor), .. } if segs.len() > 4 && segs.last() == Some(&Seg::Close) && (!layout.cards.is_empty() || segs.len() > 8));
                 assert_eq!(
                     scene.marks.iter().filter(is_large).count(),
                     usize::from(traitors),
@@ -142,12 +142,14 @@ fn looks_faulty(scene: &Scene, place: NodePlace) -> bool {
         };
         let mut inks = fill.iter().chain(stroke.iter().map(|it| &it.0));
         // The queue of a machine lies before its frame.
-        let is_body = |it: Rect| {
-            (it.right() - own.right()).abs() + (it.y - own.y).abs() + (it.h - own.h).abs() < 0.1
+        let is_body = |area: Rect| {
+            (area.right() - own.right()).abs() + (area.y - own.y).abs() + (area.h - own.h).abs()
+                < 0.1
         };
-        let frames =
-            |it: Rect| it.center().distance(place.at) < 2.0 && it.w > own.w * 0.8 || is_body(it);
-        inks.any(|it| matches!(it, Ink::Bad | Ink::Traitor)) && outline(segs).is_some_and(frames)
+        let frames = |area: Rect| {
+            area.center().distance(place.at) < 2.0 && area.w > own.w * 0.8 || is_body(area)
+        };
+        inks.any(|ink| matches!(ink, Ink::Bad | Ink::Traitor)) && outline(segs).is_some_and(frames)
     })
 }
 
@@ -178,7 +180,12 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
     for (actor, place) in present.actors.iter().zip(&layout.nodes) {
         let is_correct = actor.status.up && actor.status.honest;
         // The frame of a shared card is about all of its nodes.
-        let is_alone = layout.nodes.iter().filter(|it| it.at == place.at).count() == 1;
+        let is_alone = layout
+            .nodes
+            .iter()
+            .filter(|node| node.at == place.at)
+            .count()
+            == 1;
         let is_marked = looks_faulty(&scene, *place);
         if is_alone && (is_marked == is_correct) && (is_correct || place.card.is_some()) {
             flaws.push(format!("node {} has the wrong frame", actor.id));
@@ -202,9 +209,9 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
             flaws.push(format!("`{}` is not at its node", fact.text.full));
         }
     }
-    let is_join = |it: &Mark| {
+    let is_join = |mark: &Mark| {
         matches!(
-            it,
+            mark,
             Mark::Path {
                 stroke: Some((Ink::Bad, 2.0)),
                 dash: true,
@@ -229,15 +236,24 @@ fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faul
     let (mut found, mut systems) = (Vec::new(), Vec::new());
     for (name, mut session) in runs() {
         let end = at_end(&mut session);
-        let firsts = end.properties.iter().filter_map(|it| it.witnesses.first());
-        for time in firsts.map(|it| it.at).chain([Time(end.now.0 / 2), end.now]) {
+        let firsts = end
+            .properties
+            .iter()
+            .filter_map(|property| property.witnesses.first());
+        for time in firsts
+            .map(|first| first.at)
+            .chain([Time(end.now.0 / 2), end.now])
+        {
             let present = seek(&mut session, time);
             for size in STAGES {
                 let place = |flaw| format!("{name} at {time} on {size:?}: {flaw}");
                 found.extend(flaws(&present, size).into_iter().map(place));
             }
         }
-        let has_facts = end.board.conflict.is_some_and(|it| !it.facts.is_empty());
+        let has_facts = end
+            .board
+            .conflict
+            .is_some_and(|conflict| !conflict.facts.is_empty());
         systems.extend((has_facts && !systems.contains(&end.spec.name)).then_some(end.spec.name));
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -261,7 +277,10 @@ fn a_local_view_is_the_same_without_what_only_the_observer_knows() {
         plain.board.conflict.take_if(|it| !it.is_fixed);
         if let Some(conflict) = &mut plain.board.conflict {
             conflict.facts.clear();
-            conflict.parts.iter_mut().for_each(|it| it.tells.clear());
+            conflict
+                .parts
+                .iter_mut()
+                .for_each(|part| part.tells.clear());
         }
         assert_ne!(plain.board, present.board);
         let layout = Layout::of(STAGES[0], &present);

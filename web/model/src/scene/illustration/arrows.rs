@@ -24,7 +24,7 @@ impl Drawing<'_> {
     fn route(&self, arrow: &Arrow) -> Option<Vec<Point>> {
         let (from, to) = (self.node(arrow.from)?, self.node(arrow.to)?);
         let positions = &self.orbit.positions;
-        let index = |node| positions.iter().position(|it| it.node == node);
+        let index = |node| positions.iter().position(|position| position.node == node);
         let ends = index(arrow.from).zip(index(arrow.to));
         let mut points = match (arrow.route, ends.filter(|_| from.card.is_none())) {
             _ if arrow.from == arrow.to => return None,
@@ -50,7 +50,9 @@ impl Drawing<'_> {
                 return Some(sample(20, &|along| lane.at(along)));
             }
         };
-        points.retain(|it| it.distance(from.at) > from.radius && it.distance(to.at) > to.radius);
+        points.retain(|point| {
+            point.distance(from.at) > from.radius && point.distance(to.at) > to.radius
+        });
         (points.len() > 1).then_some(points)
     }
 
@@ -67,11 +69,21 @@ impl Drawing<'_> {
         let (line, head) = if is_bold { (3.0, 11.0) } else { (1.5, 8.0) };
         let (tail, tip) = (points[0], points.pop()?);
         let head = (tail.distance(tip) * 0.8).min(head);
-        points.truncate(points.iter().rposition(|it| it.distance(tip) > head)? + 1);
+        points.truncate(
+            points
+                .iter()
+                .rposition(|point| point.distance(tip) > head)?
+                + 1,
+        );
         let last = *points.last()?;
         let base = tip.lerp(last, head / last.distance(tip));
         let mut segs = vec![Seg::Move(tail)];
-        segs.extend(points[1..].iter().chain([&base]).map(|it| Seg::Line(*it)));
+        segs.extend(
+            points[1..]
+                .iter()
+                .chain([&base])
+                .map(|point| Seg::Line(*point)),
+        );
         let shaft = self.below.path(segs, None, Some((ink, line)));
         if is_wrong {
             shaft.dashed();
@@ -117,7 +129,7 @@ impl Drawing<'_> {
             let area = Rect::from_center(*anchor, size).inflate(2.0);
             !routes
                 .iter()
-                .filter(|it| **it != points)
+                .filter(|route| **route != points)
                 .flatten()
                 .any(|it| area.contains(*it))
         };
@@ -126,9 +138,9 @@ impl Drawing<'_> {
         let shifts: &[f32] = if is_tight { &[] } else { &[0.0, 0.12, 0.24] };
         let shifted = shifts
             .iter()
-            .flat_map(|by| anchors.map(|it| it.lerp(middle, *by)));
+            .flat_map(|by| anchors.map(|anchor| anchor.lerp(middle, *by)));
         let mut anchors = anchors.into_iter().filter(is_clear).chain(shifted);
-        let centre = anchors.find(|it| self.reserve(Rect::from_center(*it, size)))?;
+        let centre = anchors.find(|anchor| self.reserve(Rect::from_center(*anchor, size)))?;
         if arrow.bold {
             let edge = arrow.hue.map_or(Ink::Edge, |hue| Ink::Kind(colour(hue.0)));
             let area = Rect::from_center(centre, size);

@@ -20,14 +20,14 @@ pub(super) fn disc_of(discs: &[Disc], node: NodeId) -> Option<&Disc> {
         .get(node.index())
         .into_iter()
         .chain(discs)
-        .find(|it| it.node == node)
+        .find(|disc| disc.node == node)
 }
 
 impl Drawing<'_> {
     pub(super) fn is_annotated(&self, node: NodeId) -> bool {
         let is_large = self
             .node(node)
-            .is_some_and(|it| it.radius >= MIN_NAMED_RADIUS);
+            .is_some_and(|node| node.radius >= MIN_NAMED_RADIUS);
         is_large || self.view.focus.node == Some(node)
     }
 
@@ -99,7 +99,7 @@ impl Drawing<'_> {
     /// On a crowded ring, captions would move inwards and cover the arrows. A caption that all
     /// nodes of one colour share then stands only once.
     pub(super) fn captions(&mut self, discs: &[Disc]) {
-        let count = discs.iter().filter(|it| !it.caption.is_empty()).count();
+        let count = discs.iter().filter(|disc| !disc.caption.is_empty()).count();
         let pitch = PI * (self.layout.radii.0 + self.layout.radii.1) / count.max(1) as f32;
         let mut written: Vec<&Disc> = Vec::new();
         for (node, place) in (0..).map(NodeId).zip(&self.layout.nodes) {
@@ -140,8 +140,8 @@ impl Drawing<'_> {
                 .chain(status.tags.first())
                 .filter(|it| self.shows(it));
             let room = self.layout.size.0 / 4.0;
-            let lines = Vec::from_iter(texts.filter_map(|it| Pen::LINE.fit(it, room)));
-            let width = lines.iter().map(|it| it.width).fold(0.0, f32::max);
+            let lines = Vec::from_iter(texts.filter_map(|text| Pen::LINE.fit(text, room)));
+            let width = lines.iter().map(|line| line.width).fold(0.0, f32::max);
             let size = (width, 13.0 * lines.len() as f32);
             if !lines.is_empty()
                 && let Some(area) = self.beside(place.bounds().inflate(2.0), place.outward, size)

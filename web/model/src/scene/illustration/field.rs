@@ -140,7 +140,7 @@ impl Drawing<'_> {
         let (mut segs, are_few) = (Vec::new(), edges.len() <= MAX_LINES);
         for lane in edges
             .iter()
-            .filter_map(|it| Lane::between(self.layout, it.0, it.1))
+            .filter_map(|edge| Lane::between(self.layout, edge.0, edge.1))
         {
             match are_few {
                 true => segs.extend(lane.up_to(1.0)),
@@ -164,7 +164,7 @@ impl Drawing<'_> {
     /// Draws each message as a bold arrow, or as a short streak if its label is faint.
     pub(super) fn calls(&mut self) {
         let (labels, view) = (&self.present.board.labels, self.view);
-        let are_few = labels.iter().filter(|it| !it.faint).count() <= MAX_LINES / 3;
+        let are_few = labels.iter().filter(|label| !label.faint).count() <= MAX_LINES / 3;
         let (mut faint, mut bold) = (Batches(Vec::new()), Batches(Vec::new()));
         for (flight, label) in self.present.flights.iter().zip(labels) {
             let transit = &flight.transit;
@@ -204,7 +204,7 @@ impl Drawing<'_> {
         const SPACE: f32 = 22.0;
         let (w, h) = self.layout.size;
         let (mut fitted, mut total) = (Vec::new(), 0.0);
-        for (hue, text) in entries.iter().filter(|it| self.shows(&it.1)) {
+        for (hue, text) in entries.iter().filter(|entry| self.shows(&entry.1)) {
             if let Some(text) = Pen::NOTE.fit(text, w - total - SPACE - 8.0) {
                 total += text.width + SPACE;
                 fitted.push((*hue, text));

@@ -92,7 +92,8 @@ impl Drawing<'_> {
         let mut forms = (0..=MAX_WAITING)
             .rev()
             .map(|count| first_tags(&waiting, count));
-        if let Some(tags) = forms.find(|it| !it.is_empty() && indent + tags_width(it) <= room) {
+        if let Some(tags) = forms.find(|form| !form.is_empty() && indent + tags_width(form) <= room)
+        {
             label.draw(self.above, left, Align::Start);
             self.tags(left.offset(indent, 0.0), &tags);
         }

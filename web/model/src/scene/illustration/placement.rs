@@ -63,7 +63,7 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
         if layout
             .nodes
             .iter()
-            .all(|it| it.bounds().gap(centre) >= MARGIN)
+            .all(|node| node.bounds().gap(centre) >= MARGIN)
         {
             return;
         }
@@ -149,7 +149,11 @@ fn cards(
     }
     let positions = Orbit::of(placement, layout).positions;
     // The ring is stretched to the edges, because cards need its corners.
-    let directions = Vec::from_iter(positions.iter().map(|it| on_circle(it.shown, 1.0)));
+    let directions = Vec::from_iter(
+        positions
+            .iter()
+            .map(|position| on_circle(position.shown, 1.0)),
+    );
     let (right, bottom) = directions.iter().fold((0.1, 0.1), larger);
     for (position, (x, y)) in positions.iter().zip(directions) {
         let across = x.signum() * (x.abs() / right * 1.25).min(1.0);
@@ -189,7 +193,7 @@ fn card_row(board: &Board, sizes: &[(f32, f32)], area: Rect, layout: &mut Layout
     const ARCS: f32 = 30.0;
     const GAP: f32 = 5.0;
     const MIN_WIDTH: f32 = 68.0;
-    let height = sizes.iter().map(|it| it.1).fold(0.0, f32::max);
+    let height = sizes.iter().map(|size| size.1).fold(0.0, f32::max);
     let pitch = ((area.w + GAP) / sizes.len() as f32).min(200.0);
     if pitch < MIN_WIDTH + GAP || height + ARCS > area.h * 0.42 {
         return false;

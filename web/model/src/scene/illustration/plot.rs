@@ -20,7 +20,7 @@ pub(super) fn curve(scene: &mut Scene, points: &[Point], hue: Option<Hue>) {
         return;
     };
     let mut segs = vec![Seg::Move(*first)];
-    segs.extend(others.iter().map(|it| Seg::Line(*it)));
+    segs.extend(others.iter().map(|other| Seg::Line(*other)));
     if let Some(hue) = hue {
         let ink = Ink::Kind(colour(hue.0));
         scene.path(segs, None, Some((ink, 2.5)));

@@ -28,7 +28,7 @@ pub(super) fn first_tags(tags: &[Text], count: usize) -> Vec<Text> {
 
 pub(super) fn tags_width(tags: &[Text]) -> f32 {
     tags.iter()
-        .map(|it| TAG.measure(it, &it.full).width + TAG_SPACE)
+        .map(|tag| TAG.measure(tag, &tag.full).width + TAG_SPACE)
         .sum()
 }
 
@@ -66,7 +66,7 @@ impl Drawing<'_> {
         let forms = [text.full.as_str(), &text.short, "≠"];
         forms
             .into_iter()
-            .filter(|it| !it.is_empty())
+            .filter(|form| !form.is_empty())
             .find_map(|form| {
                 let label = Pen::new(SMALL, true, Ink::Bad).measure(text, form);
                 let area = Rect::from_center(lane.at(0.5), (label.width + 12.0, 18.0));
@@ -137,7 +137,7 @@ impl Drawing<'_> {
             .layout
             .nodes
             .iter()
-            .find(|it| it.at.distance(rim) < it.radius);
+            .find(|node| node.at.distance(rim) < node.radius);
         let base = self
             .orbit
             .point(angle, covering.map_or(0.0, |it| it.radius) + 12.0);
@@ -158,7 +158,7 @@ impl Drawing<'_> {
     }
 
     fn node_tags(&mut self, node: NodeId, tags: &[Text]) -> Option<()> {
-        let tags = Vec::from_iter(tags.iter().filter(|it| self.shows(it)).cloned());
+        let tags = Vec::from_iter(tags.iter().filter(|tag| self.shows(tag)).cloned());
         let place = self.node(node).filter(|_| self.is_annotated(node))?;
         (1..=tags.len().min(MAX_TAGS)).rev().find_map(|count| {
             let tags = first_tags(&tags, count);

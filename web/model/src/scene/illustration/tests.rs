@@ -181,7 +181,9 @@ fn each_illustrated_system_has_a_legend_of_distinct_shapes() {
         let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
         let entries = crate::scene::legend::illustration(&present);
         let is_expected = match expected(spec.name).legend {
-            Some(phrase) => entries.iter().any(|it| it.description.contains(&phrase)),
+            Some(phrase) => entries
+                .iter()
+                .any(|entry| entry.description.contains(&phrase)),
             None => entries.is_empty(),
         };
         assert!(is_expected, "{}: legend", spec.name);

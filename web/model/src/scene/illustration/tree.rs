@@ -72,7 +72,7 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
 
 /// Draws a node's marker, or the count of further markers if it has no colour.
 pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>) {
-    let hue = hue.map(|it| colour(it.0));
+    let hue = hue.map(|hue| colour(hue.0));
     scene.rounded_rect(area, LINE, Some(hue.map_or(Ink::Raised, Ink::Kind)), None);
     scene.bold(
         area.center().offset(0.0, 0.5),
@@ -110,8 +110,9 @@ impl Drawing<'_> {
     pub(super) fn tree(&mut self, area: Rect, tree: &Tree) {
         let (blocks, below_key) = (self.known_blocks(tree), self.tree_key(area, tree));
         let area = below_key.unwrap_or(area);
-        let text_width =
-            |it: &TreeBlock| width(&it.name, 12.0, true).max(width(&it.count, SMALL, false));
+        let text_width = |block: &TreeBlock| {
+            width(&block.name, 12.0, true).max(width(&block.count, SMALL, false))
+        };
         let (least, gap) = if area.w > 540.0 {
             (44.0, 26.0)
         } else {
@@ -196,7 +197,7 @@ impl Drawing<'_> {
     fn known_blocks(&self, tree: &Tree) -> Vec<TreeBlock> {
         let (mut known, mut indices) = (Vec::<TreeBlock>::new(), Vec::<Option<usize>>::new());
         for block in &tree.blocks {
-            let parent = block.parent.and_then(|it| *indices.get(it)?);
+            let parent = block.parent.and_then(|parent| *indices.get(parent)?);
             if block.branch == Branch::Hidden && !self.observes() {
                 if let Some(parent) = parent {
                     known[parent].markers.extend(&block.markers);
@@ -292,12 +293,12 @@ impl Drawing<'_> {
             markers
                 .iter()
                 .take(6)
-                .map(|it| short_name(&membership.short(it.0))),
+                .map(|marker| short_name(&membership.short(marker.0))),
         );
         let least = if markers.len() > 9 { 23.0 } else { 16.0 };
         let pitch = names
             .iter()
-            .map(|it| width(it, SMALL, true))
+            .map(|name| width(name, SMALL, true))
             .fold(least, f32::max)
             + 8.0;
         let mut grids = [(2, 3), (2, 2), (4, 1), (1, 2), (2, 1), (1, 1)].into_iter();
@@ -344,7 +345,7 @@ impl Drawing<'_> {
             (right, bottom + 2.0),
         ];
         let places = corners.map(|(x, y)| rect(x, y, note.width, 12.0));
-        let place = places.into_iter().find(|it| self.reserve(*it))?;
+        let place = places.into_iter().find(|place| self.reserve(*place))?;
         note.draw(self.above, place.center(), Align::Middle);
         Some(())
     }

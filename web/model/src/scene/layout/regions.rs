@@ -37,7 +37,7 @@ pub(in crate::scene) fn gather(
         let crown = (radius * 0.85).max(10.0) * f32::from(has_crowns);
         Grid { radius, crown }
     });
-    let fitting = grids.iter().find(|it| it.arrange(sites, area));
+    let fitting = grids.iter().find(|grid| grid.arrange(sites, area));
     let grid = fitting.or(grids.last().filter(|_| has_map))?;
     for site in sites {
         for (index, node) in site.nodes.iter().enumerate() {
@@ -104,9 +104,12 @@ impl Grid {
             self.shift(site, at(0.0, 0.0), area);
         }
         let are_apart = (0..ROUNDS).any(|_| !self.separate(sites, area));
-        let mut taken = Vec::from_iter(sites.iter().map(|it| self.room(it)));
+        let mut taken = Vec::from_iter(sites.iter().map(|site| self.room(site)));
         for has_nodes in [true, false] {
-            for site in sites.iter_mut().filter(|it| it.has_nodes() == has_nodes) {
+            for site in sites
+                .iter_mut()
+                .filter(|site| site.has_nodes() == has_nodes)
+            {
                 site.name = beside(self.room(site), site, area, &taken);
                 taken.extend(site.name);
             }
@@ -121,7 +124,7 @@ impl Grid {
             let is_in_place = site.bounds.contains(site.at) && self.room(site).h <= area.h;
             is_tight && is_in_place && site.name.is_some()
         };
-        are_apart && sites.iter().filter(|it| it.has_nodes()).all(fits)
+        are_apart && sites.iter().filter(|site| site.has_nodes()).all(fits)
     }
 
     /// Moves overlapping clusters apart along the line between their pins; returns whether any

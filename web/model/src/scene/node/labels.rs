@@ -31,11 +31,11 @@ pub(super) fn draw(
     taken: &mut Vec<Rect>,
 ) {
     let mut groups: Vec<Vec<&SmallNode<'_>>> = Vec::new();
-    for node in nodes.iter().filter(|it| it.label() != [None; 2]) {
+    for node in nodes.iter().filter(|node| node.label() != [None; 2]) {
         let is_alike = |it: &SmallNode<'_>| {
             (it.role, it.principal.hue, it.label()) == (node.role, node.principal.hue, node.label())
         };
-        match groups.iter().position(|it| is_alike(it[0])) {
+        match groups.iter().position(|group| is_alike(group[0])) {
             Some(index) => groups[index].push(node),
             None if groups.len() < MAX_LABELS => groups.push(vec![node]),
             None => {}
@@ -49,14 +49,14 @@ pub(super) fn draw(
             1
         }
     };
-    for group in groups.iter().flat_map(|it| it.chunks(sharing(it))) {
+    for group in groups.iter().flat_map(|group| group.chunks(sharing(group))) {
         let (first, count) = (group[0], group.len());
         let mut texts = Vec::from_iter(first.label().into_iter().flatten().cloned());
         if count > 1 {
             for form in texts
                 .first_mut()
                 .into_iter()
-                .flat_map(|it| [&mut it.full, &mut it.short])
+                .flat_map(|text| [&mut text.full, &mut text.short])
                 .filter(|it| !it.is_empty())
             {
                 *form = format!("{form} (×{count})");
@@ -89,8 +89,8 @@ fn write(
     layout: &Layout,
     taken: &mut Vec<Rect>,
 ) -> Option<()> {
-    let lines = Vec::from_iter(texts.iter().filter_map(|it| Pen::LINE.fit(it, room)));
-    let width = lines.iter().map(|it| it.width).reduce(f32::max)?;
+    let lines = Vec::from_iter(texts.iter().filter_map(|text| Pen::LINE.fit(text, room)));
+    let width = lines.iter().map(|line| line.width).reduce(f32::max)?;
     let area = beside(
         place,
         (width + 2.0, LINE * lines.len() as f32),
@@ -120,7 +120,7 @@ fn beside(place: NodePlace, (w, h): (f32, f32), layout: &Layout, taken: &[Rect])
             .offset(x * (reach + w / 2.0), y * (reach + h / 2.0))
     });
     middles
-        .map(|it| Rect::from_center(it, (w, h)).clamp_to(stage))
+        .map(|middle| Rect::from_center(middle, (w, h)).clamp_to(stage))
         .find(|it| is_free(*it, layout, taken))
 }
 

@@ -38,21 +38,21 @@ impl Content for Chain {
             layout
                 .nodes
                 .iter()
-                .filter_map(move |it| it.card.filter(|it| it.tier == tier))
+                .filter_map(move |it| it.card.filter(|card| card.tier == tier))
         };
         let (top, bottom) = cards(1).fold((f32::MAX, 0.0_f32), |(top, bottom), it| {
             (top.min(it.rect.y), bottom.max(it.rect.bottom()))
         });
         let has_two_rows =
-            cards(1).all(|it| it.rect.y < top + 1.0 || it.rect.bottom() > bottom - 1.0);
-        let is_left = cards(0).all(|client| cards(1).all(|it| client.rect.right() < it.rect.x));
+            cards(1).all(|card| card.rect.y < top + 1.0 || card.rect.bottom() > bottom - 1.0);
+        let is_left = cards(0).all(|client| cards(1).all(|card| client.rect.right() < card.rect.x));
         let end = cards(0).fold(0.0_f32, |end, it| end.max(it.rect.bottom()));
         let shift = ((bottom - end) / 2.0).floor();
         if !has_two_rows || !is_left || shift <= 0.0 {
             return;
         }
         for place in &mut layout.nodes {
-            if let Some(card) = place.card.as_mut().filter(|it| it.tier == 0) {
+            if let Some(card) = place.card.as_mut().filter(|card| card.tier == 0) {
                 (card.rect.y, place.at.y) = (card.rect.y + shift, place.at.y + shift);
                 layout.cards[card.slot] = card.rect;
             }
@@ -192,10 +192,10 @@ impl Drawing<'_> {
             // Two blocks of one view share its height, and further ones are left out.
             _ => {
                 const LOW: f32 = 23.0;
-                let main = blocks.clone().find(|it| !chain.blocks[*it].is_aside);
+                let main = blocks.clone().find(|block| !chain.blocks[*block].is_aside);
                 let main = main.unwrap_or(blocks.start);
                 self.boxes[main] = Some(Rect { h: LOW, ..upper });
-                if let Some(other) = blocks.rfind(|it| *it != main) {
+                if let Some(other) = blocks.rfind(|block| *block != main) {
                     self.boxes[other] = Some(rect(lower.x, lower.bottom() - LOW, lower.w, LOW));
                 }
             }
@@ -210,7 +210,7 @@ impl Drawing<'_> {
             };
             let parent = block
                 .parent
-                .and_then(|it| Some((&self.chain.blocks[it], self.boxes[it]?)));
+                .and_then(|parent| Some((&self.chain.blocks[parent], self.boxes[parent]?)));
             let mut from = at(own.x, own.center().y);
             let (bend, to) = match parent {
                 // A fork leaves its parent downwards, and passes below the blocks in between.
@@ -288,7 +288,7 @@ impl Drawing<'_> {
 }
 
 fn polyline(scene: &mut Scene, points: &[Point], stroke: (Ink, f32)) {
-    let rest = points[1..].iter().map(|it| Seg::Line(*it));
+    let rest = points[1..].iter().map(|point| Seg::Line(*point));
     let segs = [Seg::Move(points[0])].into_iter().chain(rest);
     scene.path(segs.collect(), None, Some(stroke));
 }

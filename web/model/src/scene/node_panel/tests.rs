@@ -67,7 +67,10 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
                         layout.node_panel.is_none() || words(&layout, &scene).len() > 2,
                         "{case}"
                     );
-                    let is_clear = layout.nodes.iter().all(|it| !it.bounds().intersects(panel));
+                    let is_clear = layout
+                        .nodes
+                        .iter()
+                        .all(|node| !node.bounds().intersects(panel));
                     assert!(is_clear, "{case}");
                 }
             }
@@ -144,7 +147,7 @@ fn on_a_desktop_no_message_of_a_client_crosses_a_card() {
                     layout
                         .cards
                         .iter()
-                        .any(|it| it.inflate(-2.0).contains(point))
+                        .any(|card| card.inflate(-2.0).contains(point))
                 };
                 assert!(!points.any(is_covered), "{}: {from} to {to}", spec.name);
             }
@@ -172,9 +175,9 @@ fn the_panel_follows_the_selection_and_its_choice_reveals_no_fault_in_an_exercis
 #[test]
 fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
     let has_eye = |scene: &Scene| {
-        let is_eye = |it: &Mark| {
+        let is_eye = |mark: &Mark| {
             matches!(
-                it,
+                mark,
                 Mark::Path {
                     fill: Some(Ink::Observer),
                     ..
@@ -214,7 +217,11 @@ fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
 fn a_hub_has_the_only_links() {
     for spec in systems() {
         let present = open(spec, r#""nodes": 7"#).present(Span::ZERO);
-        let hub = present.board.node_panel.as_ref().and_then(|it| it.hub);
+        let hub = present
+            .board
+            .node_panel
+            .as_ref()
+            .and_then(|node_panel| node_panel.hub);
         let scene = render(&present, (936.0, 421.0)).1;
         let mut links = Vec::from_iter(scene.hit_regions.iter().filter_map(|it| match it.target {
             Target::Link(from, to) => Some([from, to]),
@@ -243,7 +250,7 @@ fn conflicting_values_have_their_colours_in_the_panel() {
             let (layout, view) = (Layout::of(STAGES[0], &present), StageView::still(end.now));
             panel.draw(&mut scene, &present, (&layout, &view));
             let own = Ink::OnKind(fact.look.hue().0);
-            let is_own = |it: &Mark| matches!(it, Mark::Text { text, ink, .. } if *text == fact.text.short && *ink == own);
+            let is_own = |mark: &Mark| matches!(mark, Mark::Text { text, ink, .. } if *text == fact.text.short && *ink == own);
             assert!(scene.marks.iter().any(is_own), "{}: {fact:?}", spec.name);
         }
     }
@@ -258,12 +265,15 @@ fn a_message_has_the_colour_of_a_block_only_if_it_names_that_block() {
             let present = seek(&mut session, Time(ms * 1_000));
             for (label, flight) in present.board.labels.iter().zip(&present.flights) {
                 let of_kind = style(spec, flight.transit.kind).0;
-                labels.push((label.text.clone(), label.hue.map_or(of_kind, |it| it.0)));
+                labels.push((label.text.clone(), label.hue.map_or(of_kind, |hue| hue.0)));
             }
-            for row in present.board.cards.iter().flat_map(|it| &it.rows) {
+            for row in present.board.cards.iter().flat_map(|card| &card.rows) {
                 let Row::Cells(row) = row else { continue };
-                let requests = row.cells.iter().filter(|it| it.text.full.starts_with('m'));
-                blocks.extend(requests.map(|it| (it.text.full.clone(), it.hue.0)));
+                let requests = row
+                    .cells
+                    .iter()
+                    .filter(|cell| cell.text.full.starts_with('m'));
+                blocks.extend(requests.map(|request| (request.text.full.clone(), request.hue.0)));
             }
         }
         assert!(blocks.len() >= 3 && labels.len() > 20, "{}", spec.name);

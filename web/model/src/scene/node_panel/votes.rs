@@ -111,7 +111,7 @@ impl Drawing<'_> {
     fn padlocks(&mut self, layout: &Layout, view: &StageView<'_>) {
         let actors = &self.present.actors;
         let is_shown = |node: NodeId| view.knows(node) && actors[node.index()].status.honest;
-        for (node, value) in self.table.locks.iter().filter(|it| is_shown(it.0)) {
+        for (node, value) in self.table.locks.iter().filter(|lock| is_shown(lock.0)) {
             let place = layout.nodes[node.index()];
             let middle = match place.card {
                 Some(card) => at(card.rect.right() - 1.0, card.rect.bottom() - 4.0),
@@ -218,7 +218,7 @@ impl Drawing<'_> {
                 w: last.w * 0.36,
                 ..last
             })
-            .map_or(0.0, |it| it + PAD);
+            .map_or(0.0, |lock| lock + PAD);
         let start = (at(last.x + lock, last.center().y + 1.0), Align::Start);
         write(self.scene, PLAIN, &self.table.note, start, last.w - lock);
     }
@@ -268,7 +268,7 @@ impl Drawing<'_> {
             .map(|it| width(&it.name, SMALL, true) + 6.0);
         let needed = names.sum::<f32>().max(32.0).min(area.w);
         let words = Pen::NOTE.fit(&round.proposer, area.w - needed - 3.0);
-        let before = words.as_ref().map_or(0.0, |it| it.width + 3.0);
+        let before = words.as_ref().map_or(0.0, |word| word.width + 3.0);
         let left = area.center().x - before.midpoint(needed);
         if let Some(words) = words {
             words.draw(self.scene, at(left, area.center().y), Align::Start);

@@ -15,9 +15,9 @@ use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
 fn has_line(scene: &Scene) -> bool {
-    let is_line = |it: &Mark| {
+    let is_line = |mark: &Mark| {
         matches!(
-            it,
+            mark,
             Mark::Path {
                 stroke: Some((Ink::Ink, 6.0)),
                 ..
@@ -33,7 +33,7 @@ fn crossings(pieces: &[Piece], [from, to]: Piece) -> usize {
     let parts = |line: Piece, [a, b]: Piece| is_left(line, a) != is_left(line, b);
     let all = pieces
         .iter()
-        .filter(|it| parts(**it, [from, to]) && parts([from, to], **it));
+        .filter(|piece| parts(**piece, [from, to]) && parts([from, to], **piece));
     all.count()
 }
 
@@ -55,7 +55,7 @@ fn check(present: &Present, name: &str) {
         }
         let sites = sites(present, &layout);
         let pieces = pieces_around(&sites, &layout, rect(0.0, 0.0, size.0, size.1));
-        let has_two = sites.iter().all(|it| it.1 < 2);
+        let has_two = sites.iter().all(|site| site.1 < 2);
         for (index, a) in sites.iter().enumerate().take(12) {
             for b in &sites[index + 1..] {
                 // The shift keeps the way off the ends of the pieces.
@@ -71,7 +71,7 @@ fn check(present: &Present, name: &str) {
                 assert!(is_right, "{name} on {size:?}: {a:?} and {b:?}");
             }
         }
-        let about_label = |it: &String| it.contains("`partition`");
+        let about_label = |text: &String| text.contains("`partition`");
         assert!(!problems(&layout, &scene).iter().any(about_label), "{name}");
     }
 }
@@ -89,7 +89,7 @@ fn every_partition_of_a_preset_an_experiment_or_a_counterexample_has_its_line() 
         let script = session.scenario().script;
         let mut partitions = script
             .iter()
-            .filter(|it| matches!(it.fault.name, "partition" | "isolate"));
+            .filter(|action| matches!(action.fault.name, "partition" | "isolate"));
         let Some(first) = partitions.next() else {
             continue;
         };
@@ -143,7 +143,7 @@ fn overlapping_partitions_make_further_sides_and_a_failed_link_none() {
     let cut = json!({ "do": "cut", "from": 0, "to": 2, "both": true });
     let mut session = scripted(json!({ "nodes": 13 }), json!([isolate(1), isolate(5), cut]));
     let present = seek(&mut session, Time(1_000));
-    let sides = Vec::from_iter(present.actors.iter().filter_map(|it| it.status.side));
+    let sides = Vec::from_iter(present.actors.iter().filter_map(|actor| actor.status.side));
     assert_eq!(sides[..7], [1, 2, 1, 1, 1, 0, 1]);
     check(&present, "two isolated nodes");
 }

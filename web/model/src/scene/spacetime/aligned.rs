@@ -96,12 +96,12 @@ impl Sheet {
         let mut sketch = Sketch::new(grid.clone(), sources);
         sketch
             .arrows
-            .retain(|it| (from..to).contains(&it.transit.sent));
+            .retain(|arrow| (from..to).contains(&arrow.transit.sent));
         arrows::draw(scene, &sketch);
         for item in sketch
             .markers
             .iter()
-            .filter(|it| (from..=to).contains(&it.marker.at))
+            .filter(|marker| (from..=to).contains(&marker.marker.at))
         {
             let (marker, (corners, radius, ink)) = (&item.marker, marker_style(item.marker.kind));
             let radius = match marker.kind {

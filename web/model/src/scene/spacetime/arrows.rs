@@ -31,7 +31,11 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) {
     let opacity = (MAX_OPAQUE / sketch.arrows.len() as f32).clamp(0.3, max_alpha);
     // Consecutive lines of one style are cheap to paint.
     let passes = if dense { COLOURS as u8 } else { 1 };
-    let hues: Vec<u8> = sketch.arrows.iter().map(|it| hue(sketch, it)).collect();
+    let hues: Vec<u8> = sketch
+        .arrows
+        .iter()
+        .map(|arrow| hue(sketch, arrow))
+        .collect();
     for hue in 0..passes {
         for (arrow, &arrow_hue) in sketch.arrows.iter().zip(&hues) {
             if !dense || arrow_hue == hue {

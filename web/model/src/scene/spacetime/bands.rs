@@ -66,7 +66,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
         let free = left.max(label_end);
         let end = free + SWATCH + width(text, 11.0, false);
         let is_on_bar = free == left || free + 2.0 * SWATCH <= right;
-        if is_on_bar && end <= sketch.grid.size.0 && names.iter().all(|it| it.text != text) {
+        if is_on_bar && end <= sketch.grid.size.0 && names.iter().all(|name| name.text != text) {
             label_end = end + 6.0;
             names.push(PhaseLabel {
                 text,
@@ -109,11 +109,11 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
     if sources.shows_faults() && !index.stretches.is_empty() {
         let phases = systems::overview(present.spec.name).phases;
         let begun = &index.stretches[..index.begun(present)];
-        let first =
-            begun.partition_point(|it| sketch.grid.x(it.to.min(sources.now)) < sketch.grid.left());
+        let first = begun
+            .partition_point(|begun| sketch.grid.x(begun.to.min(sources.now)) < sketch.grid.left());
         let visible = begun[first..]
             .iter()
-            .take_while(|it| sketch.grid.x(it.from) < sketch.grid.size.0);
+            .take_while(|begun| sketch.grid.x(begun.from) < sketch.grid.size.0);
         for it in visible {
             let (title, to) = (phases[it.phase].title, it.to.min(sources.now));
             match bands
@@ -142,7 +142,7 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
                 present
                     .kinds
                     .get(usize::from(key.0))
-                    .map_or("", |it| it.title),
+                    .map_or("", |kind| kind.title),
             )),
         }
     }

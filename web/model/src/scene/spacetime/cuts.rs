@@ -74,7 +74,12 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, cuts: &Cuts) {
     for cut in &cuts.all {
         let corners = cut.corners().map(|(node, when)| grid.point(when, node));
         let points: Vec<_> = corners
-            .flat_map(|it| [at(it.x, it.y - half_height), at(it.x, it.y + half_height)])
+            .flat_map(|corner| {
+                [
+                    at(corner.x, corner.y - half_height),
+                    at(corner.x, corner.y + half_height),
+                ]
+            })
             .collect();
         let mut segs = Vec::new();
         for pair in points.windows(2) {

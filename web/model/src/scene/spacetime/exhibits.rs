@@ -34,13 +34,13 @@ impl Window {
         let default_span = self.default_span.filter(|_| self.follow)?;
         let times = || {
             exhibits.iter().flat_map(|exhibit| {
-                let sent = messages(exhibit).map(|it| it.transit.sent);
+                let sent = messages(exhibit).map(|message| message.transit.sent);
                 exhibit
                     .events
                     .iter()
-                    .map(|it| it.at)
+                    .map(|event| event.at)
                     .chain(sent)
-                    .chain(exhibit.interval.map(|it| it.1))
+                    .chain(exhibit.interval.map(|interval| interval.1))
             })
         };
         let (first, last) = (times().min()?, times().max()?);
@@ -107,9 +107,12 @@ pub(super) fn dim_others(sketch: &mut Sketch<'_>, has_overlay: bool) {
             .sources
             .exhibits
             .iter()
-            .any(|it| messages(it).next().is_some())
+            .any(|exhibit| messages(exhibit).next().is_some())
     {
-        sketch.arrows.iter_mut().for_each(|it| it.alpha *= DIMMED);
+        sketch
+            .arrows
+            .iter_mut()
+            .for_each(|arrow| arrow.alpha *= DIMMED);
     }
 }
 
@@ -150,7 +153,10 @@ pub(super) fn intervals(
     grid: &Grid,
 ) -> Vec<Rect> {
     let mut taken: Vec<Rect> = Vec::new();
-    for (exhibit, (from, to)) in exhibits.iter().filter_map(|it| Some((it, it.interval?))) {
+    for (exhibit, (from, to)) in exhibits
+        .iter()
+        .filter_map(|exhibit| Some((exhibit, exhibit.interval?)))
+    {
         let (left, right) = (grid.x(from).max(grid.left()), grid.x(to).min(grid.size.0));
         if left > right {
             continue;
@@ -171,7 +177,7 @@ pub(super) fn intervals(
         for x in exhibit
             .events
             .iter()
-            .map(|it| grid.x(it.at))
+            .map(|event| grid.x(event.at))
             .filter(|x| *x >= grid.left())
         {
             scene.line(at(x, y - 6.0), at(x, y + 6.0), Ink::Accent, 2.5);

@@ -45,8 +45,8 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
         .event_log
         .event(marker.event)
         .filter(|_| item.is_own_event());
-    let is_labelled =
-        event.is_some_and(|it| space_time::stage_label(it, sketch.sources.scenario).is_some());
+    let is_labelled = event
+        .is_some_and(|event| space_time::stage_label(event, sketch.sources.scenario).is_some());
     let is_hollow = marker.over || is_labelled && matches!(marker.kind, Kind::Reached(_));
     let radius = radius.max(event_radius(sketch)) + if is_labelled { 1.5 } else { 0.0 };
     let alpha = item.alpha.max(0.3);
@@ -112,7 +112,7 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
         .markers
         .iter()
         .filter(|item| item.is_own_event() && item.marker.event < sources.present.events);
-    let mut events = past.filter_map(|it| sources.event_log.event(it.marker.event));
+    let mut events = past.filter_map(|marker| sources.event_log.event(marker.marker.event));
     let all = space_time::stage_labels(&mut events, sources.scenario);
     for (index, (event, text)) in all.iter().enumerate() {
         let (point, width) = (grid.point(event.at, event.node), width(text, 11.0, false));
@@ -144,14 +144,14 @@ pub(super) fn label_stages(scene: &mut Scene, labels: &mut Labels, sketch: &Sket
             let mut markers = sketch
                 .markers
                 .iter()
-                .filter_map(|it| position(sketch, &it.marker));
+                .filter_map(|marker| position(sketch, &marker.marker));
             markers.all(|at| (at.x - it.x).abs() > offset - 1.0 || (at.y - it.y).abs() > 11.0)
         };
         let mut visible = candidates
             .into_iter()
             .filter(is_clear)
             .chain(candidates)
-            .filter(|it| point.x >= grid.left() && it.x - width / 2.0 >= grid.left());
+            .filter(|candidate| point.x >= grid.left() && candidate.x - width / 2.0 >= grid.left());
         if let Some(middle) =
             visible.find(|it| labels.try_reserve(Rect::from_center(*it, (width + 2.0, 11.0))))
         {

@@ -204,7 +204,7 @@ impl<'a> Sketch<'a> {
                 .take(MAX_CAUSES);
             let at = marker.at;
             let arrival = causes
-                .take_while(|it| it.at == at)
+                .take_while(|cause| cause.at == at)
                 .find_map(space_time::Arrow::of);
             if let Some(arrow) = arrival.filter(|_| !is_ghost) {
                 self.add_arrow(arrow.transit, at, (None, true), alpha);
@@ -277,7 +277,7 @@ impl<'a> Sketch<'a> {
         let logged = self
             .markers
             .iter()
-            .filter(|it| it.marker.kind == Kind::Violated);
+            .filter(|marker| marker.marker.kind == Kind::Violated);
         let logged = Vec::from_iter(logged.map(|it| it.marker.at));
         let mut last_x = f32::NEG_INFINITY;
         for (at, node) in all.filter(|(at, _)| sources.shows_faults() && !logged.contains(at)) {

@@ -230,7 +230,7 @@ fn evidence_highlights_each_counted_message_and_measures_its_interval() {
     assert_eq!(scene.marks.iter().filter(is_halo).count(), 12);
     let (_, _, label) = texts(&scene)
         .into_iter()
-        .find(|it| (it.0, it.1) == ("50 ms", Ink::Paper))
+        .find(|text| (text.0, text.1) == ("50 ms", Ink::Paper))
         .unwrap();
     // The interval is the first half of the window.
     assert!((label.center().x - GUTTER - (SIZES[0].0 - GUTTER) / 4.0).abs() < 1.0);

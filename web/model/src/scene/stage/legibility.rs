@@ -107,7 +107,7 @@ fn inside(inner: Rect, outer: Rect) -> bool {
 /// Lists the texts of any picture that are too small, cut off or overlapping.
 pub(crate) fn text_problems(scene: &Scene, size: (f32, f32)) -> Vec<String> {
     let (picture, mut texts) = (rect(0.0, 0.0, size.0, size.1), texts(scene));
-    texts.retain(|it| !it.0.is_empty());
+    texts.retain(|text| !text.0.is_empty());
     let mut problems = Vec::new();
     for (index, (text, size, place)) in texts.iter().enumerate() {
         if text.ends_with('…') || !inside(*place, picture) {
@@ -128,7 +128,7 @@ pub(in crate::scene) fn covered(layout: &Layout, scene: &Scene) -> Vec<String> {
     for mark in &scene.marks {
         match (mark, mark.text_bounds()) {
             (Mark::Text { text, .. }, Some(place))
-                if !layout.cards.iter().any(|it| it.intersects(place)) =>
+                if !layout.cards.iter().any(|card| card.intersects(place)) =>
             {
                 earlier.push((text, place));
             }
@@ -180,14 +180,14 @@ fn mixed_names(present: &Present, layout: &Layout, scene: &Scene) -> Vec<String>
     {
         let is_full = texts
             .iter()
-            .any(|it| it.0 == card.title.full && place.intersects(it.2));
+            .any(|text| text.0 == card.title.full && place.intersects(text.2));
         if card.title.full != card.title.short && !card.title.short.is_empty() {
             forms.push((present.membership.role(slot.nodes[0]).plural, is_full));
         }
     }
     let mixed = forms
         .iter()
-        .filter(|it| !it.1 && forms.contains(&(it.0, true)));
+        .filter(|form| !form.1 && forms.contains(&(form.0, true)));
     mixed
         .map(|it| format!("the {} have both forms of name", it.0))
         .collect()
@@ -313,7 +313,12 @@ fn first_row(card: &Card) -> Vec<&Text> {
 
 /// The texts that a card must show: what its node tells whom, or else its first row.
 fn foremost<'a>(present: &'a Present, node: NodeId, card: &'a Card) -> Vec<&'a Text> {
-    match present.board.conflict.as_ref().map(|it| it.tells(node)) {
+    match present
+        .board
+        .conflict
+        .as_ref()
+        .map(|conflict| conflict.tells(node))
+    {
         Some(told @ [_, ..]) => told.iter().map(|it| &it.name).collect(),
         _ => first_row(card),
     }

@@ -50,7 +50,7 @@ impl Crowd {
         style: Style,
         is_square: bool,
     ) -> Point {
-        let known = self.paths.iter().position(|it| it.0 == style);
+        let known = self.paths.iter().position(|path| path.0 == style);
         let index = known.unwrap_or_else(|| {
             self.paths.push((style, Vec::new(), Vec::new()));
             self.paths.len() - 1
@@ -58,7 +58,7 @@ impl Crowd {
         let (_, trails, dots) = &mut self.paths[index];
         let head = lane.at(fraction);
         let r = self.radius * if style.is_faint { 0.7 } else { 1.0 };
-        trails.extend(match self.trail.map(|it| (fraction - it).max(0.0)) {
+        trails.extend(match self.trail.map(|trail| (fraction - trail).max(0.0)) {
             None => lane.part(0.0, 1.0),
             Some(tail) if self.has_dots => lane.part(tail, fraction),
             Some(tail) => [Seg::Move(lane.at(tail)), Seg::Line(head)],

@@ -88,7 +88,7 @@ fn nodes_lie_above_messages() {
     for present in first_messages() {
         for size in STAGES.into_iter().chain([(358.0, 200.0)]) {
             let regions = render(&present, size).1.hit_regions.into_iter();
-            let mut above = regions.skip_while(|it| !matches!(it.target, Target::Node(_)));
+            let mut above = regions.skip_while(|region| !matches!(region.target, Target::Node(_)));
             let is_covered = above.any(|it| matches!(it.target, Target::Message(..)));
             assert!(!is_covered, "{} on {size:?}", present.spec.name);
         }
@@ -125,7 +125,7 @@ fn a_broadcast_is_a_star_and_all_to_all_is_not() {
                 .bounds()
                 .inflate(1.0);
             let tails = tails(&traffic(&present, &view));
-            let rays = tails.iter().filter(|it| leader.contains(**it)).count();
+            let rays = tails.iter().filter(|tail| leader.contains(**tail)).count();
             match ms {
                 60 => assert_eq!(rays, nodes - 1),
                 _ => assert!(rays * 8 < tails.len(), "{nodes}"),
@@ -173,14 +173,18 @@ fn no_message_passes_the_line_of_a_partition() {
             let layout = Layout::of(STAGES[0], &present);
             let border = crate::scene::partition::Border::of(&present, &layout).unwrap();
             let view = StageView::still(present.now);
-            for flight in present.flights.iter().filter(|it| it.lost.is_some()) {
+            for flight in present
+                .flights
+                .iter()
+                .filter(|flight| flight.lost.is_some())
+            {
                 let lane = lane(&layout, &flight.transit).unwrap();
                 let end = progress(flight, (&lane, (&present, &layout)), &view);
                 let gap = |fraction| {
                     let gaps = border
                         .pieces
                         .iter()
-                        .map(|it| it[0].distance(lane.at(fraction)));
+                        .map(|piece| piece[0].distance(lane.at(fraction)));
                     gaps.fold(f32::MAX, f32::min)
                 };
                 assert!(gap(end) < 12.0, "it stops at the line: {flight:?}");

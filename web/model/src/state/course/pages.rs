@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 /// What must be loaded before the program that was submitted for the open step can run.
 fn absent_for_submitted(study: &Study) -> Option<Absent> {
-    let step = study.step().filter(|it| it.is_lab())?;
+    let step = study.step().filter(|step| step.is_lab())?;
     let run = study.progress.steps.get(&step.name)?.run.as_ref()?;
     missing_systems(&format!("#s={run}")).first().copied()
 }
@@ -54,7 +54,7 @@ impl Course<'_> {
         study.page = nearest_page(&study, page);
         let lesson = study.page.lesson();
         if let Some(index) =
-            lesson.filter(|it| prebuilt::is_outline(&study.curriculum.lessons[*it]))
+            lesson.filter(|lesson| prebuilt::is_outline(&study.curriculum.lessons[*lesson]))
         {
             let Some(whole) = self.library.complete(&study.curriculum, index) else {
                 return;
@@ -64,8 +64,8 @@ impl Course<'_> {
         // Load the step's system before showing the name form, so that the step then starts at once.
         let asks_name = std::mem::take(&mut study.asks_name);
         let step = study.step().cloned();
-        let scenarios = step.as_ref().map_or(Ok(Vec::new()), |it| {
-            it.scenarios_of_learner(study.progress.seed(&it.name))
+        let scenarios = step.as_ref().map_or(Ok(Vec::new()), |step| {
+            step.scenarios_of_learner(study.progress.seed(&step.name))
         });
         let absent = scenarios.as_ref().err().and_then(|it| it.problem.absent);
         let absent = absent.or_else(|| absent_for_submitted(&study));
@@ -82,7 +82,7 @@ impl Course<'_> {
         {
             return screen::open_in_full_page(self.state, step, run);
         }
-        study.predicts = step.as_ref().is_some_and(|it| it.task.is_question());
+        study.predicts = step.as_ref().is_some_and(|step| step.task.is_question());
         (study.phase, study.runs) = (Phase::Open, StepRuns::default());
         study.runs.problem = scenarios.as_ref().err().map(|it| it.to_string().into());
         enter(
@@ -154,11 +154,13 @@ fn resume_step(
     let (visits, Some(study)) = (&mut state.workspaces.visits, &mut state.ui.place.study) else {
         return false;
     };
-    let index = visits.iter().position(|it| it.study.link == study.link);
+    let index = visits
+        .iter()
+        .position(|visit| visit.study.link == study.link);
     if let Some(Visit {
         study: left,
         workspace: Some(workspace),
-    }) = index.map(|it| visits.remove(it))
+    }) = index.map(|index| visits.remove(index))
         && (is_return
             || !restarts && step.goal().is_some() && !matches!(left.phase, Phase::Reached(_)))
         && is_unchanged(&left, study, step, given)

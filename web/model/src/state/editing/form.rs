@@ -107,10 +107,10 @@ fn time_after_edit(
     now: Time,
     started_at: Time,
 ) -> Option<Time> {
-    let is_alike = |it: &Scenario| {
-        it.spec == changed.spec
-            && it.membership.has_sizes_of(&changed.membership)
-            && byzantine_nodes(it) == byzantine_nodes(changed)
+    let is_alike = |scenario: &Scenario| {
+        scenario.spec == changed.spec
+            && scenario.membership.has_sizes_of(&changed.membership)
+            && byzantine_nodes(scenario) == byzantine_nodes(changed)
     };
     if is_alike(&state.track.scenario) {
         return Some(now);

@@ -121,7 +121,7 @@ pub(super) fn describe_end(state: &State, index: usize) -> String {
     let scenario = &state.track.scenario;
     let action = scenario.script.get(index);
     action
-        .map(|it| brief(it, scenario, true, None))
+        .map(|action| brief(action, scenario, true, None))
         .unwrap_or_default()
 }
 

@@ -19,7 +19,7 @@ impl ChoiceSearch {
     }
 
     pub(super) fn is_searching(&self) -> bool {
-        self.outcome().is_some_and(|it| !it.finished)
+        self.outcome().is_some_and(|outcome| !outcome.finished)
     }
 }
 

@@ -285,7 +285,7 @@ fn plot_second_run(state: &mut State, chart: Option<&Chart>) {
         return;
     };
     let mut charts = systems::charts_of(second.scenario.spec.name).iter();
-    let chart = chart.and_then(|main| charts.find(|it| it.name == main.name));
+    let chart = chart.and_then(|main| charts.find(|chart| chart.name == main.name));
     let Some(chart) = chart.filter(|_| is_drawn) else {
         second.chart = OpenChart::default();
         return;

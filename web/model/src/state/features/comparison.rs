@@ -246,7 +246,7 @@ impl Comparison {
         let (horizon, _) = self.session.horizon();
         let is_served = |log: &EventLog| {
             let mut requests = log.requests.iter().flatten().peekable();
-            requests.peek().is_some() && requests.all(|it| it.response.is_some())
+            requests.peek().is_some() && requests.all(|request| request.response.is_some())
         };
         let is_endless = horizon >= self.scenario.until;
         match self.last_response_time() {
@@ -351,7 +351,7 @@ pub(crate) fn sync_comparison(state: &mut State) {
         && let Some(absent) = variation
             .systems()
             .iter()
-            .find_map(|it| systems::absent(it))
+            .find_map(|system| systems::absent(system))
     {
         state.ui.comparison = None;
         state.load_then(absent, UiAction::Compare(Some(variation)).into());
@@ -359,7 +359,7 @@ pub(crate) fn sync_comparison(state: &mut State) {
     let mut existing = std::mem::take(&mut state.compared.runs).into_iter();
     let origins = origins(state).into_iter().flatten();
     match origins
-        .map(|it| synced(state, &it, existing.next()))
+        .map(|origin| synced(state, &origin, existing.next()))
         .collect()
     {
         Ok(runs) => state.compared.runs = runs,
@@ -380,11 +380,16 @@ fn share_layout(state: &mut State) {
     let (first, runs) = (&mut state.track.present, &mut state.compared.runs);
     let second = runs
         .first_mut()
-        .filter(|it| matches!(it.origin, Origin::Given(..)));
+        .filter(|run| matches!(run.origin, Origin::Given(..)));
     let Some(second) = second.map(|it| &mut it.present) else {
         return;
     };
-    let shape = |it: &Present| (it.spec.name, it.board.arrangement.flow == Flow::Ring);
+    let shape = |present: &Present| {
+        (
+            present.spec.name,
+            present.board.arrangement.flow == Flow::Ring,
+        )
+    };
     let is_alike = shape(first) == shape(second);
     let partners = [&*second, &*first].map(|it| is_alike.then(|| Partner::of(&it.board)));
     for (present, partner) in [first, second].into_iter().zip(partners) {
@@ -447,11 +452,11 @@ fn clock_of_others(state: &State) -> SharedClock {
     }
     let runs = || state.compared.iter();
     let end = runs().map(Comparison::end).max().unwrap_or_default();
-    let due = runs().filter_map(|it| it.session.due()).min();
+    let due = runs().filter_map(|run| run.session.due()).min();
     SharedClock {
         end,
         due: due.filter(|at| *at <= end),
-        has_traffic: runs().any(|it| it.session.has_moving_messages()),
+        has_traffic: runs().any(|run| run.session.has_moving_messages()),
     }
 }
 

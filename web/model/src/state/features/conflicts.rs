@@ -27,13 +27,13 @@ pub fn may_show_conflict(state: &State) -> bool {
                 || scenario
                     .script
                     .iter()
-                    .any(|it| it.fault.family == Family::Byzantine)
-        }) || present.properties.iter().any(|it| !it.holds())
+                    .any(|action| action.fault.family == Family::Byzantine)
+        }) || present.properties.iter().any(|property| !property.holds())
             || present.is_partitioned()
     };
     let view = &state.view;
     may(&view.scenario, &view.present)
         || view
             .compared_runs()
-            .any(|it| may(&it.scenario, &it.present))
+            .any(|run| may(&run.scenario, &run.present))
 }

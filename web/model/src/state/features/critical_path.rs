@@ -80,17 +80,17 @@ fn refresh(state: &mut State) -> Option<PathPanel> {
         return None;
     }
     let kept = &mut track.features.path;
-    if !(kept.scenario.as_ref()).is_some_and(|it| Rc::ptr_eq(it, &track.scenario)) {
+    if !(kept.scenario.as_ref()).is_some_and(|scenario| Rc::ptr_eq(scenario, &track.scenario)) {
         (kept.scenario, kept.shown) = (Some(Rc::clone(&track.scenario)), None);
         kept.trials = Some(Box::pin(placement(Rc::clone(&track.scenario))));
     }
     kept.is_measuring = kept.trials.is_some();
     let panel = (track.session.reader()).with_world(|world| panel(state, world));
     let (kept, path) = (&mut state.track.features.path, panel.path.clone().ok());
-    if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|it| it.op) {
-        kept.shown = path.clone().map(|it| (it, state.environment.now_ms()));
+    if kept.shown.as_ref().map(|it| it.0.op) != path.as_ref().map(|path| path.op) {
+        kept.shown = path.clone().map(|path| (path, state.environment.now_ms()));
     }
-    kept.overlay = path.map(|it| it as Rc<dyn Overlay>);
+    kept.overlay = path.map(|path| path as Rc<dyn Overlay>);
     Some(panel)
 }
 
@@ -101,7 +101,11 @@ fn responses<'a>(
 ) -> impl Iterator<Item = (Response, &'a RequestRecord)> + Clone {
     let all = &world.event_log().requests[..];
     let lists = match state.ui.selection.current {
-        Some(Target::Node(node)) if all.get(node.index()).is_some_and(|it| !it.is_empty()) => {
+        Some(Target::Node(node))
+            if all
+                .get(node.index())
+                .is_some_and(|request| !request.is_empty()) =>
+        {
             &all[node.index()..=node.index()]
         }
         _ => all,
@@ -110,7 +114,7 @@ fn responses<'a>(
     lists.iter().flatten().filter_map(move |it| {
         let (at, _) = it
             .response
-            .filter(|it| until.is_none_or(|now| it.0 <= now))?;
+            .filter(|response| until.is_none_or(|now| response.0 <= now))?;
         Some(((at, (it.op.client, it.op.number)), it))
     })
 }
@@ -124,11 +128,15 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         {
             Some((path.to, (path.op.client, path.op.number)))
         }
-        _ => state.ui.bottom.request.map(|it| (now, it)),
+        _ => state.ui.bottom.request.map(|request| (now, request)),
     };
-    let chosen = (all.clone().find(|it| Some(it.0) == wanted))
-        .or_else(|| all.clone().filter(|it| it.0.0 >= now).min_by_key(|it| it.0))
-        .or_else(|| all.clone().max_by_key(|it| it.0));
+    let chosen = (all.clone().find(|response| Some(response.0) == wanted))
+        .or_else(|| {
+            all.clone()
+                .filter(|response| response.0.0 >= now)
+                .min_by_key(|response| response.0)
+        })
+        .or_else(|| all.clone().max_by_key(|response| response.0));
     let path = match (chosen, &kept.shown) {
         (Some((_, record)), Some((path, _))) if path.op == record.op => Ok(Rc::clone(path)),
         (Some(((at, _), record)), _) => (Paths::between(world, record.at, at).of(record))
@@ -137,18 +145,21 @@ fn panel(state: &State, world: &dyn World) -> PathPanel {
         _ if world.scenario().membership.clients() == 0 => Err(t!("This run has no clients, so it has no responses.")),
         _ => Err(t!("No request has a response so far.")),
     };
-    let (chosen, keys) = (chosen.map(|it| it.0), all.clone().map(|it| it.0));
+    let (chosen, keys) = (
+        chosen.map(|it| it.0),
+        all.clone().map(|response| response.0),
+    );
     let slowest = all.max_by_key(|(response, record)| response.0.since(record.at));
     let is_over = world.ended() || state.track.steady_since().is_some_and(|it| it <= now);
-    let is_lost = |it: &&RequestRecord| {
-        it.response.is_none() && (is_over || it.failed.is_some_and(|(at, _)| at <= now))
+    let is_lost = |request: &&RequestRecord| {
+        request.response.is_none() && (is_over || request.failed.is_some_and(|(at, _)| at <= now))
     };
     // In a lesson, the trials would answer the questions of later steps.
     let may_compare = state.ui.allows(Fact::Future) && state.ui.place.study.is_none();
     PathPanel {
         path,
-        previous: keys.clone().filter(|it| Some(*it) < chosen).max(),
-        next: keys.filter(|it| Some(*it) > chosen).min(),
+        previous: keys.clone().filter(|key| Some(*key) < chosen).max(),
+        next: keys.filter(|key| Some(*key) > chosen).min(),
         slowest: slowest.map(|it| it.0).filter(|it| Some(*it) != chosen),
         unanswered: issued_requests(world).filter(is_lost).count(),
         placement: if may_compare {

@@ -34,7 +34,9 @@ impl Controller for Diagram {
 fn compress_idle_time(state: &mut State) {
     let (ui, session) = (&state.ui, &state.track.session);
     let is_shared = state.compared.second().is_some() || session.shown_ghost().is_some();
-    let measures = ui.exhibits()[0].iter().any(|it| it.interval.is_some());
+    let measures = ui.exhibits()[0]
+        .iter()
+        .any(|exhibit| exhibit.interval.is_some());
     let until = if is_shared || measures {
         Time::ZERO
     } else if ui.allows(Fact::Outcome) {
@@ -50,7 +52,9 @@ fn compress_idle_time(state: &mut State) {
 fn fit_window(state: &mut State) {
     let (ui, track) = (&mut state.ui, &mut state.track);
     let interval = track.features.path.overlay().map(Overlay::interval);
-    if let Some(window) = interval.and_then(|it| ui.bottom.window.framing(it, &track.marks.scale)) {
+    if let Some(window) =
+        interval.and_then(|interval| ui.bottom.window.framing(interval, &track.marks.scale))
+    {
         ui.bottom.window = window;
         return;
     }
@@ -94,8 +98,8 @@ fn include_named_events(state: &mut State) {
         .place
         .study
         .as_ref()
-        .filter(|it| it.rests_at().is_some_and(|at| now <= at));
-    let outcome = study.and_then(|it| it.explained_outcome());
+        .filter(|study| study.rests_at().is_some_and(|at| now <= at));
+    let outcome = study.and_then(|study| study.explained_outcome());
     if let Some(outcome) = outcome
         && !state.playback.is_playing()
     {

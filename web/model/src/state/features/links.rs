@@ -198,7 +198,7 @@ fn restore(state: &mut State, requested: &RequestedRun) {
     settings::read_address(state);
     let mut sentences = warnings(&state.environment.address(), requested.scenario.spec);
     if !sentences.is_empty() {
-        sentences.splice(..0, state.notice.as_ref().map(|it| it.text.clone()));
+        sentences.splice(..0, state.notice.as_ref().map(|notice| notice.text.clone()));
         state.notice.get_or_insert_default().text = sentences.join(" ");
     }
     state
@@ -213,7 +213,10 @@ fn restore(state: &mut State, requested: &RequestedRun) {
 /// The language that the address names, or else the one that the user has chosen.
 fn chosen_language(state: &State) -> Option<&'static str> {
     let named = options(&query_of(&state.address.url)).view.language;
-    let (stored, mut codes) = (state.stored(LANGUAGE_KEY), LANGUAGES.iter().map(|it| it.0));
+    let (stored, mut codes) = (
+        state.stored(LANGUAGE_KEY),
+        LANGUAGES.iter().map(|language| language.0),
+    );
     named.or_else(|| codes.find(|code| stored.as_deref() == Some(code)))
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn script_warning(state: &State) -> Option<Rc<str>> {
         current.chain(never).find_map(|(index, injection)| {
             let (at, warning) = (injection.at, warning(world, index)?);
             // The caption already states this action.
-            if Some(at) == reported && script().filter(|it| it.1.at == at).count() == 1 {
+            if Some(at) == reported && script().filter(|action| action.1.at == at).count() == 1 {
                 return Some(warning);
             }
             let action = sentence(injection, scenario, None, false).text;

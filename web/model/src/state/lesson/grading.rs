@@ -41,7 +41,7 @@ fn describe_failed_test(scenario: &Scenario) -> String {
     let faults: Vec<_> = scenario
         .script
         .iter()
-        .map(|it| narrator.describe_action(it))
+        .map(|action| narrator.describe_action(action))
         .collect();
     t!(
         "The test fails in this run: {fails}",
@@ -142,7 +142,11 @@ pub fn evaluate(state: &mut State, step: &Rc<Step>, more: &mut dyn FnMut() -> bo
     let Some(result) = evaluation.result().cloned() else {
         return;
     };
-    let ends: Vec<Time> = evaluation.worlds().iter().map(|it| it.now()).collect();
+    let ends: Vec<Time> = evaluation
+        .worlds()
+        .iter()
+        .map(|world| world.now())
+        .collect();
     state.lesson.evaluation = None;
     match result {
         Err(error) => study.runs.problem = Some(error.to_string().into()),
@@ -232,7 +236,7 @@ pub fn write(state: &mut State, words: &str) {
     let step = current_step(state).filter(|(step, _)| matches!(step.task, Task::OwnWords));
     if let Some((step, _)) = step {
         edited::record_answer(state, &step, &|progress| {
-            progress.record_words(&step.name, words)
+            progress.record_words(&step.name, words);
         });
     }
 }
@@ -281,7 +285,11 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
         return show_saved_answer(state, step, answer);
     }
     let outcome = runs.outcome.as_deref();
-    match (answer, &step.task, outcome.and_then(|it| it.number)) {
+    match (
+        answer,
+        &step.task,
+        outcome.and_then(|outcome| outcome.number),
+    ) {
         (Answer::Option(index), Task::Choice(_), _) => {
             if let Some(correct) = step.correct_option(outcome) {
                 edited::record_answer(state, step, &|progress| {
@@ -296,7 +304,7 @@ fn grade(state: &mut State, step: &Step, study: &Study, answer: Answer) {
             });
         }
         (Answer::Accusation, ..) => {
-            if let Some(ruling) = outcome.and_then(|it| it.ruling.as_ref()) {
+            if let Some(ruling) = outcome.and_then(|outcome| outcome.ruling.as_ref()) {
                 let right = ruling.accepts(&runs.typed);
                 edited::record_answer(state, step, &|progress| {
                     progress.record_accusation(name, &accused, right);
@@ -341,7 +349,7 @@ fn await_goal(state: &mut State, step: &Rc<Step>, study: &Study) {
                     .runs
                     .outcome
                     .as_ref()
-                    .is_none_or(|it| it.start < state.track.session.now());
+                    .is_none_or(|outcome| outcome.start < state.track.session.now());
             let missed =
                 has_begun && state.has_reached(if is_due { attempt.stop } else { Time::NEVER });
             set_phase(state, if missed { Phase::Missed } else { Phase::Open });
@@ -402,7 +410,9 @@ pub(crate) fn test_setup(state: &mut State) {
 
 fn report_test_result(state: &mut State, step: &Rc<Step>, study: &Study) {
     let attempt = study.runs.attempt.as_deref();
-    let (phase, rejection) = match attempt.and_then(|it| Some((it, it.verdict.as_ref()?))) {
+    let (phase, rejection) = match attempt
+        .and_then(|attempt| Some((attempt, attempt.verdict.as_ref()?)))
+    {
         Some((attempt, Verdict::Reached(stars))) => {
             record_solution(state, step, attempt, *stars);
             if !step.is_lab() {
@@ -450,7 +460,7 @@ pub(crate) fn submit_event(state: &mut State) {
     let reader = state.track.session.reader();
     if step.withheld {
         let events: Vec<String> = reader.event_log(|run| {
-            let matching = run.events.iter().filter(|it| is_selected(run, it.id));
+            let matching = run.events.iter().filter(|event| is_selected(run, event.id));
             matching.map(|it| it.id.to_string()).collect()
         });
         edited::record_answer(state, &step, &|progress| {

@@ -100,7 +100,7 @@ pub fn advance_lab_tests(state: &mut State) -> Option<TestOrder> {
 /// Ends a lab's tests. If one has failed, the smallest failing run so far is their result.
 pub(crate) fn stop_lab_tests(state: &mut State) {
     let study = state.ui.place.study.as_mut();
-    if let Some(study) = study.filter(|it| it.phase == Phase::Testing) {
+    if let Some(study) = study.filter(|study| study.phase == Phase::Testing) {
         state.lesson.evaluation = None;
         if study.runs.attempt.is_none() {
             study.runs.rejection = Some(t!("The tests were stopped before a verdict.").into());

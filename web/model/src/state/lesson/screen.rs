@@ -95,7 +95,7 @@ pub(crate) fn advance_screen(state: &mut State, runner: &dyn Runner) {
         (RUNNING, Some(outcome)) if state.has_reached(outcome.stop) => {
             let is_solved = outcome.result.is_none_or(|index| index == 0);
             state.update_study(|it| it.runs.screen.is_solved |= is_solved);
-            if is_solved || step.screen().is_some_and(|it| !it.is_required) {
+            if is_solved || step.screen().is_some_and(|screen| !screen.is_required) {
                 record_screen(state, step);
             }
             staging::show_result(state, Phase::Explained(Answer::Ungraded), None);
@@ -124,7 +124,7 @@ fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: 
         state,
         step,
         scenarios,
-        outcome.evidence.map_or(0, |it| it.run),
+        outcome.evidence.map_or(0, |evidence| evidence.run),
     );
     state.track.has_goal = true;
     let length = outcome.stop.since(outcome.start).ms();
@@ -136,9 +136,14 @@ fn play_choice(state: &mut State, step: &Step, scenarios: &[Scenario], outcome: 
 }
 
 fn record_screen(state: &mut State, step: &Step) {
-    let study = state.ui.place.study.as_ref().filter(|it| !it.is_tour());
-    let study = study.filter(|it| it.curriculum.step(&step.name).is_some());
-    if study.is_some_and(|it| !it.progress.is_done(&step.name)) {
+    let study = state
+        .ui
+        .place
+        .study
+        .as_ref()
+        .filter(|study| !study.is_tour());
+    let study = study.filter(|study| study.curriculum.step(&step.name).is_some());
+    if study.is_some_and(|study| !study.progress.is_done(&step.name)) {
         state.record(|progress| progress.record_attempt(&step.name, true, None));
     }
 }

@@ -134,7 +134,7 @@ fn inherited_secret<'a>(state: &State, step: &'a Step) -> Option<&'a Secret> {
 /// Shows the faults of the open step's run, unless an earlier step still hides them.
 pub(super) fn reveal_step(state: &mut State) {
     let step = state.ui.place.study.as_ref().and_then(Study::step);
-    if step.is_none_or(|it| inherited_secret(state, it).is_none()) {
+    if step.is_none_or(|step| inherited_secret(state, step).is_none()) {
         editing::reveal_faults(state);
     }
 }
@@ -189,7 +189,7 @@ pub(super) fn play_failed_test(state: &mut State, scenario: &Scenario) {
     let first = scenario
         .script
         .iter()
-        .map(|it| it.at)
+        .map(|action| action.at)
         .min()
         .unwrap_or_default();
     follow(state, Cue::Passage(first, Time::NEVER));
@@ -216,7 +216,7 @@ pub(crate) fn show_result(state: &mut State, phase: Phase, evidence: Option<Mome
         .concat()
         .iter()
         .any(|it| !it.events.is_empty());
-    if marks_events && step.is_some_and(|it| it.view.is_none()) {
+    if marks_events && step.is_some_and(|step| step.view.is_none()) {
         panels::show_bottom_panel(state, BottomPanel::SpaceTime);
     }
     let now = state.track.session.now();

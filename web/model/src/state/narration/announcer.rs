@@ -172,8 +172,8 @@ pub(crate) fn spoken_bound(state: &State) -> String {
         return String::new();
     }
     let bound = shown_bound(&state.track.session.reader(), &state.ui);
-    bound.map_or_else(String::new, |it| {
-        format!("{}.", it.description.trim_end_matches('.'))
+    bound.map_or_else(String::new, |bound| {
+        format!("{}.", bound.description.trim_end_matches('.'))
     })
 }
 

@@ -51,7 +51,7 @@ fn a_request_that_each_run_issues_at_another_time_begins_at_one_place_and_has_on
     let delay = (all[0].1 - all[0].0) / 5.0;
     let in_delays = all
         .iter()
-        .map(|it| [it.0, it.1].map(|x| ((x - all[0].0) / delay).round() as i32));
+        .map(|extent| [extent.0, extent.1].map(|x| ((x - all[0].0) / delay).round() as i32));
     assert_eq!(Vec::from_iter(in_delays), [[0, 5], [0, 5], [0, 9]]);
 }
 

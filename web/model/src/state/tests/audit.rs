@@ -9,7 +9,7 @@ use quorumscope_engine::model::protocol::NodeId;
 
 fn marks_a_traitor(page: &Page) -> bool {
     let actors = &page.state.view.present.actors;
-    actors.iter().any(|it| !it.status.honest)
+    actors.iter().any(|actor| !actor.status.honest)
 }
 
 #[test]

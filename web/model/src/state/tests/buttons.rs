@@ -39,7 +39,10 @@ fn stories(system: &str, percent: u64, node: u16, faults: &mut Vec<String>) -> V
         lines.extend(story.into_iter().map(|it| it.text));
         lines.extend(view.caption.iter().map(|line| line.titled()));
         lines.dedup();
-        let reason = view.explanation.as_ref().map(|it| it.outcome.brief());
+        let reason = view
+            .explanation
+            .as_ref()
+            .map(|explanation| explanation.outcome.brief());
         lines.push(format!(
             "= {}. {}\n",
             view.verdict().text,

@@ -22,7 +22,10 @@ impl Page {
 
     /// Presses a button beside a node, and returns the caption on which playback rests.
     pub(super) fn break_node(&mut self, node: u16, title: &str) -> String {
-        let offer = self.offers(node).into_iter().find(|it| it.title == title);
+        let offer = self
+            .offers(node)
+            .into_iter()
+            .find(|offer| offer.title == title);
         self.finish(Change::ByHand(offer.expect(title).intervention));
         self.state.view.caption.as_ref().unwrap().titled()
     }
@@ -30,7 +33,7 @@ impl Page {
     pub(super) fn leader(&self) -> u16 {
         let mut actors = self.state.view.present.actors.iter();
         actors
-            .find(|it| it.status.up && it.summary.leads)
+            .find(|actor| actor.status.up && actor.summary.leads)
             .expect("a leader")
             .id
             .0
@@ -92,7 +95,7 @@ fn a_repair_ends_only_its_own_fault() {
     for (node, title) in [(3, "Slow down"), (3, "Lose messages"), (4, "Cut off")] {
         page.break_node(node, title);
     }
-    let titles = |page: &Page| Vec::from_iter(page.offers(3).iter().map(|it| it.title));
+    let titles = |page: &Page| Vec::from_iter(page.offers(3).iter().map(|offer| offer.title));
     assert_eq!(
         titles(&page)[..4],
         ["Crash", "Cut off", "Normal speed", "Stop the loss"]
@@ -160,7 +163,7 @@ fn a_system_that_runs_once_is_replayed_with_the_fault_in_time() {
 fn crash_matters(system: &str, node: u16) -> bool {
     let messages = |scenario: &Scenario| {
         let world = finished(scenario);
-        let is_lost = |it: &&Event| matches!(it.kind, EventKind::Dropped(..));
+        let is_lost = |event: &&Event| matches!(event.kind, EventKind::Dropped(..));
         let lost = world.event_log().events.iter().filter(is_lost).count();
         (lost, world.stats().total_sent())
     };

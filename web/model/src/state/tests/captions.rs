@@ -142,11 +142,11 @@ fn attacks() -> impl Iterator<Item = (String, Scenario)> {
         let parse =
             |more| Scenario::parse(&format!(r#"{{ "protocol": "{}"{more} }}"#, system.name));
         let behaviours = parse("").map_or(&[][..], |it| it.spec.behaviours);
-        behaviours.iter().map(move |it| {
+        behaviours.iter().map(move |behaviour| {
             let scenario = parse(r#", "nodes": 7"#).unwrap();
             (
-                format!("{} {}", system.name, it.name),
-                with_traitors(&scenario, 2, it.name),
+                format!("{} {}", system.name, behaviour.name),
+                with_traitors(&scenario, 2, behaviour.name),
             )
         })
     })
@@ -157,12 +157,14 @@ fn attacks() -> impl Iterator<Item = (String, Scenario)> {
 fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
     let presets = systems::LISTED
         .iter()
-        .flat_map(|it| systems::presets_of(it.name));
+        .flat_map(|listed| systems::presets_of(listed.name));
     let mut faults = Vec::new();
     let large = Scenario::parse(r#"{ "nodes": 31 }"#).unwrap();
     let large = [10, 11].map(|f| (format!("{f} of 31"), with_traitors(&large, f, "two-faced")));
     let attacks = large.into_iter().chain(attacks());
-    for (name, scenario) in attacks.chain(presets.map(|it| (it.name.into(), it.scenario()))) {
+    for (name, scenario) in
+        attacks.chain(presets.map(|preset| (preset.name.into(), preset.scenario())))
+    {
         println!("# {name}");
         let story = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
             let mut page = paused(&scenario);
@@ -180,12 +182,12 @@ fn every_preset_and_attack_has_whole_captions_that_match_the_stage() {
 #[test]
 #[ignore = "slow tier"]
 fn a_local_view_and_an_exercise_name_no_traitor() {
-    let lies = attacks().filter(|it| it.0.ends_with("two-faced"));
-    for ((name, scenario), is_local) in lies.flat_map(|it| [(it.clone(), true), (it, false)]) {
+    let lies = attacks().filter(|attack| attack.0.ends_with("two-faced"));
+    for ((name, scenario), is_local) in lies.flat_map(|lie| [(lie.clone(), true), (lie, false)]) {
         let mut page = paused(&scenario);
         let correct = (0..7)
             .map(NodeId)
-            .find(|it| scenario.behaviour_of(*it, Time::ZERO).is_none());
+            .find(|node| scenario.behaviour_of(*node, Time::ZERO).is_none());
         if !is_local {
             page.state.track.session.conceal(Concealment::Secret);
         }
@@ -213,16 +215,19 @@ fn each_brief_names_something_and_each_kind_of_a_phase_has_one() {
             page.state.view.scenario.spec,
             systems::overview(system.name),
         );
-        let names = Vec::from_iter(overview.briefs.iter().flat_map(|it| it.names));
+        let names = Vec::from_iter(overview.briefs.iter().flat_map(|brief| brief.names));
         for name in &names {
             let exists = match name.split_once(':') {
-                None => spec.kinds.iter().any(|it| it.name == **name),
-                Some(("rule", name)) => spec.rules.iter().any(|it| it.name == name),
-                Some(("stage", name)) => spec.stages.iter().any(|it| it.name == name),
-                Some(("event", name)) => EVENTS.split(' ').any(|it| it == name),
-                Some(("action", name)) => systems::presets_of(system.name)
-                    .iter()
-                    .any(|it| it.scenario().script.iter().any(|it| it.fault.name == name)),
+                None => spec.kinds.iter().any(|kind| kind.name == **name),
+                Some(("rule", name)) => spec.rules.iter().any(|rule| rule.name == name),
+                Some(("stage", name)) => spec.stages.iter().any(|stage| stage.name == name),
+                Some(("event", name)) => EVENTS.split(' ').any(|part| part == name),
+                Some(("action", name)) => systems::presets_of(system.name).iter().any(|it| {
+                    it.scenario()
+                        .script
+                        .iter()
+                        .any(|action| action.fault.name == name)
+                }),
                 Some(_) => false,
             };
             assert!(exists, "{}: {name}", system.name);
@@ -230,8 +235,8 @@ fn each_brief_names_something_and_each_kind_of_a_phase_has_one() {
         for kind in overview
             .phases
             .iter()
-            .filter(|it| it.rule().is_none())
-            .flat_map(|it| it.kinds)
+            .filter(|phase| phase.rule().is_none())
+            .flat_map(|phase| phase.kinds)
         {
             assert!(names.contains(&kind), "{}: {kind}", system.name);
         }
@@ -249,7 +254,7 @@ fn failures(system: &str) -> Vec<(&'static str, Vec<Shown>)> {
         let action = scenario
             .script
             .pop()
-            .filter(|it| matches!(it.fault.name, "crash" | "isolate"))?;
+            .filter(|action| matches!(action.fault.name, "crash" | "isolate"))?;
         Some((scenario, action.at, action.args.node("node")?.0))
     });
     let Some((calm, at, node)) = crash else {

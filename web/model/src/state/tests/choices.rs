@@ -29,7 +29,8 @@ fn offered(run: &Scenario) -> Vec<(String, Edit)> {
             match field {
                 Field::System(_) => next.settings = spec.with(&run.settings, name, Some(value)),
                 _ => {
-                    next.workload = parameter::with(spec.workload, &run.workload, name, Some(value))
+                    next.workload =
+                        parameter::with(spec.workload, &run.workload, name, Some(value));
                 }
             }
             if can_run(next.clone(), name) {

@@ -13,7 +13,10 @@ use quorumscope_systems as systems;
 impl Page {
     /// Presses a button beside a node, and returns all captions up to the rest.
     fn tell(&mut self, node: u16, title: &str) -> String {
-        let offer = self.offers(node).into_iter().find(|it| it.title == title);
+        let offer = self
+            .offers(node)
+            .into_iter()
+            .find(|offer| offer.title == title);
         self.state.playback.apply(Command::Play);
         self.act(Change::ByHand(offer.expect(title).intervention));
         Vec::from_iter(self.story().into_iter().map(|it| it.text)).join("\n")
@@ -45,13 +48,13 @@ impl Page {
 #[test]
 fn every_traitor_made_by_hand_lies_and_stays_when_f_rises() {
     let mut count = 0;
-    for system in systems::LISTED.iter().map(|it| it.name) {
+    for system in systems::LISTED.iter().map(|listed| listed.name) {
         for node in 0..4 {
             let mut page = Page::chosen(system, 20);
             if page
                 .offers(node)
                 .iter()
-                .all(|it| it.title != "Make traitor")
+                .all(|offer| offer.title != "Make traitor")
             {
                 break;
             }
@@ -93,13 +96,13 @@ fn after_a_view_change_the_captions_follow_the_waiting_request() {
 #[test]
 fn a_button_drops_the_later_faults_of_every_opening_run_and_undo_restores_them() {
     let mut count = 0;
-    for system in systems::LISTED.iter().map(|it| it.name) {
+    for system in systems::LISTED.iter().map(|listed| listed.name) {
         let mut page = Page::chosen(system, 5);
         let (before, now) = (Rc::clone(&page.state.view.scenario), page.now());
         if before
             .script
             .iter()
-            .all(|it| !it.is_failure() || it.at <= now)
+            .all(|action| !action.is_failure() || action.at <= now)
         {
             continue;
         }
@@ -111,7 +114,7 @@ fn a_button_drops_the_later_faults_of_every_opening_run_and_undo_restores_them()
             .scenario
             .script
             .iter()
-            .filter(|it| it.is_failure());
+            .filter(|action| action.is_failure());
         assert!(faults.all(|it| it.at.0 <= now.0 + 1), "{system}");
         page.finish(History::Undo);
         assert_eq!(page.state.view.scenario, before, "{system}");

@@ -41,7 +41,11 @@ const OF_REQUESTS: [(&str, &str); 6] = [
 ];
 
 fn caption(page: &Page) -> &str {
-    page.state.view.caption.as_ref().map_or("", |it| &it.text)
+    page.state
+        .view
+        .caption
+        .as_ref()
+        .map_or("", |caption| &caption.text)
 }
 
 /// The phrases that the caption must have, with their figures from a run of its own.
@@ -51,7 +55,10 @@ fn phrases(world: &dyn World) -> Vec<String> {
         all.extend(OF_REQUESTS.map(|(condition, phrase)| (condition.into(), phrase.into())));
     }
     let total = format!("count(request) + {}", unissued(world));
-    for query in all.iter_mut().flat_map(|it| [&mut it.0, &mut it.1]) {
+    for query in all
+        .iter_mut()
+        .flat_map(|conclusion| [&mut conclusion.0, &mut conclusion.1])
+    {
         *query = query.replace("ALL", &total);
     }
     all.retain(|(condition, _)| Query::holds(condition, &[("", world)], &[]).expect(condition));
@@ -79,7 +86,7 @@ fn demo_phrase(world: &dyn World) -> Option<String> {
 
 /// Whether a phrase occurs in a text, and not as part of a longer number.
 fn has_phrase(text: &str, phrase: &str) -> bool {
-    let is_digit = |it: char| it.is_ascii_digit();
+    let is_digit = |sign: char| sign.is_ascii_digit();
     let mut found = text.match_indices(phrase);
     found.any(|(at, _)| {
         !text[..at].ends_with(is_digit) && !text[at + phrase.len()..].starts_with(is_digit)
@@ -108,7 +115,11 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
                     view.present.names().sentence(&account.point.sentence),
                     "{name}"
                 );
-                let is_violated = view.present.properties.iter().any(|it| !it.holds());
+                let is_violated = view
+                    .present
+                    .properties
+                    .iter()
+                    .any(|property| !property.holds());
                 assert_eq!(view.verdict().violation.is_some(), is_violated, "{name}");
                 &inferred
             }
@@ -121,7 +132,7 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
             .filter(|(last, now)| !last.holds() && (view.present.ended || !now.holds()))
             .map(|(last, _)| last);
         let titles: Vec<_> = violated
-            .map(|it| scenario.spec.property_title(it.promise.name))
+            .map(|status| scenario.spec.property_title(status.promise.name))
             .collect();
         let tells_violations = match titles.len() {
             0 => !text.contains("violated"),
@@ -135,9 +146,9 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
         let is_bad = view
             .caption
             .as_ref()
-            .is_some_and(|it| it.tone == Tone::Violation)
+            .is_some_and(|caption| caption.tone == Tone::Violation)
             || text.ends_with("violated by design.");
-        let is_true = !phrases.is_empty() && phrases.iter().all(|it| has_phrase(text, it));
+        let is_true = !phrases.is_empty() && phrases.iter().all(|phrase| has_phrase(text, phrase));
         let is_one_sentence = text.ends_with('.') && !text.contains(". ");
         if !(is_true && is_one_sentence && tells_violations && is_bad != titles.is_empty()) {
             faults.push(format!(
@@ -161,9 +172,9 @@ fn every_opening_run_ends_on_its_outcome() {
 fn every_preset_ends_on_its_outcome() {
     let presets = systems::LISTED
         .iter()
-        .flat_map(|it| systems::presets_of(it.name));
+        .flat_map(|listed| systems::presets_of(listed.name));
     let faults: Vec<_> = presets
-        .flat_map(|it| faults(it.name, &it.scenario()))
+        .flat_map(|preset| faults(preset.name, &preset.scenario()))
         .collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
@@ -196,7 +207,7 @@ fn a_violation_names_what_the_stage_shows() {
             .view
             .violations
             .iter()
-            .flat_map(|it| &it.line.why);
+            .flat_map(|violation| &violation.line.why);
         let reasons: Vec<_> = reasons.collect();
         assert!(reasons.iter().any(|it| it.contains(phrase)), "{reasons:?}");
     }
@@ -213,7 +224,7 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
             let (narrator, end) = (view.narrator().with_log(log), view.present.events as usize);
             let events = log.events[end - 5..end].iter();
             events
-                .filter_map(|it| narrator.narrate(it, crate::ui::Level::Paper))
+                .filter_map(|event| narrator.narrate(event, crate::ui::Level::Paper))
                 .collect()
         });
         assert!(
@@ -222,7 +233,7 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
         );
         replies += lines
             .iter()
-            .filter(|it| it.text.contains("up to index 5"))
+            .filter(|line| line.text.contains("up to index 5"))
             .count();
     }
     assert!(replies > 0);

@@ -28,7 +28,7 @@ fn panel(page: &Page) -> Rc<PathPanel> {
 
 fn is_offered(page: &Page) -> bool {
     let panels = page.state.view.bottom_panels();
-    panels.iter().any(|it| it.0 == BottomPanel::Path)
+    panels.iter().any(|panel| panel.0 == BottomPanel::Path)
 }
 
 #[test]
@@ -124,7 +124,12 @@ fn trials_measure_the_loss_of_each_region() {
         (found.leader, found.leader_changes),
         (Some((NodeId(0), 0)), false)
     );
-    let crashed = Vec::from_iter(found.regions.iter().map(|it| mean_ms(it.crashed.as_ref())));
+    let crashed = Vec::from_iter(
+        found
+            .regions
+            .iter()
+            .map(|region| mean_ms(region.crashed.as_ref())),
+    );
     assert_eq!(crashed, [None, Some(199), None, Some(67)]);
     assert_eq!(
         found.regions[0].crashed.as_ref().unwrap().1,
@@ -139,7 +144,7 @@ fn moving_the_leader_moves_the_role_and_no_server() {
         found
             .regions
             .iter()
-            .map(|it| mean_ms(it.with_leader.as_ref())),
+            .map(|region| mean_ms(region.with_leader.as_ref())),
     );
     assert_eq!(moved, [Some(67), Some(132), Some(136), None]);
 }

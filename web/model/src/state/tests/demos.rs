@@ -11,7 +11,9 @@ use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_systems::{self as systems, presets};
 
 pub(super) fn demos() -> impl Iterator<Item = &'static Demo> {
-    systems::LISTED.iter().flat_map(|it| demo::all(it.name))
+    systems::LISTED
+        .iter()
+        .flat_map(|listed| demo::all(listed.name))
 }
 
 impl Page {

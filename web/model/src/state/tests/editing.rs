@@ -92,7 +92,7 @@ fn an_experiment_that_violates_a_property_pauses_there() {
     let worst = &view
         .violations
         .iter()
-        .max_by_key(|it| it.severity)
+        .max_by_key(|violation| violation.severity)
         .unwrap()
         .line;
     assert_eq!((view.clock.playing, page.now()), (false, worst.at));

@@ -59,10 +59,10 @@ fn breach(page: &Page, experiment: &Experiment, origin: &Scenario) -> Option<Str
     page.state.view.reader.with_world(|world| {
         let script = &world.scenario().script;
         let action = script.last().filter(|_| is_injected);
-        let target = action.and_then(|it| it.args.node("node"));
+        let target = action.and_then(|action| action.args.node("node"));
         let figures = [
-            ("at_ms", action.map_or(0.0, |it| it.at.ms())),
-            ("target", target.map_or(-1.0, |it| it.0.into())),
+            ("at_ms", action.map_or(0.0, |action| action.at.ms())),
+            ("target", target.map_or(-1.0, |target| target.0.into())),
         ];
         let promise = experiment.promise();
         let holds = |run| Query::holds(promise, &[("", run), ("before", before)], &figures);
@@ -131,18 +131,21 @@ fn play_openings(depth: u32) -> Vec<(&'static str, Findings)> {
         }
         (name, findings)
     };
-    systems::LISTED.iter().map(|it| play(it.name)).collect()
+    systems::LISTED
+        .iter()
+        .map(|listed| play(listed.name))
+        .collect()
 }
 
 #[test]
 fn every_experiment_promises_more_than_its_own_action() {
     let own = systems::LISTED
         .iter()
-        .map(|it| systems::experiments(it.name));
+        .map(|listed| systems::experiments(listed.name));
     for experiment in own.flatten().chain(RECOVERIES) {
-        let mut names = (experiment.promise()).split(|it: char| !it.is_alphabetic());
+        let mut names = (experiment.promise()).split(|sign: char| !sign.is_alphabetic());
         assert!(!experiment.promise().is_empty(), "{}", experiment.title);
-        let reads_script = names.any(|it| matches!(it, "fault" | "faults" | "actions"));
+        let reads_script = names.any(|name| matches!(name, "fault" | "faults" | "actions"));
         assert!(!reads_script, "{}", experiment.title);
     }
 }

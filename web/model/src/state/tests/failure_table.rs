@@ -44,7 +44,7 @@ fn check(start: &Scenario) {
             "{place}"
         );
         assert_eq!(table.left_out(scenario), None, "{place}");
-        let fault = scenario.script.iter().find(|it| it.is_failure());
+        let fault = scenario.script.iter().find(|action| action.is_failure());
         let expected = (row.class != Class::None).then(|| (table.at, vec![table.node]));
         assert_eq!(fault.map(|it| (it.at, it.subjects())), expected, "{place}");
         if let Some(same) = table.same.as_ref().filter(|_| row.is_like_crash) {
@@ -105,7 +105,7 @@ fn a_long_wait_outlasts_the_timeouts_at_any_size_and_latency() {
             &table
                 .rows
                 .iter()
-                .find(|it| it.class == class)
+                .find(|row| row.class == class)
                 .unwrap()
                 .cells[0]
                 .words
@@ -139,7 +139,7 @@ fn beside_pbft_only_the_traitor_breaks_raft() {
     let raft = Variation::System("raft".into());
     let table = finish(Question::new(&Scenario::default(), None, Some(&raft)).answer()).unwrap();
     for row in &table.rows {
-        let is_bad = Vec::from_iter(row.cells.iter().map(|it| it.grade <= Grade::Failed));
+        let is_bad = Vec::from_iter(row.cells.iter().map(|cell| cell.grade <= Grade::Failed));
         assert_eq!(is_bad, [false, row.class == Class::Byzantine], "{row:?}");
     }
 }

@@ -36,7 +36,7 @@ fn assert_one_result(page: &mut Page, case: &str) {
     let view = &page.state.view;
     let outcome = &view.explanation.as_ref().expect(case).outcome;
     let bound = view.bound();
-    let bound = bound.map(|it| it.description).unwrap_or_default();
+    let bound = bound.map(|bound| bound.description).unwrap_or_default();
     assert_eq!(all.len(), 1, "{case}: {all:?}");
     let title = crate::narration::verdict::reason_title(outcome, &view.present).to_string();
     let says = view.present.names().sentence(&outcome.says());
@@ -118,7 +118,7 @@ fn latency_keeps_the_speed_and_the_axis_up_to_three_times() {
         let view = &page.state.view;
         (view.clock.speed, view.ui.bottom.window.default_span)
     };
-    for name in systems::LISTED.iter().map(|it| it.name) {
+    for name in systems::LISTED.iter().map(|listed| listed.name) {
         let mut page = Page::open_in(&Browser::slow(), "");
         page.act(Change::System(name.into()));
         let (usual, mean) = (
@@ -134,7 +134,10 @@ fn latency_keeps_the_speed_and_the_axis_up_to_three_times() {
         assert!(far.1 > usual.1 && far.0 < usual.0 * 9.0, "{name}");
         assert_eq!(clock.is_adjusted, far.0 > usual.0, "{name}");
         assert_eq!(look(&page.reload()), far, "{name}");
-        let other = systems::LISTED.iter().rfind(|it| it.name != name).unwrap();
+        let other = systems::LISTED
+            .iter()
+            .rfind(|listed| listed.name != name)
+            .unwrap();
         page.act(Change::System(other.name.into()));
         for expected in [far, usual] {
             page.act(History::Undo);

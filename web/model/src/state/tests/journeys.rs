@@ -33,7 +33,7 @@ impl Page {
     fn sight(&self) -> Sight {
         let place = &self.state.ui.place;
         Sight {
-            page: place.study.as_ref().map(|it| Rc::clone(&it.link)),
+            page: place.study.as_ref().map(|study| Rc::clone(&study.link)),
             tool: place.tool_query(),
             title: self.browser.title.borrow().clone(),
             run: place.study.is_none().then(|| self.run()),
@@ -46,7 +46,7 @@ impl Page {
             .place
             .study
             .as_ref()
-            .is_none_or(|it| it.runs.given.is_none())
+            .is_none_or(|study| study.runs.given.is_none())
     }
 }
 
@@ -163,14 +163,18 @@ impl Journey {
             self.attempts.remove(&study.link);
             let is_goal = study
                 .step()
-                .is_some_and(|it| it.goal().is_some() && !it.is_lab());
+                .is_some_and(|step| step.goal().is_some() && !step.is_lab());
             if is_goal && !matches!(study.phase, Phase::Reached(_)) {
                 self.attempts.insert(Rc::clone(&study.link), page.run().0);
             }
         }
         let mut answers = BTreeMap::new();
         for progress in SAVED.with_borrow(Clone::clone).values() {
-            for (name, record) in progress.steps.iter().filter(|it| progress.is_done(it.0)) {
+            for (name, record) in progress
+                .steps
+                .iter()
+                .filter(|step| progress.is_done(step.0))
+            {
                 answers.insert(
                     name.clone(),
                     (record.first, progress.typed(name).map(String::from)),

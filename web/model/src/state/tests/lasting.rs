@@ -167,7 +167,8 @@ fn a_crash_moves_with_its_restart_when_its_node_is_removed() {
     }
     page.move_slider(Move::Size(4));
     let faults = (page.state.view.scenario.script.iter()).filter(|action| action.is_failure());
-    let nodes = Vec::from_iter(faults.flat_map(|action| action.subjects()));
+    let nodes =
+        Vec::from_iter(faults.flat_map(quorumscope_engine::fault::FaultInjection::subjects));
     assert_eq!(nodes, [3, 2, 2].map(NodeId));
 }
 

@@ -257,13 +257,14 @@ fn a_selection_is_right_on_the_row_of_the_event_and_on_that_of_its_rule() {
     let is_right = |offset: u64| {
         let mut page = open_step(text);
         page.finish(crate::action::Navigation::End);
-        let executes = |it: &&Event| matches!(it.kind, EventKind::Claimed(Claim::Applied { .. }));
+        let executes =
+            |event: &&Event| matches!(event.kind, EventKind::Claimed(Claim::Applied { .. }));
         let reader = page.state.track.session.reader();
         let rule = reader.event_log(|log| {
             let execution = log.events.iter().find(executes).unwrap().id;
             let rules = log.events[..execution as usize].iter().rev();
-            let rules = rules.filter(|it| matches!(it.kind, EventKind::RuleApplied(..)));
-            rules.map(|it| it.id).nth(offset as usize).unwrap()
+            let rules = rules.filter(|rule| matches!(rule.kind, EventKind::RuleApplied(..)));
+            rules.map(|rule| rule.id).nth(offset as usize).unwrap()
         });
         page.finish(crate::action::UiAction::Select(Some(
             crate::ui::Target::Event(rule),

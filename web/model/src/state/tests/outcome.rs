@@ -161,7 +161,11 @@ fn every_system_has_the_outcome_of_the_command_line_however_slow_the_page() {
         page.end();
         page.finish(UiAction::ShowReason(true));
         let world = outcome::finished(&Scenario::from_value(&document).unwrap(), u64::MAX).unwrap();
-        let shown = page.state.view.shown_explanation().map(|it| &it.outcome);
+        let shown = page
+            .state
+            .view
+            .shown_explanation()
+            .map(|explanation| &explanation.outcome);
         assert_eq!(shown, Some(&outcome::of(&*world).unwrap()), "{document}");
     }
 }

@@ -39,10 +39,12 @@ impl Page {
     fn told(&mut self) -> Option<(OutcomeKind, String)> {
         self.settle();
         let view = &self.state.view;
-        let outcome = view.shown_explanation().map(|it| &it.outcome);
+        let outcome = view
+            .shown_explanation()
+            .map(|explanation| &explanation.outcome);
         outcome
             .or(view.outcome_in_caption())
-            .map(|it| (it.kind(), it.says()))
+            .map(|outcome| (outcome.kind(), outcome.says()))
     }
 }
 
@@ -55,7 +57,13 @@ fn playback_rests_where_the_deceived_replica_has_caught_up() {
         kind == Tolerated && says.contains("short of the quorum"),
         "{says}"
     );
-    let answered = page.state.view.present.actors.iter().filter(|it| it.client);
+    let answered = page
+        .state
+        .view
+        .present
+        .actors
+        .iter()
+        .filter(|actor| actor.client);
     assert_eq!(answered.map(|it| it.summary.done).sum::<u64>(), 2);
     let correct = &page.state.view.present.actors[1..4];
     assert!(correct.iter().all(|replica| replica.summary.done == 2));

@@ -72,7 +72,9 @@ fn saved_panels_open_on_a_plain_visit_only() {
 #[test]
 fn the_panels_that_version_0_7_1_saved_open() {
     let mut charts = quorumscope_systems::charts_of("pbft").iter();
-    let index = charts.position(|it| it.title == "Consistency").unwrap();
+    let index = charts
+        .position(|chart| chart.title == "Consistency")
+        .unwrap();
     let consistency = BottomPanel::Chart(index as u8);
     for (side, panel, below, bottom) in [
         ("setup", Panel::Settings, "ledger", BottomPanel::Table),

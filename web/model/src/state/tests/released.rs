@@ -306,7 +306,7 @@ fn saved_attempts_continue() {
     for name in ["homework-attempt", "course-attempt"] {
         let page = restore(name);
         let script = &page.state.view.scenario.canonical()["script"];
-        let is_added = |it: &Value| it["do"] == "crash" && it["node"] == 1;
+        let is_added = |value: &Value| value["do"] == "crash" && value["node"] == 1;
         assert!(script.as_array().unwrap().iter().any(is_added), "{name}");
         assert!(page.state.view.can_undo, "{name}");
     }

@@ -25,7 +25,10 @@ fn played(scenario: &Scenario, hides_faults: bool) -> Screenplay {
 
 fn titles(play: &Screenplay) -> Vec<String> {
     let title = |caption: &str| caption.split(':').next().unwrap_or_default().into();
-    play.stills().iter().map(|it| title(&it.caption)).collect()
+    play.stills()
+        .iter()
+        .map(|still| title(&still.caption))
+        .collect()
 }
 
 #[test]

@@ -20,7 +20,7 @@ impl Page {
 
     fn has_text(&mut self, part: &str) -> bool {
         let mut marks = self.stage().marks.into_iter();
-        marks.any(|it| matches!(it, Mark::Text { text, .. } if text.contains(part)))
+        marks.any(|mark| matches!(mark, Mark::Text { text, .. } if text.contains(part)))
     }
 }
 
@@ -34,7 +34,7 @@ fn a_symbol_that_is_pointed_at_is_explained() {
         .pictures
         .stage
         .signs()
-        .find(|it| it.1 == crown)
+        .find(|sign| sign.1 == crown)
         .unwrap();
     let [x, y] = [area.center().x, area.center().y].map(|it| it * page.state.ui.viewport.scale);
     page.finish(Action::Pointer(Pointer::Over(Picture::Stage, Some((x, y)))));

@@ -92,7 +92,7 @@ fn moving_back_restores_the_run() {
         link_to(&script, &LinkExtras::default()),
     ];
     let openings = systems::known().into_iter().map(opening_run);
-    links.extend(openings.map(|it| address::link(&it, None).unwrap()));
+    links.extend(openings.map(|opening| address::link(&opening, None).unwrap()));
     for link in links {
         let mut page = Page::open_in(&Browser::slow(), &link);
         let run = Rc::clone(&page.state.view.scenario);
@@ -259,7 +259,7 @@ fn with_value(run: &Scenario, field: Field, value: Option<parameter::Value>) -> 
     let mut next = run.clone();
     match field {
         Field::Workload(_) => {
-            next.workload = parameter::with(spec.workload, &run.workload, name, value)
+            next.workload = parameter::with(spec.workload, &run.workload, name, value);
         }
         _ => next.settings = spec.with(&run.settings, name, value),
     }
@@ -340,7 +340,7 @@ fn objection(setup: &Setup, run: &Scenario) -> Option<String> {
         OutcomeKind::Stuck => {
             let figures = world.visuals().headline().figures.into_iter();
             let mut shown = figures
-                .map(|it| format!("{} = {}", it.label, it.value.full))
+                .map(|figure| format!("{} = {}", figure.label, figure.value.full))
                 .chain([says()]);
             !shown.any(|text| STALLS.iter().any(|it| text.contains(it)))
         }

@@ -39,7 +39,7 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
         .filter(|it| !it.is_programmable());
     let attacks = ["n=4&f=2&attack=two-faced", "n=4&f=2&behaviour=silent"].map(String::from);
     for query in specs
-        .map(|it| format!("protocol={}", it.name))
+        .map(|spec| format!("protocol={}", spec.name))
         .chain(attacks)
     {
         let mut page = Page::open(&format!("?{query}&autoplay=0"));
@@ -51,7 +51,7 @@ fn a_still_of_every_system_has_the_phase_and_the_verdict_of_the_page() {
             let current = view
                 .phases
                 .iter()
-                .filter(|it| it.progress == Progress::Current);
+                .filter(|phase| phase.progress == Progress::Current);
             let mut expected = vec![view.verdict().text];
             expected.retain(|verdict| !verdict.is_empty());
             expected.extend(current.map(|it| t(it.phase.title).to_owned()));

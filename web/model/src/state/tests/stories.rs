@@ -188,8 +188,8 @@ fn each_cue_names_something_that_its_system_has() {
         let spec = system.spec;
         for cue in story::cues(&Scenario::of(spec)) {
             let exists = match cue.sign() {
-                Sign::Rule(name) => spec.rules.iter().any(|it| it.name == name),
-                Sign::Stage(name) => spec.stages.iter().any(|it| it.name == name),
+                Sign::Rule(name) => spec.rules.iter().any(|rule| rule.name == name),
+                Sign::Stage(name) => spec.stages.iter().any(|stage| stage.name == name),
                 Sign::Absent(role) => role < spec.roles.len(),
                 _ => true,
             };
@@ -203,9 +203,9 @@ fn each_cue_names_something_that_its_system_has() {
 fn the_beats_of_every_preset_are_whole_sentences_in_order() {
     let presets = systems::LISTED
         .iter()
-        .filter(|it| !systems::find(it.name).unwrap().is_programmable());
+        .filter(|listed| !systems::find(listed.name).unwrap().is_programmable());
     let mut count = 0;
-    for preset in presets.flat_map(|it| systems::presets_of(it.name)) {
+    for preset in presets.flat_map(|preset| systems::presets_of(preset.name)) {
         let all = finish(story::of(&preset.scenario()));
         let beats = Vec::from_iter(all.iter().flat_map(|it| &it.beats));
         println!(
@@ -284,14 +284,15 @@ fn in_every_system_a_wait_for_a_timeout_shows_a_timer() {
                 .cloned()
                 .unwrap_or_default();
             let pairs = all.iter().flat_map(|it| it.beats.windows(2));
-            for pair in pairs.filter(|it| (it[0].part, it[1].part) == (Part::Wait, Part::Detection))
+            for pair in
+                pairs.filter(|pair| (pair[0].part, pair[1].part) == (Part::Wait, Part::Detection))
             {
                 page.finish(Navigation::PauseAt(Time(pair[0].during.end.0 - 1_000)));
                 let timeouts = &page.state.view.present.board.timeouts;
                 let least = pair[0]
                     .nodes
                     .iter()
-                    .filter_map(|it| timeouts[it.index()])
+                    .filter_map(|node| timeouts[node.index()])
                     .reduce(f32::min);
                 assert!(
                     least.is_some_and(|it| it < 0.1),
@@ -324,7 +325,13 @@ fn no_stall_is_shown_while_a_request_commits() {
 #[test]
 fn a_viewpoint_hides_the_story() {
     let mut page = after_crash(4, 900);
-    let beat = |page: &Page| page.state.view.caption.as_ref().and_then(|it| it.beat);
+    let beat = |page: &Page| {
+        page.state
+            .view
+            .caption
+            .as_ref()
+            .and_then(|caption| caption.beat)
+    };
     assert_eq!(beat(&page), Some(Part::Wait));
     page.finish(UiAction::Viewpoint(Some(NodeId(1))));
     assert_eq!(beat(&page), None);
@@ -339,8 +346,8 @@ fn a_viewpoint_hides_the_story() {
 
 #[test]
 fn a_partition_moves_no_node() {
-    for system in systems::LISTED.iter().filter(|it| {
-        systems::find(it.name)
+    for system in systems::LISTED.iter().filter(|listed| {
+        systems::find(listed.name)
             .unwrap()
             .extensions()
             .illustration
@@ -350,7 +357,7 @@ fn a_partition_moves_no_node() {
         page.finish(Navigation::PauseAt(Time(1_000)));
         let places = |page: &Page| {
             let layout = Layout::of((900.0, 420.0), &page.state.view.present);
-            Vec::from_iter(layout.nodes.iter().map(|it| it.at))
+            Vec::from_iter(layout.nodes.iter().map(|node| node.at))
         };
         let before = places(&page);
         page.finish(Change::Inject(json!({ "do": "isolate", "node": 1 })));

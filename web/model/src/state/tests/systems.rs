@@ -48,7 +48,7 @@ fn choices(scenario: &Scenario, field: Field) -> Vec<(parameter::Value, Edit)> {
     };
     values
         .into_iter()
-        .map(|it| (it.clone(), edit(it)))
+        .map(|value| (value.clone(), edit(value)))
         .collect()
 }
 

@@ -84,7 +84,11 @@ fn playback_shows_one_instant_and_lasts_until_the_slowest_has_answered() {
     page.settle();
     assert!(page.now() >= Time(90_000) && page.state.view.is_over());
     let view = &page.state.view;
-    let lines = Vec::from_iter(runs(view).into_iter().map(|it| totals(view, it).join("; ")));
+    let lines = Vec::from_iter(
+        runs(view)
+            .into_iter()
+            .map(|run| totals(view, run).join("; ")),
+    );
     assert_eq!(
         lines,
         [
@@ -112,8 +116,8 @@ fn no_time_is_skipped_while_another_run_has_messages_in_flight() {
 fn size_latency_and_shared_settings_apply_to_all() {
     for first in FAMILY {
         let page = open_three(first, "n=7&latency=20&quorum=6&batch=3");
-        let read = |it: &View| {
-            let scenario = &it.scenario;
+        let read = |view: &View| {
+            let scenario = &view.scenario;
             let settings = (scenario.votes().quorum, scenario.settings.number("batch"));
             (scenario.servers(), scenario.latency.clone(), settings)
         };
@@ -166,7 +170,7 @@ fn a_fault_keeps_its_time_in_a_run_that_has_ended() {
         each(&page, |it| it.scenario.script[0].at),
         [Time(75_001); 3]
     );
-    let in_run = |it: &View| it.reader.with_world(|run| run.scenario().script[0].at);
+    let in_run = |view: &View| view.reader.with_world(|run| run.scenario().script[0].at);
     assert_eq!(each(&page, in_run), [Time(75_001); 3]);
 }
 
@@ -185,13 +189,13 @@ fn the_same_traitors_act_in_each_and_fork_all_beyond_the_bound() {
             page.finish(Navigation::End);
             let (view, case) = (&page.state.view, format!("{first}: {count} {behaviour}"));
             for run in runs(view) {
-                let name = run.map(|it| &it.title);
+                let name = run.map(|run| &run.title);
                 assert!(!is_unattacked(view, run), "{case} in {name:?}");
                 assert!(run.is_none_or(|it| it.omitted.is_empty()), "{case}");
             }
             let forks = each(&page, |it| {
                 let mut all = it.present.properties.iter();
-                all.any(|it| it.promise.name == "agreement" && !it.holds())
+                all.any(|property| property.promise.name == "agreement" && !property.holds())
             });
             assert_eq!(forks, [count > 1; 3], "{case}");
         }
@@ -215,11 +219,11 @@ fn a_comparable_behaviour_gets_its_own_occasion_in_each() {
         let traitors = each(&page, |it| byzantine_nodes(&it.scenario)[0].1);
         assert_eq!(traitors, behaviours, "{first}");
         let last = each(&page, |it| {
-            it.scenario.script.last().map(|it| it.fault.name)
+            it.scenario.script.last().map(|action| action.fault.name)
         });
         assert_eq!(last, [Some("slow"); 3], "{first}");
         let view = &page.state.view;
-        let idle = runs(view).into_iter().map(|it| is_unattacked(view, it));
+        let idle = runs(view).into_iter().map(|run| is_unattacked(view, run));
         assert_eq!(Vec::from_iter(idle), [false; 3], "{first}");
     }
 }

@@ -50,8 +50,12 @@ fn a_run_has_one_length_and_marks_every_violation() {
             timeline.end() > Time::ZERO || view.present.now == Time::ZERO,
             "{name}"
         );
-        let witnesses = view.present.properties.iter().flat_map(|it| &it.witnesses);
-        let mut times = Vec::from_iter(witnesses.map(|it| it.at));
+        let witnesses = view
+            .present
+            .properties
+            .iter()
+            .flat_map(|property| &property.witnesses);
+        let mut times = Vec::from_iter(witnesses.map(|witness| witness.at));
         let mut unlogged = times.clone();
         view.reader.event_log(|log| {
             times.extend(log.later_violations().iter().map(|(at, _)| at));
@@ -59,7 +63,7 @@ fn a_run_has_one_length_and_marks_every_violation() {
             let logged = log
                 .events
                 .iter()
-                .filter(|it| matches!(it.kind, EventKind::Violated { .. }));
+                .filter(|event| matches!(event.kind, EventKind::Violated { .. }));
             logged.for_each(|event| unlogged.retain(|at| *at != event.at));
         });
         for at in times {

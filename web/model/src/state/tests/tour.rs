@@ -35,9 +35,9 @@ impl Page {
     /// For each correct server: its votes, how many of them are traitors', and what it executed.
     fn tallies(&self) -> Vec<(usize, usize, String)> {
         let tally = |card: &Card| {
-            let voters = card.votes.as_ref().map_or(&[][..], |it| &it.voters);
+            let voters = card.votes.as_ref().map_or(&[][..], |vote| &vote.voters);
             let executed = card.executed.as_ref().map_or("", |it| &it.name);
-            let traitors = voters.iter().filter(|it| it.1).count();
+            let traitors = voters.iter().filter(|voter| voter.1).count();
             (voters.len(), traitors, executed.into())
         };
         self.cards()[1].iter().map(tally).collect()
@@ -84,7 +84,7 @@ fn each_lie_has_the_result_that_its_text_states() {
             let expected: Vec<(_, _, String)> = expected.collect();
             let mut found = page.tallies();
             // Without a lie there are votes to spare, so the accomplice's may come too late.
-            for it in found.iter_mut().filter(|it| !is_lie && it.1 == 1) {
+            for it in found.iter_mut().filter(|tally| !is_lie && tally.1 == 1) {
                 it.1 = traitors;
             }
             assert_eq!(found, expected, "screen {step}, choice {choice}");
@@ -103,7 +103,7 @@ fn every_pair_shows_both_attacks_and_only_the_least_that_survives_has_the_formul
     let paid = |cards: &[Card]| {
         let names = cards
             .iter()
-            .filter_map(|it| Some(it.executed.clone()?.name));
+            .filter_map(|card| Some(card.executed.clone()?.name));
         names.collect::<std::collections::BTreeSet<_>>().len()
     };
     let mut is_solved = false;

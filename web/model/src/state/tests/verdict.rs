@@ -36,8 +36,8 @@ fn no_system_is_green_without_evidence() {
             let Verdict { grade, text, .. } = verdict_so_far(&session, &present);
             let case = format!("{} at {:?}: {text}", spec.name, present.now);
             let has_worked = present.actors.iter().any(|actor| actor.summary.done > 0);
-            let is_checked =
-                present.properties.iter().any(|it| it.checked) && (has_worked || present.ended);
+            let is_checked = present.properties.iter().any(|property| property.checked)
+                && (has_worked || present.ended);
             assert!(grade != Grade::Good || is_checked, "{case}");
             if text == "No request failed" {
                 assert!(present.request_and_response_counts().1 > 0, "{case}");

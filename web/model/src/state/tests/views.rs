@@ -52,7 +52,9 @@ fn bottom(page: &Page) -> String {
 fn assert_restored(page: &Page, case: &str) {
     let whole = |page: &Page| {
         let view = &page.state.view;
-        let reason = view.shown_explanation().map(|it| it.outcome.says());
+        let reason = view
+            .shown_explanation()
+            .map(|explanation| explanation.outcome.says());
         (stage(page), bottom(page), view.ui.shown_panel(), reason)
     };
     assert_eq!(whole(&received(page, None)), whole(page), "link: {case}");
@@ -194,7 +196,13 @@ fn a_link_opens_on_the_event_that_was_stepped_to() {
         let mut within = 0;
         for count in 1..=8 {
             page.finish(step.clone());
-            let caption = |page: &Page| page.state.view.caption.as_ref().map(|it| it.text.clone());
+            let caption = |page: &Page| {
+                page.state
+                    .view
+                    .caption
+                    .as_ref()
+                    .map(|caption| caption.text.clone())
+            };
             for other in [
                 received(&page, None),
                 received(&page, Some(&Frame::default())),

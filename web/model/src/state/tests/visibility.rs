@@ -68,12 +68,12 @@ fn a_viewpoint_gives_only_what_its_node_knows() {
 fn a_field_is_blanked_even_if_its_feature_has_filled_it() {
     let mut page = Page::open("?preset=two-of-four&autoplay=0");
     page.finish(Navigation::End);
-    let filled = |it: &View| {
+    let filled = |view: &View| {
         [
-            it.explanation.is_some(),
-            !it.violations.is_empty(),
-            !it.phases.is_empty(),
-            !it.ticks.is_empty(),
+            view.explanation.is_some(),
+            !view.violations.is_empty(),
+            !view.phases.is_empty(),
+            !view.ticks.is_empty(),
         ]
     };
     let mut view = View::clone(&page.state.view);

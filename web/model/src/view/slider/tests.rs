@@ -278,7 +278,7 @@ fn means(run: &Scenario) -> Vec<(&'static str, f64)> {
     };
     let own = systems::metrics_of(run.spec.name)
         .iter()
-        .map(|it| (it.name, mean(it.measure)));
+        .map(|metric| (metric.name, mean(metric.measure)));
     Vec::from_iter(own.chain([
         ("last_event_ms", mean(|world| Some(world.now().ms()))),
         ("lost", mean(DROPPED.measure)),
@@ -302,7 +302,12 @@ fn every_main_setting_moves_its_run_in_the_stated_direction() {
     let (stated, mut wrong) = (std::fs::read_to_string(path).unwrap(), Vec::new());
     let runs = systems::known().into_iter().flat_map(|spec| {
         let demos = demo::all(spec.name).iter().skip(1);
-        let demos = demos.map(|it| (it.name, systems::presets::find(it.name).unwrap().scenario()));
+        let demos = demos.map(|demo| {
+            (
+                demo.name,
+                systems::presets::find(demo.name).unwrap().scenario(),
+            )
+        });
         demos.chain([(spec.name, opening_run(spec))])
     });
     for (name, opening) in runs {

@@ -81,9 +81,11 @@ impl Pages<'_> {
             &[]
         };
         let own = self.offers();
-        let on = |it: &Offer| self.context.on(Change::ByHand(it.intervention.clone()));
-        let mut frequent =
-            Vec::from_iter(own.iter().map(|it| item(it.title, &it.description, on(it))));
+        let on = |offer: &Offer| self.context.on(Change::ByHand(offer.intervention.clone()));
+        let mut frequent = Vec::from_iter(
+            own.iter()
+                .map(|offer| item(offer.title, &offer.description, on(offer))),
+        );
         for one in common(view.fault_target(), &view.scenario, actors) {
             let onclick = self.apply(one.fault, &one.draft);
             frequent.push(item(&one.title, &one.description, onclick));
@@ -140,7 +142,7 @@ impl Pages<'_> {
         );
         let servers = neighbours(&view.scenario, node).into_iter();
         let (up, down): (Vec<_>, Vec<_>) =
-            servers.partition(|it| view.present.actors[it.index()].status.up);
+            servers.partition(|server| view.present.actors[server.index()].status.up);
         for (title, action, nodes) in [
             (t!("Crash all its servers"), "crash", up),
             (t!("Restart all its servers"), "restart", down),

@@ -54,7 +54,11 @@ pub(super) fn judge(
         );
         Cause::new(at, description)
     });
-    let is_required = |name: &str| goal.conditions.iter().any(|it| it.requires(name));
+    let is_required = |name: &str| {
+        goal.conditions
+            .iter()
+            .any(|condition| condition.requires(name))
+    };
     let violation = match goal.needs_violation() {
         true => first_violation_of(world, is_required).or_else(|| missing_violation(goal, world)),
         false => first_violation(world),
@@ -76,10 +80,10 @@ pub(super) fn judge(
 fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
     let calls = condition.split("messages(").skip(1);
     let demands = calls
-        .filter_map(|it| it.split_once(')'))
+        .filter_map(|call| call.split_once(')'))
         .filter(|it| it.1.starts_with(" > 0"));
     demands
-        .map(|it| it.0)
+        .map(|demand| demand.0)
         .find(|name| world.kinds().iter().all(|kind| kind.name != *name))
 }
 
@@ -87,10 +91,10 @@ fn unsent_type<'a>(condition: &'a str, world: &dyn World) -> Option<&'a str> {
 fn missing_violation(goal: &Goal, world: &dyn World) -> Option<Cause> {
     let mut needed = goal.conditions.iter().filter_map(Query::needed_violation);
     let missing = needed.find_map(|names| {
-        let is_named = |it: &str| names.iter().any(|name| name.eq_ignore_ascii_case(it));
+        let is_named = |text: &str| names.iter().any(|name| name.eq_ignore_ascii_case(text));
         let all = world.properties().iter();
         let named: Vec<_> = all
-            .filter(|it| names.is_empty() || is_named(it.promise.name))
+            .filter(|status| names.is_empty() || is_named(status.promise.name))
             .collect();
         named.iter().all(|it| it.holds()).then_some(named)
     })?;

@@ -51,7 +51,7 @@ impl Report {
         };
         Self {
             finished_runs: report["finished_runs"].as_u64().unwrap_or(0) as usize,
-            result: result.map(|it| it.map_err(SourceError::from)),
+            result: result.map(|result| result.map_err(SourceError::from)),
             is_final: report["is_final"] == true,
         }
     }
@@ -66,9 +66,9 @@ fn write_outcome(outcome: &Outcome) -> Value {
             Computed::Number(number) => (query.clone(), json!(number)),
             Computed::Text(text) => (query.clone(), json!(text)),
         });
-    let exhibits = outcome.exhibits.iter().map(|it| {
-        json!({ "label": it.label, "run": it.run, "value": it.value, "unit": it.unit,
-            "number": it.number })
+    let exhibits = outcome.exhibits.iter().map(|exhibit| {
+        json!({ "label": exhibit.label, "run": exhibit.run, "value": exhibit.value, "unit": exhibit.unit,
+            "number": exhibit.number })
     });
     let missing = outcome.missing.iter().map(|it| {
         let at = it.position.unwrap_or(Position::START);
@@ -91,7 +91,7 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
     let text = |value: &Value| value.as_str().map(String::from);
     let verdict = match (written.get("failed_run"), written.get("stars")) {
         (Some(run), _) => Some(Verdict::FailedTest(Box::new(Scenario::from_value(run)?))),
-        (_, stars) => stars.map(|it| Verdict::Reached(it.as_u64().map(|it| it as u8))),
+        (_, stars) => stars.map(|it| Verdict::Reached(it.as_u64().map(|number| number as u8))),
     };
     let figures = written["figures"].as_object().into_iter().flatten();
     let figures = figures.filter_map(|(query, value)| {
@@ -99,12 +99,12 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         Some((query.clone(), figure.or(text(value).map(Computed::Text))?))
     });
     let exhibits = written["exhibits"].as_array().into_iter().flatten();
-    let exhibits = exhibits.map(|it| Exhibit {
-        label: text(&it["label"]).unwrap_or_default(),
-        run: it["run"].as_u64().map(|run| run as usize),
-        value: text(&it["value"]),
-        unit: text(&it["unit"]).unwrap_or_default(),
-        number: it["number"].as_f64(),
+    let exhibits = exhibits.map(|exhibit| Exhibit {
+        label: text(&exhibit["label"]).unwrap_or_default(),
+        run: exhibit["run"].as_u64().map(|run| run as usize),
+        value: text(&exhibit["value"]),
+        unit: text(&exhibit["unit"]).unwrap_or_default(),
+        number: exhibit["number"].as_f64(),
         ..Exhibit::default()
     });
     let list = |name: &str| written[name].as_array().into_iter().flatten();
@@ -112,7 +112,7 @@ fn read_outcome(written: &Value) -> Result<Outcome, Problem> {
         let [line, column] = [0, 1].map(|index| it[index].as_u64().unwrap_or(1) as usize);
         Position::new(line, column).refuse(text(&it[2]).unwrap_or_default())
     });
-    let clue = |it: &Value| Some((Time(it[0].as_u64()?), text(&it[1])?));
+    let clue = |value: &Value| Some((Time(value[0].as_u64()?), text(&value[1])?));
     Ok(Outcome {
         verdict,
         clues: list("clues").filter_map(clue).collect(),

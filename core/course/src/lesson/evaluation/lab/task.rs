@@ -59,7 +59,7 @@ impl Program {
     #[must_use]
     pub fn engine_instances(&self) -> usize {
         let runs = self.step.scenarios().unwrap_or_default();
-        let servers = || runs.iter().map(|it| usize::from(it.servers()));
+        let servers = || runs.iter().map(|run| usize::from(run.servers()));
         let kept = servers().enumerate().filter(|it| is_read(&self.step, it.0));
         kept.map(|it| it.1).sum::<usize>() + servers().max().unwrap_or(1)
     }
@@ -102,13 +102,13 @@ pub fn read(kind: &str, document: &Value) -> Result<Task, Problem> {
     let list = |name: &str| document[name].as_array().ok_or_else(invalid);
     let step = |stored: &Value| {
         let bytes = stored.as_array()?.iter().filter_map(Value::as_u64);
-        postcard::from_bytes(&bytes.map(|it| it as u8).collect::<Vec<_>>()).ok()
+        postcard::from_bytes(&bytes.map(|byte| byte as u8).collect::<Vec<_>>()).ok()
     };
     let steps: Vec<Option<Rc<Step>>> = list("steps")?.iter().map(step).collect();
     let program = |listed: &Value| {
         let step = listed[0]
             .as_u64()
-            .and_then(|it| steps.get(it as usize)?.clone());
+            .and_then(|number| steps.get(number as usize)?.clone());
         Ok(Program {
             step: step.ok_or_else(invalid)?,
             attempt: Scenario::from_value(&listed[1])?,
@@ -211,7 +211,7 @@ impl Feedback {
         }
         let failure = self.shrinking.take().map(|it| it.0);
         self.overtime = failure
-            .filter(|it| it.cause.diagnosis.may_be_late)
+            .filter(|failure| failure.cause.diagnosis.may_be_late)
             .map(|failure| {
                 let until = (failure.scenario.until + OVERTIME).min(Time::ZERO + Span::MAX);
                 let mut world = open(&Scenario {

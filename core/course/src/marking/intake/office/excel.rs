@@ -35,7 +35,8 @@ pub(super) fn workbook(archive: &mut Archive<'_>, file: &str) -> Found {
     let xml = part(archive, WORKBOOK)?;
     let index = parse(&xml)?;
     let mut properties = elements(index.root(), "workbookPr").into_iter();
-    book.date1904 = properties.any(|it| matches!(attribute(it, "date1904"), Some("1" | "true")));
+    book.date1904 =
+        properties.any(|property| matches!(attribute(property, "date1904"), Some("1" | "true")));
     let mut targets = relationships(archive, WORKBOOK)?;
     let sheets = elements(index.root(), "sheet");
     let mut found = Vec::new();
@@ -67,7 +68,7 @@ impl Workbook {
         let sheet = parse(&xml)?;
         let mut links: BTreeMap<_, _> = elements(sheet.root(), "hyperlink")
             .into_iter()
-            .filter_map(|it| Some((attribute(it, "ref")?.split(':').next()?, it)))
+            .filter_map(|element| Some((attribute(element, "ref")?.split(':').next()?, element)))
             .collect();
         let (mut rows, mut number) = (Vec::new(), 0_usize);
         for row in elements(sheet.root(), "row") {
@@ -79,7 +80,7 @@ impl Workbook {
                 let mut value = self.value(cell)?;
                 let own = cell
                     .children()
-                    .chain(reference.and_then(|it| links.remove(it)));
+                    .chain(reference.and_then(|reference| links.remove(reference)));
                 value.extend(own.map(|it| link(it, &targets)).find(|it| !it.is_empty()));
                 self.size
                     .put(&mut cells, reference.map_or(place, column), &value)?;

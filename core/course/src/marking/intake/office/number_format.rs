@@ -29,7 +29,7 @@ impl NumberFormat {
         let list = |list, item| {
             elements(styles, list)
                 .into_iter()
-                .flat_map(move |it| elements(it, item))
+                .flat_map(move |element| elements(element, item))
         };
         let custom: BTreeMap<u32, Self> = list("numFmts", "numFmt")
             .filter_map(|it| Some((id(it)?, Self::parse(attribute(it, "formatCode")?))))
@@ -58,7 +58,7 @@ impl NumberFormat {
         }
         if symbols.contains(['y', 'm', 'd', 'h', 's']) {
             Self::Date
-        } else if symbols.bytes().all(|it| it == b'0') {
+        } else if symbols.bytes().all(|byte| byte == b'0') {
             Self::Padded(symbols.len().min(MAX_DIGITS))
         } else {
             Self::General

@@ -60,7 +60,7 @@ pub(super) fn link(node: Node<'_, '_>, links: &Links) -> String {
     let quoted = target
         .unwrap_or_default()
         .split('"')
-        .find(|it| has_code(it));
+        .find(|part| has_code(part));
     quoted
         .map(|target| format!(" ({target}) "))
         .unwrap_or_default()

@@ -58,6 +58,6 @@ pub(super) fn elements<'a, 'x>(node: Node<'a, 'x>, name: &str) -> Vec<Node<'a, '
 }
 
 pub(super) fn attribute<'a>(node: Node<'a, '_>, name: &str) -> Option<&'a str> {
-    let found = node.attributes().find(|it| it.name() == name);
-    found.map(|it| it.value())
+    let found = node.attributes().find(|attribute| attribute.name() == name);
+    found.map(|attribute| attribute.value())
 }

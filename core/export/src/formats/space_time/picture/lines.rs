@@ -29,7 +29,10 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
         let font = Font::PLAIN.sized(NORMAL).anchored(Anchor::End);
         shapes.push(Shape::Text((plot.left - 6.0, y + 3.5), name, font));
     }
-    let instants = diagram.notes.iter().map(|it| it.at.min(diagram.stretch.to));
+    let instants = diagram
+        .notes
+        .iter()
+        .map(|note| note.at.min(diagram.stretch.to));
     let places = Vec::from_iter(instants.map(|at| plot.x(None, at)));
     for x in &places {
         let pen = Pen::new(VIOLET, 0.8).dashed();
@@ -38,7 +41,7 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     for (x, number) in notes::markers(&places, APART) {
         shapes.push(frame::note_number((x, plot.rows[1] - 2.0), number));
     }
-    for mark in diagram.marks.iter().filter(|it| it.node.is_none()) {
+    for mark in diagram.marks.iter().filter(|mark| mark.node.is_none()) {
         let (x, pen) = (plot.x(Some(mark.event), mark.at), Pen::new(RED, 1.0));
         shapes.push(upright(plot, x, plot.top, pen.dashed(), "action"));
     }
@@ -86,7 +89,8 @@ fn axis(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
 /// Marks where a phase begins, as on the page: at the first message of a kind, view and slot.
 fn phases(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     let all = plot.subject.diagram.messages.iter();
-    let mut all = Vec::from_iter(all.filter(|it| it.start.is_some() && !it.kind.is_empty()));
+    let mut all =
+        Vec::from_iter(all.filter(|message| message.start.is_some() && !message.kind.is_empty()));
     all.sort_by_key(|it| it.start);
     let (mut begun, mut free) = (BTreeSet::new(), 0.0);
     for message in all.into_iter().filter(|it| !it.is_routine) {

@@ -30,9 +30,9 @@ pub(super) fn draw(
         plot.bottom + 0.1,
     ];
     let mut space = Space::new(bounds);
-    let mut marks = Vec::from_iter(diagram.marks.iter().filter(|it| it.node.is_some()));
+    let mut marks = Vec::from_iter(diagram.marks.iter().filter(|mark| mark.node.is_some()));
     // Of the marks in one place, a fault or a violation is on top.
-    marks.sort_by_key(|it| it.kind);
+    marks.sort_by_key(|mark| mark.kind);
     for mark in marks {
         let at = (plot.x(Some(mark.event), mark.at), plot.y(mark.node));
         space.take(around(at, MARK));
@@ -68,7 +68,9 @@ pub(super) fn draw(
             continue;
         };
         let mut places = SHARES.map(|it| along(ends(plot, message), it)).into_iter();
-        if let Some(at) = place.or_else(|| places.find(|it| space.is_free(around(*it, GLYPH)))) {
+        if let Some(at) =
+            place.or_else(|| places.find(|place| space.is_free(around(*place, GLYPH))))
+        {
             space.take(around(at, GLYPH));
             shapes.push(Shape::Symbol(at, glyph, String::new()));
         }
@@ -92,7 +94,7 @@ fn on_arrow(
             let (x, y) = along(ends(plot, message), share);
             let glyph = plot.subject.glyph(message).map(|_| around((x, y), GLYPH));
             let is_between_lines = lane(y - height / 2.0 - 1.0) == lane(y + height / 2.0 + 1.0);
-            if !is_between_lines || glyph.is_some_and(|it| !space.is_free(it)) {
+            if !is_between_lines || glyph.is_some_and(|glyph| !space.is_free(glyph)) {
                 continue;
             }
             let lefts = match glyph {
@@ -100,9 +102,9 @@ fn on_arrow(
                 None => [x - width / 2.0; 2],
             };
             let mut areas = lefts
-                .map(|it| label.area((it, y - height / 2.0)))
+                .map(|left| label.area((left, y - height / 2.0)))
                 .into_iter();
-            if let Some(area) = areas.find(|it| space.is_free(*it)) {
+            if let Some(area) = areas.find(|area| space.is_free(*area)) {
                 glyph.into_iter().for_each(|it| space.take(it));
                 glyphs[copy] = Some((x, y));
                 return Some(area);
@@ -125,6 +127,6 @@ fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
     let has_room = |is_below: &bool| !is_below || plot.gap >= 2.0 * label.size.1 + 12.0;
     let lefts = [x - width / 2.0, x - 2.0, x + 2.0 - width].into_iter();
     let beside =
-        |left| (sides.into_iter().filter(has_room)).map(move |it| label.beside(left, y, it));
+        |left| (sides.into_iter().filter(has_room)).map(move |side| label.beside(left, y, side));
     lefts.flat_map(beside).find(|it| space.is_free(*it))
 }

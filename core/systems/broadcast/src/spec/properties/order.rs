@@ -109,7 +109,7 @@ impl Checker for CausalOrder {
         if let Some(earlier) = self.missing(node, id) {
             let nodes = [node, id.origin()];
             let ([node, by], some, last) = (
-                nodes.map(|it| context.membership.name(it)),
+                nodes.map(|node| context.membership.name(node)),
                 id.name(),
                 earlier.name(),
             );
@@ -191,7 +191,7 @@ impl Checker for TotalOrder {
         {
             let nodes = [context.node, other];
             let ([node, by], some, last) = (
-                nodes.map(|it| context.membership.name(it)),
+                nodes.map(|node| context.membership.name(node)),
                 earlier.name(),
                 id.name(),
             );

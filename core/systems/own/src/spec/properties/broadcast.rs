@@ -275,9 +275,9 @@ impl Integrity {
     /// The violation, if the sender is correct and has not broadcast this message.
     fn forged(&self, read: &Operation, instance: &Instance, message: &Value) -> Option<Finding> {
         let (server, sender) = (read.server_address(), instance.sender());
-        let is_sender = |it: &NodeId| Address::Server(it.0.into()).to_string() == sender;
+        let is_sender = |node: &NodeId| Address::Server(node.0.into()).to_string() == sender;
         let request = self.requests.first.get(instance);
-        if request.is_some_and(|it| it.1 == *message)
+        if request.is_some_and(|request| request.1 == *message)
             || self.requests.traitors.iter().any(is_sender)
         {
             return None;
@@ -292,7 +292,7 @@ impl Integrity {
         Some(Finding::violation(
             description,
             read,
-            request.map(|it| &it.0),
+            request.map(|request| &request.0),
         ))
     }
 }

@@ -70,7 +70,7 @@ impl Clash {
             .earlier
             .as_ref()
             .and_then(|it| workload.argument(&it.request));
-        let elements = read.result(workload).and_then(|it| it.as_array());
+        let elements = read.result(workload).and_then(|result| result.as_array());
         elements
             .zip(element)
             .is_some_and(|(all, it)| all.contains(it))
@@ -136,8 +136,8 @@ impl Finding {
         if let Self::Violated(_, clash) = &mut self {
             let clash = Rc::make_mut(clash);
             let pair = Vec::from_iter(earlier.into_iter().chain([&clash.last]).cloned());
-            let id = |it: &Operation| (it.node, it.index);
-            let is_other = |it: &Operation| pair.iter().all(|one| id(one) != id(it));
+            let id = |operation: &Operation| (operation.node, operation.index);
+            let is_other = |operation: &Operation| pair.iter().all(|one| id(one) != id(operation));
             clash.involved.retain(is_other);
             clash.involved.splice(..0, pair);
             clash.involved.truncate(MAX_INVOLVED);

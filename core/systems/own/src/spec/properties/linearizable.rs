@@ -78,7 +78,11 @@ impl Key {
     fn violation(&self, last: &Operation) -> Finding {
         let precedes =
             |update: &&Operation| update.outcome() == Outcome::Ok && update.ended <= last.at;
-        let latest = self.updates.iter().filter(precedes).max_by_key(|it| it.at);
+        let latest = self
+            .updates
+            .iter()
+            .filter(precedes)
+            .max_by_key(|update| update.at);
         let since = latest.map_or(Time::ZERO, |update| update.at);
         let matters =
             |other: &&Operation| other.ended >= since || other.outcome() == Outcome::Unknown;
@@ -113,7 +117,8 @@ fn contradicts(last: &Operation, earlier: &Operation) -> bool {
 }
 
 fn describe(last: &Operation, contradicted: Option<&Operation>) -> String {
-    let reply_of = |it: &Operation| it.reply.as_deref().map(summary).unwrap_or_default();
+    let reply_of =
+        |operation: &Operation| operation.reply.as_deref().map(summary).unwrap_or_default();
     let (server, request, reply) = (
         last.server_address(),
         summary(&last.request),

@@ -56,7 +56,7 @@ impl HistoryCheck for Agreement {
     }
 
     fn corrupted(&mut self, server: NodeId) {
-        self.firsts.retain(|it| it.server != server);
+        self.firsts.retain(|first| first.server != server);
     }
 
     fn lacks(&self) -> Option<String> {
@@ -68,7 +68,11 @@ impl HistoryCheck for Agreement {
             return Finding::Nothing;
         };
         self.decisions += 1;
-        if self.firsts.iter().all(|it| it.server != operation.server) {
+        if self
+            .firsts
+            .iter()
+            .all(|first| first.server != operation.server)
+        {
             self.firsts.push(operation.clone());
         }
         let first = &self.firsts[0];

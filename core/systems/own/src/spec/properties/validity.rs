@@ -131,7 +131,7 @@ impl Validity {
 /// What is wrong with the form of a list of deliveries. Integrity concerns their values.
 fn check_deliveries(read: &Operation, result: &Value) -> Option<String> {
     let wrong = match result.as_array() {
-        Some(entries) => entries.iter().find(|it| delivery(it).is_none())?,
+        Some(entries) => entries.iter().find(|entry| delivery(entry).is_none())?,
         None => result,
     };
     Some(t!(

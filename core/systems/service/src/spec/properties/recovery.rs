@@ -186,7 +186,7 @@ impl Checker for Recovery {
             _ => all.answered > all.failed,
         };
         let failure = self.failure(context, faults_end, all);
-        let violation = failure.and_then(|it| witness(it, self.can_storm));
+        let violation = failure.and_then(|failure| witness(failure, self.can_storm));
         Some(Evaluation {
             checked: recovered || violation.is_some(),
             violations: violation.into_iter().collect(),

@@ -125,7 +125,9 @@ impl AvailabilityChecker {
         let coordinators = clients.filter(|_| !settings.primary && !settings.exact);
         Self {
             stable_since: Some(Time::ZERO),
-            quorate_since: coordinators.map(|it| (it, None)).collect(),
+            quorate_since: coordinators
+                .map(|coordinator| (coordinator, None))
+                .collect(),
             up: settings.replicas,
             fallbacks_up: true,
             max_latency: scenario.p999_delay().times(10),

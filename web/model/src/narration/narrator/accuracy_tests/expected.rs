@@ -33,11 +33,8 @@ pub(super) fn expected_values(narrator: &Narrator<'_>, events: &[&Event], name: 
                 ..
             },
         ) => {
-            let all = narrator
-                .scenario
-                .membership
-                .nodes_of((*role).into())
-                .map(NodeId);
+            let membership = narrator.scenario.membership;
+            let all = membership.nodes_of((*role).into()).map(NodeId);
             vec![set(all.filter(|node| *node != events[0].node).collect())]
         }
         ("to", EventKind::Sent { .. } | EventKind::Dropped(..)) => {
@@ -293,20 +290,20 @@ fn count_votes(narrator: &Narrator<'_>, event: &Event) -> u32 {
         return 0;
     };
     let name = narrator.scenario.spec.stages[usize::from(stage)].name;
-    let mut kinds = narrator.scenario.spec.kinds.iter().map(|it| it.name);
+    let mut kinds = narrator.scenario.spec.kinds.iter().map(|kind| kind.name);
     // A certificate combines the votes of any one kind.
     if name == "certified" {
         let voters = |kind| {
             let senders = senders_delivered(narrator, event, kind, |about| about == label);
             senders.chain([event.node]).collect::<BTreeSet<_>>().len() as u32
         };
-        let votes = kinds.filter(|it| it.ends_with("vote"));
+        let votes = kinds.filter(|kind| kind.ends_with("vote"));
         return votes.map(voters).max().expect(name);
     }
     // Any other stage names the message kind whose votes lead to it, or else its sentence does.
-    let Some(kind) = kinds.clone().find(|it| name.starts_with(it)) else {
+    let Some(kind) = kinds.clone().find(|kind| name.starts_with(kind)) else {
         let says = narrator.scenario.spec.stages[usize::from(stage)].description;
-        let kind = kinds.find(|it| says.contains(it)).expect(name);
+        let kind = kinds.find(|kind| says.contains(kind)).expect(name);
         return count_relayed_votes(narrator, event, kind, label);
     };
     let mut voters = BTreeSet::from([event.node]);
@@ -330,7 +327,7 @@ fn count_relayed_votes(narrator: &Narrator<'_>, event: &Event, kind: &str, vote:
         EventKind::Delivered(it) => it.to == event.node && kind_of(it.kind).about == About::State,
         _ => false,
     });
-    let sent = past.iter().filter(|it| match it.kind {
+    let sent = past.iter().filter(|event| match event.kind {
         EventKind::Sent {
             kind: index, label, ..
         } => kind_of(index).name == kind && label == vote,

@@ -30,20 +30,23 @@ pub(crate) fn runs() -> impl Iterator<Item = (String, Session)> {
         let first = preset.map_or_else(Scenario::default, Preset::scenario);
         let experiments = systems::experiments(system.name)
             .iter()
-            .filter_map(move |it| {
+            .filter_map(move |experiment| {
                 let mut session = Session::open(&first);
-                match it.plan(&first)? {
+                match experiment.plan(&first)? {
                     Plan::Rerun(changed) => session = Session::open(&changed),
                     Plan::Inject(mut action) => {
-                        session.advance_until(|world| (it.ready)(world).then_some(()));
-                        if let Some(node) = session.reader().with_world(|world| it.target(world)) {
+                        session.advance_until(|world| (experiment.ready)(world).then_some(()));
+                        if let Some(node) = session
+                            .reader()
+                            .with_world(|world| experiment.target(world))
+                        {
                             action["node"] = node.0.into();
                         }
-                        session.inject(parse_actions(&[action], &first).expect(it.title));
+                        session.inject(parse_actions(&[action], &first).expect(experiment.title));
                         session.continue_move(&mut || true);
                     }
                 }
-                Some((it.title.to_owned(), session))
+                Some((experiment.title.to_owned(), session))
             });
         rules.chain(experiments)
     });
@@ -83,7 +86,13 @@ fn only(session: &Session, present: &Present, property: usize) -> Conflict {
 
 /// The facts in one line.
 fn line(conflict: &Conflict, present: &Present) -> String {
-    let stated = |it: &Fact| format!("{}: {}", present.membership.short(it.node), it.text.full);
+    let stated = |fact: &Fact| {
+        format!(
+            "{}: {}",
+            present.membership.short(fact.node),
+            fact.text.full
+        )
+    };
     let all = Vec::from_iter(conflict.facts.iter().map(stated));
     all.join(if conflict.is_pair { " ≠ " } else { "; " })
 }
@@ -151,9 +160,9 @@ fn every_violation_has_its_facts_at_the_nodes_that_hold_them() {
 #[test]
 fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
     let mut seen = 0;
-    for (name, mut session) in runs().filter(|it| it.0.contains('/')) {
+    for (name, mut session) in runs().filter(|run| run.0.contains('/')) {
         let end = at_end(&mut session);
-        let mut violated = end.properties.iter().filter(|it| !it.holds());
+        let mut violated = end.properties.iter().filter(|property| !property.holds());
         let (Some(status), None) = (violated.next(), violated.next()) else {
             continue;
         };
@@ -164,14 +173,14 @@ fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
         let is_news = |it: &Present| {
             it.flashes
                 .iter()
-                .any(|it| matches!(it.kind, FlashKind::Violation(_)))
+                .any(|flash| matches!(flash.kind, FlashKind::Violation(_)))
         };
         let shown = |it: &Present| {
             it.board
                 .conflict
                 .clone()
-                .filter(|it| !it.replaces_rows)
-                .map(|it| it.at)
+                .filter(|conflict| !conflict.replaces_rows)
+                .map(|conflict| conflict.at)
         };
         if first.at < last.at && is_news(&then) && !is_news(&later) && shown(&then).is_some() {
             assert_eq!(

@@ -8,7 +8,7 @@ fn segments(scene: &Scene, wanted: fn(Option<Ink>, f32) -> bool) -> Vec<Seg> {
     let paths = scene.marks.iter().filter_map(|mark| match mark {
         Mark::Path {
             segs, fill, stroke, ..
-        } if wanted(*fill, stroke.map_or(0.0, |it| it.1)) => Some(segs),
+        } if wanted(*fill, stroke.map_or(0.0, |stroke| stroke.1)) => Some(segs),
         _ => None,
     });
     paths.flatten().copied().collect()
@@ -27,7 +27,12 @@ fn a_thousand_calls_take_few_paths_and_only_news_is_bold() {
     assert_eq!(problems(&layout, &scene), [""; 0]);
     assert!(scene.marks.len() < 100, "{}", scene.marks.len());
     assert!(has_text(&scene, "predicted"));
-    let news = present.board.labels.iter().filter(|it| !it.faint).count();
+    let news = present
+        .board
+        .labels
+        .iter()
+        .filter(|label| !label.faint)
+        .count();
     let bold = segments(&scene, |_, width| width > 2.0);
     assert!((1..=16).contains(&news), "{news}");
     assert_eq!(
@@ -42,7 +47,9 @@ fn a_node_sees_only_its_own_infection() {
     let (layout, scene) = render(&present, STAGES[0]);
     let filled = |scene: &Scene| {
         let segs = segments(scene, |fill, _| matches!(fill, Some(Ink::Kind(_))));
-        segs.iter().filter(|it| matches!(it, Seg::Arc(..))).count()
+        segs.iter()
+            .filter(|seg| matches!(seg, Seg::Arc(..)))
+            .count()
     };
     let view = StageView {
         viewpoint: Some((NodeId(0), &[])),

@@ -11,7 +11,7 @@ fn with_branches(branches: &[(Branch, Option<usize>, u32)]) -> Present {
     for ((index, &(branch, mut parent, length)), letter) in branches.iter().enumerate().zip('a'..) {
         for _ in 0..length {
             let mut block = TreeBlock::default();
-            block.height = parent.map_or(0, |it| tree.blocks[it].height + 1);
+            block.height = parent.map_or(0, |parent| tree.blocks[parent].height + 1);
             block.name = format!("{letter}{}", block.height);
             (block.branch, block.parent) = (branch, parent.replace(tree.blocks.len()));
             tree.blocks.push(block);
@@ -33,7 +33,7 @@ fn with_branches(branches: &[(Branch, Option<usize>, u32)]) -> Present {
 fn position(scene: &Scene, name: &str) -> Point {
     texts(scene)
         .iter()
-        .find(|it| it.0 == name)
+        .find(|text| text.0 == name)
         .expect(name)
         .2
         .center()

@@ -39,7 +39,7 @@ fn chains(blocks: &[TreeBlock]) -> Vec<Chain> {
     {
         match chains
             .iter_mut()
-            .find(|it| it.blocks.last() == block.parent.as_ref())
+            .find(|chain| chain.blocks.last() == block.parent.as_ref())
         {
             Some(chain) => {
                 chain.blocks.push(index);
@@ -58,10 +58,10 @@ fn chains(blocks: &[TreeBlock]) -> Vec<Chain> {
 /// The row of each block: 0 for the main chain, negative above it, and `None` without room.
 pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<Option<i16>> {
     let mut chains = chains(blocks);
-    chains.retain(|it| {
+    chains.retain(|chain| {
         heights
             .iter()
-            .any(|height| (it.span.0..=it.span.1).contains(height))
+            .any(|height| (chain.span.0..=chain.span.1).contains(height))
     });
     // Older chains keep their rows, unless that leaves a chain out.
     let mut found = pack(&chains, max_rows);
@@ -76,7 +76,7 @@ pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<
     let mut rows = Vec::from_iter(
         blocks
             .iter()
-            .map(|it| (it.branch == Branch::Main).then_some(0)),
+            .map(|block| (block.branch == Branch::Main).then_some(0)),
     );
     for (chain, row) in chains.iter().zip(found) {
         for block in &chain.blocks {

@@ -103,7 +103,7 @@ fn certificate(
     scene.sign(middle, Symbol::Certificate);
     let progress = it
         .progress
-        .filter(|it| viewer.is_none_or(|node| node == it.0));
+        .filter(|progress| viewer.is_none_or(|node| node == progress.0));
     if it.is_known {
         scene.disc(middle, radius, Some(Ink::Ink), Some((Ink::Raised, 1.0)));
         let pen = Pen {

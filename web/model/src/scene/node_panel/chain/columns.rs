@@ -43,7 +43,10 @@ impl Sizes {
 
     /// The width of a block with its certificates and their titles.
     fn outer_width(self, block: &ChainBlock) -> f32 {
-        let has_title = block.certificates.iter().any(|it| !it.title.is_empty());
+        let has_title = block
+            .certificates
+            .iter()
+            .any(|certificate| !certificate.title.is_empty());
         self.width(block) + f32::from(has_title) * (self.certificate - CERTIFICATE) / 2.0
     }
 
@@ -76,7 +79,7 @@ fn all(chain: &Chain) -> Vec<Column> {
             x: 0.0,
             w: 0.0,
         };
-        let next = columns.last().map_or(view, |it| it.views[1] + 1);
+        let next = columns.last().map_or(view, |column| column.views[1] + 1);
         if next < view {
             columns.push(column([next, view - 1], 0..0));
         }
@@ -103,16 +106,25 @@ pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
         Some(Annotation::Bracket(ends, _) | Annotation::Arrow(ends, _)) => ends,
         _ => [newest; 2],
     };
-    let find = |block| columns.iter().position(|it| it.blocks.contains(&block));
+    let find = |block| {
+        columns
+            .iter()
+            .position(|column| column.blocks.contains(&block))
+    };
     let (oldest, newest) = (find(oldest).unwrap_or(0), find(newest).unwrap_or(0));
     let width = |sizes: Sizes, column: &Column| {
         let widths = chain.blocks[column.blocks.clone()]
             .iter()
-            .map(|it| sizes.outer_width(it));
+            .map(|block| sizes.outer_width(block));
         widths.fold(sizes.block, f32::max) + sizes.link
     };
     let fits = |sizes: Sizes, columns: &[Column]| {
-        columns.iter().map(|it| width(sizes, it)).sum::<f32>() - sizes.link <= area.w
+        columns
+            .iter()
+            .map(|column| width(sizes, column))
+            .sum::<f32>()
+            - sizes.link
+            <= area.w
     };
     let mut sizes = Sizes::NARROW;
     if area.w >= WIDE_STAGE {

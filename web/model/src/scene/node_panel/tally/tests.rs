@@ -26,8 +26,9 @@ fn voting_systems() -> impl Iterator<Item = &'static Spec> {
 
 fn open(spec: &'static Spec, voters: u16) -> Session {
     let mut roles = Scenario::of(spec).membership.roles().iter();
-    let sized = roles.find_map(|it| {
-        Scenario::from_value(&json!({ "protocol": spec.name, "cast": { it.nouns(): voters } })).ok()
+    let sized = roles.find_map(|role| {
+        Scenario::from_value(&json!({ "protocol": spec.name, "cast": { role.nouns(): voters } }))
+            .ok()
     });
     let sized = sized
         .or_else(|| Scenario::from_value(&json!({ "protocol": spec.name, "nodes": voters })).ok());
@@ -40,7 +41,7 @@ fn selecting(node: NodeId) -> ActiveNodes {
 
 #[test]
 fn small_nodes_have_a_legible_tally_that_does_not_move_them() {
-    for (spec, voters) in voting_systems().flat_map(|it| [(it, 10), (it, 31)]) {
+    for (spec, voters) in voting_systems().flat_map(|system| [(system, 10), (system, 31)]) {
         let mut session = open(spec, voters);
         let mut unloaded = session.present(Span::ZERO);
         unloaded.board.tally = None;
@@ -87,7 +88,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
             {
                 assert_eq!(tally.voting.votes, voting.votes, "{} at {ms}", spec.name);
             }
-            has_quorum |= tally.rows.iter().any(|it| it.votes >= tally.quorum);
+            has_quorum |= tally.rows.iter().any(|row| row.votes >= tally.quorum);
             assert!(describe(&present, None).ends_with(&tally.description));
             told.push((present.now, tally.description.clone()));
         }
@@ -117,12 +118,14 @@ fn a_selected_node_has_the_count_of_its_card() {
             for actor in global
                 .actors
                 .iter()
-                .filter(|it| it.status.honest && it.status.up)
+                .filter(|actor| actor.status.honest && actor.status.up)
             {
                 let card = global.votes(&actor.summary).map(|it| it.1);
-                let Some(card) =
-                    card.filter(|card| votings.iter().any(|it| it.votes.contains(&card.kind)))
-                else {
+                let Some(card) = card.filter(|card| {
+                    votings
+                        .iter()
+                        .any(|voting| voting.votes.contains(&card.kind))
+                }) else {
                     continue;
                 };
                 let present = session.present_after(&global, Span::ZERO, selecting(actor.id));
@@ -130,10 +133,10 @@ fn a_selected_node_has_the_count_of_its_card() {
                     continue;
                 };
                 let is_equal =
-                    |it: &Row| (it.votes as u32).min(card.needed) == card.held.min(card.needed);
+                    |row: &Row| (row.votes as u32).min(card.needed) == card.held.min(card.needed);
                 compared += 1;
                 if !(tally.rows.iter().any(is_equal)
-                    || card.held == 0 && tally.rows.iter().all(|it| it.name == "nil"))
+                    || card.held == 0 && tally.rows.iter().all(|row| row.name == "nil"))
                 {
                     wrong.push(format!(
                         "{} at {ms}: {card:?}, {}",
@@ -152,12 +155,12 @@ fn a_selected_node_has_the_count_of_its_card() {
 
 #[test]
 fn only_the_observer_sees_the_traitors_in_both_quorums() {
-    for spec in voting_systems().filter(|it| it.extensions().values.is_some()) {
+    for spec in voting_systems().filter(|system| system.extensions().values.is_some()) {
         let fork = presets::known()
             .into_iter()
             .map(quorumscope_engine::declarations::preset::Preset::scenario)
             .filter(|it| it.spec.name == spec.name && it.servers() < 8);
-        let mut runs = fork.map(|it| Session::open(&it));
+        let mut runs = fork.map(|fork| Session::open(&fork));
         let found = runs.find_map(|mut session| {
             let mut instants = (0..30).map(|it| seek(&mut session, Time(it * 20_000)));
             let present = instants.find(|it| {
@@ -165,15 +168,15 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
                 tally
                     .rows
                     .iter()
-                    .filter(|it| it.traitors > 0 && it.votes >= tally.quorum)
+                    .filter(|row| row.traitors > 0 && row.votes >= tally.quorum)
                     .count()
                     == 2
             })?;
             Some((session, present))
         });
         let (mut session, global) = found.expect(spec.name);
-        let is_blind = |it: &Tally| it.rows.iter().all(|it| it.traitors == 0);
-        for node in global.actors.iter().map(|it| Some(it.id)) {
+        let is_blind = |it: &Tally| it.rows.iter().all(|row| row.traitors == 0);
+        for node in global.actors.iter().map(|actor| Some(actor.id)) {
             let local = session.present_after(
                 &global,
                 Span::ZERO,
@@ -188,7 +191,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
 
 #[test]
 fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
-    for spec in voting_systems().filter(|it| it.extensions().node_panel.is_some()) {
+    for spec in voting_systems().filter(|system| system.extensions().node_panel.is_some()) {
         let present = seek(&mut Session::open(&Scenario::of(spec)), Time(300_000));
         let counts = super::super::own(&present, None).unwrap().has_tally();
         for size in FRAMES {

@@ -70,12 +70,12 @@ pub(super) fn votes(
         let membership = tally
             .votes
             .iter()
-            .filter(|it| it.1.binary_search(&voter).is_ok());
+            .filter(|vote| vote.1.binary_search(&voter).is_ok());
         let values = Vec::from_iter(membership.map(|it| it.0.as_ref()).take(2));
         let lock = values.first().copied().flatten();
         let lock = lock.filter(|_| tally.has_lock && voter == own && area.h >= 14.0);
         // The padlock takes the end of the cell, if the name leaves room.
-        match lock.filter(|it| width(&it.name, SMALL, true) + 15.0 <= area.w) {
+        match lock.filter(|lock| width(&lock.name, SMALL, true) + 15.0 <= area.w) {
             Some(value) => {
                 cell(
                     scene,
@@ -164,7 +164,7 @@ fn stripes(scene: &mut Scene, palette: Palette<'_>, tally: &Tally, line: Line) {
 }
 
 fn ink(palette: Palette<'_>, value: Option<&NamedValue>) -> Ink {
-    value.map_or(Ink::Faint, |it| Ink::Kind(palette.hue(it)))
+    value.map_or(Ink::Faint, |value| Ink::Kind(palette.hue(value)))
 }
 
 /// Draws the counts of all values end to end, with a mark at the quorum.

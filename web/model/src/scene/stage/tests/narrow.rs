@@ -17,7 +17,7 @@ fn narrow(system: &str, ms: u64) -> (Layout, Scene) {
 fn count(system: &str, ms: u64, word: &str) -> usize {
     let (_, scene) = narrow(system, ms);
     let all = texts(&scene).into_iter();
-    all.filter(|it| it.2.bottom() > crate::scene::headline::HEIGHT && it.0.contains(word))
+    all.filter(|text| text.2.bottom() > crate::scene::headline::HEIGHT && text.0.contains(word))
         .count()
 }
 
@@ -40,8 +40,8 @@ fn no_message_of_a_single_tier_passes_behind_a_card() {
     for scenario in documents.flat_map(|document| Scenario::parse(&document)) {
         let present = Session::open(&scenario).present(Span::ZERO);
         let (spec, layout) = (scenario.spec, legibility::render(&present, NARROW_FRAME).0);
-        let mut cards = layout.nodes.iter().map(|it| it.card);
-        if !cards.all(|card| card.is_some_and(|it| it.single_tier)) {
+        let mut cards = layout.nodes.iter().map(|node| node.card);
+        if !cards.all(|card| card.is_some_and(|card| card.single_tier)) {
             continue;
         }
         rings += usize::from(present.board.arrangement.flow != layout.flow);
@@ -87,7 +87,7 @@ fn a_crowded_ring_repeats_a_caption_that_the_colour_does_not_imply() {
     let captions = Vec::from_iter(
         texts(&scene)
             .into_iter()
-            .filter(|it| it.0.contains("value")),
+            .filter(|text| text.0.contains("value")),
     );
     assert!(captions.len() > 8, "{captions:?}");
 }

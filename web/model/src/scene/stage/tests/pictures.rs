@@ -19,7 +19,7 @@ fn preset_at(name: &str, ms: u64) -> (Present, Scene) {
 }
 
 fn count(scene: &Scene, wanted: &str) -> usize {
-    texts(scene).iter().filter(|it| it.0 == wanted).count()
+    texts(scene).iter().filter(|text| text.0 == wanted).count()
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn every_one_of_ten_low_lanes_has_its_name() {
 fn the_diagram_of_a_large_population_has_one_arrow_for_each_node_that_got_news() {
     let scene = preset_at("gossip-push", 1420).1;
     let regions = scene.hit_regions.iter();
-    let mut recipients = Vec::from_iter(regions.filter_map(|it| match it.target {
+    let mut recipients = Vec::from_iter(regions.filter_map(|region| match region.target {
         Target::Message(_, to) => Some(to),
         _ => None,
     }));
@@ -57,7 +57,7 @@ fn the_diagram_of_a_large_population_has_one_arrow_for_each_node_that_got_news()
 #[test]
 fn a_client_that_faults_spare_is_on_the_side_of_its_server() {
     let present = preset_at("own-lost-update", 600).0;
-    let sides = Vec::from_iter(present.actors.iter().map(|it| it.status.side));
+    let sides = Vec::from_iter(present.actors.iter().map(|actor| actor.status.side));
     assert_eq!(sides[..3], sides[3..]);
     assert_ne!(sides[0], sides[2]);
 }

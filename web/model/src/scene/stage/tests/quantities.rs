@@ -26,7 +26,9 @@ struct Written {
 impl Written {
     /// The number at the start of a text.
     fn read(text: &str) -> Option<Self> {
-        let mut words = text.split(' ').map(|it| it.trim_end_matches([',', '.']));
+        let mut words = text
+            .split(' ')
+            .map(|part| part.trim_end_matches([',', '.']));
         let (number, unit) = (words.next()?, words.next().unwrap_or_default());
         let (scale, unit) = match unit {
             "ms" => (1.0, Unit::Ms),
@@ -64,9 +66,10 @@ fn quantity(figure: &Figure) -> &str {
 
 /// The value on a tile of the metric that has a figure's name and unit.
 fn on_tile(world: &dyn World, name: &str, shown: Written) -> Option<Written> {
-    let is_same = |it: &&&Metric| {
-        let is_named = it.title.eq_ignore_ascii_case(name) || it.name.replace('_', " ") == name;
-        is_named && it.unit == shown.unit
+    let is_same = |metric: &&&Metric| {
+        let is_named =
+            metric.title.eq_ignore_ascii_case(name) || metric.name.replace('_', " ") == name;
+        is_named && metric.unit == shown.unit
     };
     let metric = metrics_of(world.scenario().spec.name)
         .iter()
@@ -106,7 +109,7 @@ fn a_figure_equals_its_metric_and_the_captions_that_name_it() {
                 };
                 let others = captions
                     .iter()
-                    .map(|it| (it.0, in_caption(&it.1, name, shown.unit)));
+                    .map(|caption| (caption.0, in_caption(&caption.1, name, shown.unit)));
                 for (place, other) in others.chain([("tile", on_tile(&*world, name, shown))]) {
                     compared.extend(other.map(|_| (system, format!("{name}, {place}"))));
                     if let Some(other) = other.filter(|it| !it.agrees(shown)) {

@@ -35,14 +35,17 @@ impl<'a> Run<'a> {
             scenario: &view.scenario,
             reader: &view.reader,
             now: view.present.now,
-            message_delays: view.comparison.as_ref().and_then(|it| it.message_delays[0]),
+            message_delays: view
+                .comparison
+                .as_ref()
+                .and_then(|comparison| comparison.message_delays[0]),
         };
-        let others = view.compared_runs().map(|it| Self {
-            title: &it.title,
-            scenario: &it.scenario,
-            reader: &it.reader,
-            now: it.present.now,
-            message_delays: it.message_delays[1],
+        let others = view.compared_runs().map(|run| Self {
+            title: &run.title,
+            scenario: &run.scenario,
+            reader: &run.reader,
+            now: run.present.now,
+            message_delays: run.message_delays[1],
         });
         once(first).chain(others).collect()
     }
@@ -76,8 +79,11 @@ impl<'a> Run<'a> {
     /// Its strip for an interval, with the number of messages if the log still has them all.
     fn between(&self, from: Time, to: Time) -> Strip {
         let count = |log: &EventLog| {
-            log.events.first().filter(|it| it.id == 0 || it.at < from)?;
-            let [first, end] = [from, to].map(|at| log.events.partition_point(|it| it.at < at));
+            log.events
+                .first()
+                .filter(|event| event.id == 0 || event.at < from)?;
+            let [first, end] =
+                [from, to].map(|at| log.events.partition_point(|event| event.at < at));
             let copies = log.events[first..end]
                 .iter()
                 .map(|event| match &event.kind {
@@ -99,9 +105,9 @@ impl<'a> Run<'a> {
     /// When its latest message was sent.
     fn last_send(&self, now: Time) -> Option<Time> {
         self.reader.event_log(|log| {
-            let mut past = log.events[..log.events.partition_point(|it| it.at <= now)].iter();
-            past.rfind(|it| matches!(it.kind, EventKind::Sent { .. }))
-                .map(|it| it.at)
+            let mut past = log.events[..log.events.partition_point(|event| event.at <= now)].iter();
+            past.rfind(|event| matches!(event.kind, EventKind::Sent { .. }))
+                .map(|event| event.at)
         })
     }
 }
@@ -125,21 +131,21 @@ impl Alignment {
         let selected = view
             .focus
             .node
-            .and_then(|it| it.0.checked_sub(view.scenario.servers()));
+            .and_then(|node| node.0.checked_sub(view.scenario.servers()));
         let mut clients = selected.into_iter().chain(0..view.scenario.clients());
         clients
             .find_map(|client| Self::of_request(&runs, client, span))
             .unwrap_or_else(|| {
                 let last = runs
                     .iter()
-                    .filter_map(|it| it.last_send(view.present.now))
+                    .filter_map(|run| run.last_send(view.present.now))
                     .max();
                 let from = Time(last.unwrap_or_default().0.saturating_sub(span.0 * 5 / 6));
                 Self {
                     request: None,
                     strips: runs
                         .iter()
-                        .map(|it| it.between(from, from + span))
+                        .map(|run| run.between(from, from + span))
                         .collect(),
                 }
             })
@@ -181,7 +187,7 @@ impl Alignment {
         let runs = self
             .strips
             .iter()
-            .map(|it| format!(" {}: {}.", it.title, it.figures.join(", ")));
+            .map(|strip| format!(" {}: {}.", strip.title, strip.figures.join(", ")));
         format!("{}.{}", self.subject(), String::from_iter(runs))
     }
 }
@@ -195,7 +201,7 @@ pub fn scene(state: &mut State, size: (f32, f32)) -> Scene {
     let (Alignment { request, strips }, track) = (Alignment::of(&state.view), &state.track);
     let longest = strips
         .iter()
-        .map(|it| it.interval.1.since(it.interval.0).0)
+        .map(|strip| strip.interval.1.since(strip.interval.0).0)
         .fold(100, u64::max);
     let sheet = Sheet {
         size,

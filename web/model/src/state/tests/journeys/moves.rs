@@ -91,7 +91,7 @@ impl Dice {
             .place
             .study
             .as_ref()
-            .and_then(|it| it.page.lesson());
+            .and_then(|study| study.page.lesson());
         match (self.below(8), lesson) {
             (0 | 1, Some(lesson)) => CourseAction::Open(CoursePage::Step(lesson, self.below(5))),
             (2, Some(lesson)) => CourseAction::Open(CoursePage::Introduction(lesson)),
@@ -112,7 +112,7 @@ impl Dice {
             .place
             .study
             .as_ref()
-            .and_then(|it| it.step())
+            .and_then(|study| study.step())
             .map(|it| &it.task);
         match (self.below(10), task) {
             (0..=3, _) if ui.screen().is_some() => {

@@ -17,9 +17,9 @@ pub(super) fn check(page: &Page) {
     let (state, view) = (&page.state, &page.state.view);
     let runs = view
         .compared_runs()
-        .map(|it| &it.scenario)
+        .map(|run| &run.scenario)
         .chain([&view.scenario]);
-    let mut told = Vec::from_iter(runs.map(|it| it.canonical().to_string()));
+    let mut told = Vec::from_iter(runs.map(|run| run.canonical().to_string()));
     let reply = scenario_for_host(state);
     let links = [
         &*view.link,

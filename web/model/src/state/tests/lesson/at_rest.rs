@@ -50,7 +50,12 @@ fn every_event_that_a_step_names_is_in_its_diagram() {
     let (mut count, mut outside) = (0, Vec::new());
     for (lesson, entry) in course.lessons.iter().enumerate() {
         for (index, step) in entry.lesson.steps.iter().enumerate() {
-            if step.view.as_ref().is_some_and(|it| it.name != "spacetime") || step.runs.is_empty() {
+            if step
+                .view
+                .as_ref()
+                .is_some_and(|view| view.name != "spacetime")
+                || step.runs.is_empty()
+            {
                 continue;
             }
             let page = answered(&course, lesson, index);

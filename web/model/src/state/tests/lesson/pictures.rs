@@ -37,7 +37,7 @@ fn a_tested_run_is_played_whether_it_fails_or_passes() {
     let mut page = at("available-or-reliable", 7);
     let is_faulty = |page: &Page| {
         let present = &page.state.view.present;
-        present.is_partitioned() || present.actors.iter().any(|it| !it.status.up)
+        present.is_partitioned() || present.actors.iter().any(|actor| !actor.status.up)
     };
     assert!(!is_faulty(&page));
     test_setup(&mut page.state);
@@ -77,7 +77,7 @@ fn paired_runs_share_one_layout() {
             (700.0, 300.0),
         ] {
             let [a, b] = runs
-                .map(|it| Layout::of(size, it))
+                .map(|run| Layout::of(size, run))
                 .map(|it| (it.flow, it.cards.is_empty()));
             assert_eq!(a, b, "{chapter} at {size:?}");
         }
