@@ -4,6 +4,8 @@ use super::escape;
 use super::shapes::{Anchor, Colour, Face, Font, INK, Pen, Picture, Point, SMALL, Shape};
 use super::symbols::{Outline, Symbol};
 use crate::FONT;
+use crate::diagram::MarkKind;
+use quorumscope_engine::analysis::space_time::Kind;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -48,15 +50,26 @@ pub(super) fn write(picture: &Picture, zoom: f64) -> String {
 
 /// The identifier of a symbol. It means the same in every image, because a page may hold several.
 fn id(symbol: Symbol) -> String {
-    match symbol {
-        Symbol::Message(kind, letter) => format!("kind-{kind}-{}", u32::from(letter)),
-        Symbol::Lost => "lost".into(),
-        Symbol::Mark(kind) => {
-            let name = format!("{kind:?}").to_lowercase();
-            let words = name.split(|sign: char| !sign.is_ascii_alphanumeric());
-            Vec::from_iter(words.filter(|word| !word.is_empty())).join("-")
-        }
-    }
+    let name = match symbol {
+        Symbol::Message(kind, letter) => return format!("kind-{kind}-{}", u32::from(letter)),
+        Symbol::Lost => "lost",
+        Symbol::Mark(MarkKind::Local) => "local",
+        Symbol::Mark(MarkKind::Send) => "send",
+        Symbol::Mark(MarkKind::Receive) => "receive",
+        Symbol::Mark(MarkKind::Stamped) => "stamped",
+        Symbol::Mark(MarkKind::Sign(kind)) => match kind {
+            Kind::Reached(_) => "sign-reached",
+            Kind::Final(_) => "sign-firm",
+            Kind::Executed(_) => "sign-executed",
+            Kind::Answered => "sign-answered",
+            Kind::Entered(_) => "sign-entered",
+            Kind::Timeout => "sign-timeout",
+            Kind::Action => "sign-order",
+            Kind::Violated => "sign-broken",
+            Kind::Noted => "sign-noted",
+        },
+    };
+    name.into()
 }
 
 fn points(points: &[Point]) -> String {
