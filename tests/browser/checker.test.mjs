@@ -110,8 +110,11 @@ test('dropped files are marked as by the command, and are not opened as a lesson
   await page.getByLabel('Course keyword, if you gave one').fill('autumn');
   await page.keyboard.press('Enter');
   await status(page, '4 rows have flags.');
+  assert.equal(await page.getByLabel('Form of the gradebook').count(), 0, 'no code has that keyword');
+  await page.getByLabel('Course keyword, if you gave one').fill('');
+  await page.keyboard.press('Enter');
   await page.getByLabel('Form of the gradebook').selectOption('canvas');
-  await equalsCommand(page, 'gradebook.csv', 'responses.csv', ['--gradebook', '--keyword', 'autumn', '--lms', 'canvas']);
+  await equalsCommand(page, 'gradebook.csv', 'responses.csv', ['--gradebook', '--lms', 'canvas']);
 });
 
 test('an ambiguous column of ids is reported, and chosen as by the command', async () => {

@@ -30,8 +30,8 @@ const stateOf = async (host) => (await call(host, 'getState')).result;
 test('one seek sends the host every decision', async () => {
   const { host } = await openPageOf('api');
   await call(host, 'subscribe', { events: ['stateChange', 'decision'] });
-  await call(host, 'loadScenario', { scenario: { nodes: 7, workload: { requests: 40 } } });
-  await call(host, 'seek', { ms: 19_000 });
+  await call(host, 'loadScenario', { scenario: { nodes: 7, workload: { requests: 40, gap_ms: 0 } } });
+  await call(host, 'seek', { ms: 20_000 });
   await heard(host, () => heard.some(({ event, data }) => event === 'stateChange' && data.ended));
   const { result } = await call(host, 'getMetrics');
   const decisions = await host.evaluate(() => heard.filter(({ event }) => event === 'decision').length);

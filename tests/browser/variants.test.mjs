@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { theSite } from './chromium.mjs';
-import { closePage, openPage } from './harness.mjs';
+import { closePage, openPage, withoutWaiting } from './harness.mjs';
 import { native } from './native.mjs';
 
 const KEY = 'quorumscope.progress.v1:week5';
@@ -74,7 +74,10 @@ test('a personal link leads to a code that is marked right, and another id reope
   await checker.getByRole('button', { name: 'Check codes' }).click();
   assert.equal(await checker.locator('.checker-steps .right').innerText(), 'Right answer');
   // The same lesson without the student's name in the link, and a corrected id.
-  await page.goto(new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'), link.indexOf('&student'))}`, page.url()).href);
+  const plain = new URL(`?step=1&keyword=ds27${link.slice(link.indexOf('#'), link.indexOf('&student'))}`, page.url()).href;
+  // A browser takes the address that is open already for a reload.
+  await withoutWaiting(page, () => page.goto('about:blank'));
+  await page.goto(plain);
   await page.getByLabel('Your name').fill('Student One');
   await page.getByLabel('Your student ID').fill('s101');
   await press('Start the assignment');
