@@ -96,7 +96,7 @@ fn only_what_was_set_is_marked_and_counted() {
     assert_eq!(book.column("Quick (out of 1)"), ["0"; 4]);
     assert_eq!(book.status, 1, "the lab is tested");
     let book = check_codes("only", &codes, &["--gradebook"]);
-    assert!(book.errors.contains("name what you set with --only"));
+    assert!(book.out.is_empty() && book.errors.contains("Use --only"));
     for name in ["lab-nothing", "99", ","] {
         let refused = check_codes("only", &codes, &["--only", name]);
         assert_eq!((refused.status, refused.out.as_str()), (2, ""));

@@ -197,7 +197,7 @@ mod tests {
         let mut progress = Progress::default();
         let lesson = library::chapter("one-service").unwrap();
         progress.record_answer("one-service.messages", 2, false);
-        progress.record_attempt("one-service.5", true, None);
+        progress.record_attempt("one-service.links", true, None);
         let said = (0..lesson.steps.len())
             .filter_map(|index| lesson_statement(&progress, &lesson, index, "https://q.example/"));
         let said = Vec::from_iter(said);

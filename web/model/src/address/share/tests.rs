@@ -108,7 +108,7 @@ fn each_form_has_its_own_escapes() {
     );
     assert_eq!(
         form(Format::Markdown),
-        "[A \"50%\" \\[run\\] \\& co\\_1](https://h/a%28b%29/?x=1&y=50%#s=1.a_b)"
+        "[A \"50%\" \\[run\\] &#38; co\\_1](https://h/a%28b%29/?x=1&y=50%#s=1.a_b)"
     );
     assert!(form(Format::Picture).contains("co\\_1](a.gif)](https://h/a%28b%29/"));
     assert!(form(Format::Jupyter).contains("IFrame(\"https://h/a(b)/?x=1&y=50%#s=1.a_b\", "));
