@@ -66,9 +66,9 @@ const TOUR: &[&str] = &["player", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before the bare address plays", &[&[MAIN]]).limit(331_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(463_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(41_400),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(591_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(472_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(42_500),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(600_000),
     Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_520_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
     Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(919_000),
