@@ -572,3 +572,14 @@ fn what_a_command_leaves_out_of_a_link_is_reported() {
     assert_eq!(told(&["run", framed]), "");
     assert!(told(&["run", "?n=4&beside=raft"]).contains("only the first is used"));
 }
+
+#[test]
+fn the_response_to_a_scripted_request_is_told_once() {
+    let script =
+        json!([{ "at_ms": 100, "do": "silence", "node": 0 }, { "at_ms": 5000, "do": "request" }]);
+    let told = summary(&json!({ "workload": { "requests": 0 }, "script": script }));
+    assert!(
+        told.contains("it succeeds after") && !told.contains("Next response"),
+        "{told}"
+    );
+}

@@ -98,6 +98,9 @@ impl<'a> Diagram<'a> {
                 )
             });
             self.bars.iter_mut().for_each(|bar| bar.overlaps = false);
+            self.messages
+                .iter_mut()
+                .for_each(|message| message.is_duplicate = false);
             self.notes.clear();
         }
         self

@@ -81,6 +81,8 @@ pub(super) struct Moments {
     /// Whether a request was answered at all, and whether the leader has changed since.
     answered: bool,
     new_leader: bool,
+    /// The latest request of the script, whose action's entry tells its response.
+    told_request: Option<(NodeId, u32)>,
 }
 
 impl Moments {
@@ -142,7 +144,7 @@ impl Moments {
                 if let (_, Moment::Began(_, request)) = &mut self.stored[place] {
                     request.get_or_insert((event.node, *number));
                     // The action's timeline entry already shows the response.
-                    (self.answered, self.new_leader) = (true, false);
+                    self.told_request = Some((event.node, *number));
                 }
                 None
             }
@@ -173,7 +175,9 @@ impl Moments {
             Claim::Answered { op, .. } if !self.answered || self.new_leader => {
                 let first = !self.answered;
                 (self.answered, self.new_leader) = (true, false);
-                return Some(Moment::Response((op.client, op.number), first));
+                let request = (op.client, op.number);
+                return (self.told_request != Some(request))
+                    .then_some(Moment::Response(request, first));
             }
             Claim::Suspects { node, on: true } => self.suspicions.insert((by, node)),
             Claim::Suspects { node, on: false } => self.suspicions.remove(&(by, node)),

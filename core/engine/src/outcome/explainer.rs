@@ -48,6 +48,8 @@ pub struct Explainer {
     pub held: fn(&dyn World) -> Explaining<'_>,
     /// What a run with work left waits for, in a sentence.
     pub awaited: fn(&dyn World) -> Option<String>,
+    /// What stops all further work although a quorum may answer, in a sentence.
+    pub obstacle: fn(&dyn World) -> Option<String>,
     /// What a run has achieved, in a sentence.
     pub achieved: fn(&dyn World) -> String,
 }
@@ -106,6 +108,7 @@ impl Explainer {
         violated: |_, _, _| Box::pin(async { None }),
         held: |_| Box::pin(async { None }),
         awaited: |_| None,
+        obstacle: |_| None,
         achieved: |world| {
             work::answered(world).unwrap_or_else(|| {
                 t!("No request was sent, so there was nothing to agree on.").into()
@@ -133,6 +136,7 @@ impl Explainer {
             violated: Self::PLAIN.violated,
             held: Self::PLAIN.held,
             awaited: Self::PLAIN.awaited,
+            obstacle: Self::PLAIN.obstacle,
             ..match explainer {
                 Some(own) => *own,
                 None => Self::GENERAL,

@@ -43,6 +43,8 @@ pub(crate) struct Seen {
     pub(super) witness: Option<String>,
     /// What the work waits for, in a sentence of the system.
     pub(super) awaited: Option<String>,
+    /// What stops all further work, in a sentence of the system.
+    pub(super) obstacle: Option<String>,
     /// A round trip, and the name of the timeout that is shorter.
     pub(super) short_timeout: Option<(Span, &'static str)>,
     /// Whether an overloaded run also fails under a load that it can carry.
@@ -161,6 +163,7 @@ impl Evidence {
             }
         } else if run.is_unfinished {
             seen.awaited = (explainer.awaited)(world);
+            seen.obstacle = (explainer.obstacle)(world);
             seen.witness = work::late_response(world).map(|it| told(world, it));
         } else if !kind.is_failure() && explainer.is_consensus {
             let budget = if kind == OutcomeKind::Normal {

@@ -10,10 +10,10 @@ use crate::writing::text::one_line;
 use quorumscope_engine::analysis::logical_time::timeline::Timeline;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::stage::MessageLabel;
-use quorumscope_engine::text::language::t;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventId, EventKind, MessageId, event_index};
 use quorumscope_engine::world::{Snapshot, World, open};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most events that a replay keeps.
 const MAX_KEPT: usize = 1 << 18;
@@ -31,16 +31,22 @@ pub(crate) struct Message {
     pub(crate) label: [String; 2],
     /// Whether it is routine, as a heartbeat is.
     pub(crate) is_routine: bool,
+    /// Whether the network has made it, as a copy of one that has ended before.
+    pub(crate) is_duplicate: bool,
 }
 
 impl Message {
     /// Its label, with its kind if the label does not name that.
     pub(crate) fn says(&self) -> String {
         let [label, _] = &self.label;
-        match label.to_lowercase().contains(&self.kind.to_lowercase()) {
+        let text = match label.to_lowercase().contains(&self.kind.to_lowercase()) {
             true => label.clone(),
             false if label.is_empty() => self.kind.into(),
             false => format!("{} {label}", self.kind),
+        };
+        match self.is_duplicate {
+            true => format!("{text} ({})", t!("duplicate")),
+            false => text,
         }
     }
 
@@ -105,6 +111,23 @@ impl Replay {
     }
 }
 
+/// Marks each message of which another copy has ended first, even before the time range.
+fn mark_duplicates(messages: &mut [Message], world: &dyn World) {
+    let key = |arrow: &Arrow| (arrow.transit.message, arrow.transit.to);
+    let earliest = messages
+        .iter()
+        .map(|message| message.arrow.transit.sent)
+        .min();
+    let first_end = messages.first().and_then(|message| message.end);
+    let events = &world.event_log().events;
+    let since = &events[events.partition_point(|event| Some(event.at) < earliest)..];
+    let before = since.iter().take_while(|event| Some(event.id) < first_end);
+    let mut seen = BTreeSet::from_iter(before.filter_map(Arrow::of).map(|arrow| key(&arrow)));
+    for message in messages {
+        message.is_duplicate = !seen.insert(key(&message.arrow));
+    }
+}
+
 /// The messages that are in flight at some instant of a time range.
 pub(super) fn of(
     world: &dyn World,
@@ -131,6 +154,7 @@ pub(super) fn of(
             kind: t(world.kinds()[usize::from(transit.kind)].title),
             label: Default::default(),
             is_routine: false,
+            is_duplicate: false,
         }
     };
     let ended = |event| Some(message(Arrow::of(event)?, Some(event.id)));
@@ -148,6 +172,7 @@ pub(super) fn of(
         all.push(message);
     });
     all[ended..].sort_by_key(|it| (it.arrow.transit.message, it.arrow.transit.to));
+    mark_duplicates(&mut all, world);
     if let Some(timeline) = timeline {
         for message in &mut all {
             let name = logical::message(timeline, &message.arrow.transit);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::formats::{latex, mermaid};
-use crate::{Size, escape, export, export_at, find};
+use crate::{Format, Size, escape, export, export_at, find};
 use quorumscope_engine::analysis::space_time::{Arrow, stage_label};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::open;
@@ -199,4 +199,28 @@ fn idle_time_is_shortened_and_marked_only_at_a_target_size() {
             .unwrap()
             .contains("idle")
     );
+}
+
+#[test]
+fn the_networks_copy_of_a_message_is_marked_except_in_an_exercise() {
+    let document = r#"{ "latency": { "model": "constant", "ms": 40 }, "workload": { "requests": 1 }, "script":
+        [{ "do": "duplicate", "from": 0, "to": 1, "kinds": ["pre-prepare"], "within_ms": 300 }] }"#;
+    let mut world = open(&Scenario::parse(document).unwrap());
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    let marks = |format: &Format, from| {
+        let stretch = Stretch {
+            from,
+            to: world.now(),
+        };
+        let text = export(format, &*world, stretch).unwrap();
+        text.matches("PRE-PREPARE m1 (duplicate)").count()
+    };
+    for name in ["mermaid", "shiviz", "svg"] {
+        // The original has arrived by 250 ms.
+        for from in [Time::ZERO, Time(250_000)] {
+            assert_eq!(marks(find(name).unwrap(), from), 1, "{name} from {from}");
+        }
+    }
+    assert_eq!(marks(&mermaid::EXERCISE, Time::ZERO), 0);
 }

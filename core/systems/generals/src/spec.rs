@@ -137,6 +137,8 @@ const CHOICES: &[Choice] = &[
 
 /// How sentences word the arguments of its Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
-    ("attack", text!("attack {value}")),
+    ("attack", text!("ATTACK for {value}")),
+    ("retreat", text!("RETREAT for {value}")),
+    ("hold", text!("HOLD for {value}")),
     ("from_round", text!("from round {value}")),
 ];

@@ -110,7 +110,7 @@ const BEHAVIOURS: &[&Behaviour] = &[
 ];
 
 /// How sentences word the arguments of its Byzantine behaviours.
-pub(crate) const PHRASES: &[(&str, &str)] = &[(DEPTH, text!("depth {value}"))];
+pub(crate) const PHRASES: &[(&str, &str)] = &[(DEPTH, text!("to a depth of {value}"))];
 
 /// A run that measures the cost of one request: four views of 2(n - 1) messages, and 2n more.
 const DECISION: Decision = Decision {

@@ -70,6 +70,7 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
         )))
     })
     .actions(&[&MINE])
+    .phrases(&[("give_up", text!("giving up at a lag of {value}"))])
     .node_settings(settings::with_attackers_miner)
     .illustration(Some(illustrate))
     .value_name(name_in)

@@ -20,6 +20,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
     violated: |world, property, witness| Box::pin(fork::explain(world, property, witness)),
     held: |world| Box::pin(defences::explain(world)),
     awaited,
+    obstacle: full_window,
     ..Explainer::PLAIN
 };
 
@@ -42,17 +43,30 @@ fn named(recorded: &dyn World, digest: u64) -> (u64, String) {
     (rank, name.full)
 }
 
+fn correct_replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {
+    let nodes = world.node_states::<Pbft>().unwrap_or_default().iter();
+    let replicas = nodes.filter_map(|node| match node {
+        Pbft::Replica(replica) => Some(&**replica),
+        Pbft::Client(_) => None,
+    });
+    replicas.filter(|replica| Condition::of(world, replica.context.id()).is_correct())
+}
+
+/// Says that all correct replicas have executed up to one high watermark.
+fn full_window(world: &dyn World) -> Option<String> {
+    let log = &correct_replicas(world).next()?.log;
+    let high = log.high_watermark();
+    let is_full =
+        |replica: &Replica| [replica.last_executed, replica.log.high_watermark()] == [high; 2];
+    let template = "The replicas have reached the end of their window at sequence number {slot}: too few \
+        CHECKPOINTs match for a stable checkpoint to move it.";
+    (correct_replicas(world).all(is_full))
+        .then(|| say(template, &fields(world).number("slot", high)).text)
+}
+
 /// The view change in which most correct replicas are waiting, if there is one.
 fn awaited(world: &dyn World) -> Option<String> {
-    let working = world
-        .node_states::<Pbft>()?
-        .iter()
-        .filter_map(|node| match node {
-            Pbft::Replica(replica) => {
-                Some(&**replica).filter(|it| Condition::of(world, it.context.id()).is_correct())
-            }
-            Pbft::Client(_) => None,
-        });
+    let working = correct_replicas(world);
     let sizes = world.scenario().votes();
     let (changing, active): (Vec<&Replica>, Vec<_>) = working.partition(|replica| !replica.active);
     // A replica that is behind, or has given up alone, does not speak for the others.

@@ -156,8 +156,8 @@ const CHOICES: &[Choice] = &[
 /// How sentences word the arguments of its Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("every_ms", text!("every {value}")),
-    ("ahead", text!("ahead {value}")),
-    ("state", text!("state {value}")),
+    ("ahead", text!("skipping {value}")),
+    ("state", text!("with the {value}")),
     ("unverified_by", text!("unverified by {value}")),
     ("wrong-state", text!("wrong state")),
     ("old-state", text!("old state")),

@@ -343,3 +343,35 @@ fn each_parameter_of_each_fault_shows_in_its_sentence() {
         }
     }
 }
+
+#[test]
+fn the_setting_of_a_behaviour_is_worded_and_not_pasted() {
+    for (protocol, mut action, words) in [
+        (
+            "generals",
+            json!({ "behaviour": "split", "attack": [1, 2], "hold": [3] }),
+            "(ATTACK for generals 1 and 2 and HOLD for general 3)",
+        ),
+        (
+            "pbft",
+            json!({ "behaviour": "false-view-change", "ahead": 2 }),
+            "(skipping 2)",
+        ),
+        (
+            "pbft",
+            json!({ "behaviour": "lying-state", "state": "old-state" }),
+            "(with the old state)",
+        ),
+        (
+            "nakamoto",
+            json!({ "behaviour": "double-spend", "give_up": 3 }),
+            "(giving up at a lag of 3)",
+        ),
+    ] {
+        (action["do"], action["node"]) = ("corrupt".into(), 0.into());
+        let scenario =
+            Scenario::from_value(&json!({ "protocol": protocol, "script": [action] })).unwrap();
+        let text = sentence(&scenario.script[0], &scenario, None, false).text;
+        assert!(text.contains(words), "{text}");
+    }
+}

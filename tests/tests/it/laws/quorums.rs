@@ -83,7 +83,7 @@ pub(super) const LAWS: &[Law] = &[
                     || has_lost_a_proposal(said.run, old, at))
         })
     }),
-    law(&["while cut off, and so made"], |said| {
+    law(&["while out of touch with"], |said| {
         steps_down(said).is_some_and(|at| {
             let mut earlier = said.run.states().iter().filter(|state| state.at <= at);
             can_lead(said.run, said.run.state(at), said.node("old"))

@@ -34,6 +34,7 @@ const RARE: &[(&str, &str)] = &[
         r#"{"at_ms": 1000, "do": "crash", "node": 0}"#,
     ),
     ("?n=7&f=2&attack=skipped-numbers", ""),
+    ("?n=7&f=3&attack=lying-checkpoint&latency=40", ""),
     ("?n=7&f=3&attack=delay&latency=200", ""),
     ("?protocol=raft&n=3&seed=7&attack=usurp", ""),
     (

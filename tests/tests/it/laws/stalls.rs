@@ -12,6 +12,21 @@ use std::collections::BTreeSet;
 const PROPOSER: u64 = 0xFF_FF00;
 
 pub(super) const LAWS: &[Law] = &[
+    law(&["reached the end of their window"], |said| {
+        let settings = &said.run.scenario().settings;
+        let interval = settings.number("checkpoint_interval").unwrap() as u64;
+        let mut correct = said.run.voters();
+        correct.retain(|node| is_running(said.run, *node));
+        // Each has made its checkpoint there, but none of its last two has become stable.
+        correct.iter().all(|node| {
+            let last = |rule| {
+                let own = said.run.uses(rule).filter(|(event, _)| event.node == *node);
+                own.map(|(_, label)| label.sequence).max().unwrap_or(0)
+            };
+            last("checkpoint") == said.number("slot")
+                && last("stable") + interval < said.number("slot")
+        })
+    }),
     law(
         &[
             "whose primary, {who}, is a traitor",

@@ -160,8 +160,59 @@ fn mixed_votes_are_not_unanimous() {
 #[test]
 fn the_reason_tells_the_term_that_deposes_a_working_leader() {
     let says = reason(&returning_follower());
-    let said = "Server 1 reached term 5 while cut off, and so made server 0 step down";
+    let said =
+        "Server 1 reached term 5 while out of touch with server 0, which then had to step down";
     assert!(says.starts_with(said), "{says}");
+}
+
+#[test]
+fn a_server_behind_one_failed_link_is_not_called_cut_off() {
+    let cut = json!({ "at_ms": 2000, "do": "cut", "from": "leader", "to": "follower" });
+    check(
+        "?protocol=raft&n=3",
+        &[cut],
+        "tolerated",
+        "out of touch with server 0",
+        &["cut off"],
+    );
+}
+
+#[test]
+fn swim_has_no_heartbeats() {
+    let pause = json!({ "at_ms": 2000, "until_ms": 4000, "do": "pause", "node": 0 });
+    check(
+        "?protocol=detector&n=3&mode=swim",
+        &[pause],
+        "violated",
+        "ping or ack",
+        &["heartbeat"],
+    );
+}
+
+#[test]
+fn a_fork_and_its_partition_come_before_a_general_disclaimer() {
+    let split = [json!({ "at_ms": 1000, "do": "partition", "groups": [[0, 1, 2], [3, 4]] })];
+    for said in ["different chains, of 12 and 10 blocks", "partition"] {
+        check(
+            "?protocol=nakamoto",
+            &split,
+            "unguaranteed",
+            said,
+            &["stale"],
+        );
+    }
+}
+
+#[test]
+fn a_full_window_is_told_although_the_traitors_vote() {
+    let query = "?n=7&f=3&latency=40&attack=lying-checkpoint";
+    check(
+        query,
+        &[],
+        "stuck",
+        "end of their window",
+        &["traitor's vote"],
+    );
 }
 
 #[test]

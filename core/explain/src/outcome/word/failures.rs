@@ -299,6 +299,12 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let why = client
         .or_else(|| saturated?.overload.clone().or_else(|| limit(evidence)))
         .or_else(|| first_cause(evidence));
+    if let (None, Some(fact), true) = (&why, &seen.obstacle, sequel.is_stuck()) {
+        return Draft {
+            lead: plain(fact.clone()),
+            offers: with_causes(evidence, None),
+        };
+    }
     let shortage = needs_traitor(run);
     if let (None, Some(fact), true) = (&why, &shortage, sequel.is_stuck()) {
         return Draft {

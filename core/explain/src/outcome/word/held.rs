@@ -8,7 +8,7 @@ use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::explainer::Reason;
 use crate::outcome::figure::Figure;
 use crate::outcome::measure::Record;
-use quorumscope_engine::check::property::Property;
+use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::say;
@@ -123,6 +123,11 @@ fn unguaranteed(
     if let Some(property) = property {
         let some = run.setup.spec.property_title(property.name);
         let lead = t!("“{some}” is not guaranteed here.", some);
+        // What holds of every run of the system must not displace the faults of this one.
+        let is_general = matches!(run.assumptions.guarantee(property), Guarantee::Never(_));
+        if let Some(faults) = all_faults(run).filter(|_| is_general && !explainer.is_consensus) {
+            return vec![Some(faults), Some(lead)];
+        }
         // Of a consensus protocol, the title means its agreement.
         return vec![
             (!explainer.is_consensus).then_some(lead),
@@ -186,8 +191,8 @@ fn disturbance(run: &Record) -> Option<String> {
         .node("who", found.stray)
         .node("old", found.leader)
         .number("round", found.round);
-    let template = "{Who} reached {term} {round} while cut off, and so made {old} step down as the \
-        {leader}.";
+    let template = "{Who} reached {term} {round} while out of touch with {old}, which then had to \
+        step down as the {leader}.";
     Some(say(template, &fields).text)
 }
 

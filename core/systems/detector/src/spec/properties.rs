@@ -34,7 +34,7 @@ const COMPLETENESS: Property = Property::builder(text!("completeness"))
             false => Guarantee::Promised,
             true => Guarantee::NotNow(
                 t!(
-                    "Detection may take longer after a restart or irregular heartbeats, or with \
+                    "Detection may take longer after a restart or irregular messages, or with \
                      slow clocks."
                 )
                 .into(),
@@ -139,9 +139,7 @@ fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         (true, 0) if assumptions.faulty_clocks == 0 => Guarantee::NotNow(
             t!("It is guaranteed only once no more messages are lost or late.").into(),
         ),
-        (true, 0) => {
-            Guarantee::NotNow(t!("Clock drift distorts heartbeat intervals and timeouts.").into())
-        }
+        (true, 0) => Guarantee::NotNow(t!("Clock drift distorts intervals and timeouts.").into()),
         (true, _) => {
             Guarantee::NotNow(t!("A Byzantine node may stay silent for any length of time.").into())
         }
@@ -174,6 +172,9 @@ fn accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         ));
     }
     match assumptions.disturbed || assumptions.byzantine > 0 {
+        true if settings.mode == Mode::Swim => {
+            Guarantee::NotNow(t!("A lost or late ping or ack looks like a crash.").into())
+        }
         true => Guarantee::NotNow(t!("A lost or late heartbeat looks like a crash.").into()),
         false => Guarantee::Promised,
     }

@@ -2,6 +2,7 @@
 
 use super::{Run, percentage};
 use crate::attacker::Strategy;
+use crate::block::Block;
 use crate::spec::metrics;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -17,16 +18,33 @@ pub(super) fn may_have_missed(world: &dyn World) -> bool {
     })
 }
 
+/// The height of the longest chain that a running miner holds apart from the main one. A single
+/// block apart is an ordinary tie.
+fn rival_height(world: &dyn World) -> Option<u32> {
+    let main = &metrics::main_miner(world)?.tip;
+    let running = (metrics::nodes(world).iter()).filter(|node| world.node_status(node.id()).up);
+    let tips = running.map(|node| &node.miner.tip);
+    let rivals = tips.filter(|tip| tip.height() > tip.fork_height(main) + 1);
+    rivals.map(Block::height).max()
+}
+
 /// The length of the chain, and what an attacker has gained.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let (world, height) = (run.world, metrics::height(run.world));
     Some(
         match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
-            None => t!(
-                "The longest chain has {height:# block|# blocks}, and {count:# block is|# blocks are} stale",
-                height,
-                count = metrics::blocks(world) - height
-            ),
+            None => match rival_height(world) {
+                Some(other) => t!(
+                    "The miners end on different chains, of {height} and {other} blocks",
+                    height,
+                    other
+                ),
+                None => t!(
+                    "The longest chain has {height:# block|# blocks}, and {count:# block is|# blocks are} stale",
+                    height,
+                    count = metrics::blocks(world) - height
+                ),
+            },
             Some(Strategy::Selfish) => t!(
                 "The longest chain has {height:# block|# blocks}, and the attacker mined {share} of them",
                 height,
