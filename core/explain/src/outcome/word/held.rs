@@ -126,7 +126,7 @@ fn unguaranteed(
         // What holds of every run of the system must not displace the faults of this one.
         let is_general = matches!(run.assumptions.guarantee(property), Guarantee::Never(_));
         if let Some(faults) = all_faults(run).filter(|_| is_general && !explainer.is_consensus) {
-            return vec![Some(faults), Some(lead)];
+            return vec![Some(faults), broken_assumption(run, property)];
         }
         // Of a consensus protocol, the title means its agreement.
         return vec![
