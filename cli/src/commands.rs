@@ -151,7 +151,6 @@ pub fn definition() -> clap::Command {
 /// Parses the process's arguments and runs the command that they name.
 ///
 /// `allocated` returns the bytes in use on the heap, which only the binary's allocator can count.
-#[must_use]
 pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_sandbox::on_shortage(limits::exit_without_memory);
     let outcome = match definition().try_get_matches() {

@@ -43,5 +43,5 @@ pub fn npm_packages() -> Result<()> {
     }
     let offline = quorumscope_quickjs::npm_offline_flag();
     let installed = cmd!(shell, "{NPM} ci --no-fund --no-audit {offline...}").run();
-    installed.context("npm's packages are missing: they need Node.js 20 or later, and the network")
+    installed.context("npm's packages are missing: they need Node.js 26 or later, and the network")
 }

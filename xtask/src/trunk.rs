@@ -11,7 +11,7 @@ use xtask::boot::{self, Source};
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::{lab, primer, project, site, tools, words};
 
-const TRUNK: &str = "0.21.14";
+const TRUNK: &str = "0.22.1";
 /// Where programs are installed; they land in its `bin/`.
 const TOOLS: &str = ".tools/programs";
 

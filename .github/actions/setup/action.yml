@@ -4,7 +4,7 @@ inputs:
   rust:
     description: The toolchain.
     # Pinned, because a new compiler brings new lints and other download sizes.
-    default: 1.95.0
+    default: 1.100.1
   target:
     description: A target besides the runner's own.
     default: wasm32-unknown-unknown
@@ -13,7 +13,7 @@ runs:
   steps:
     - uses: actions/setup-node@v6
       with:
-        node-version: 22
+        node-version: 26
     - run: |
         rustup toolchain install "$RUST" --profile minimal --component clippy,rustfmt --target "$TARGET" --no-self-update
         rustup default "$RUST"

@@ -34,9 +34,9 @@ pub fn is_lesson(id: &str) -> bool {
 #[must_use]
 pub fn write(id: &str) -> Option<Vec<u8>> {
     match OUTLINES.contains(&id) {
-        _ if id == TOUR => postcard::to_allocvec(&tour()?).ok(),
-        true => postcard::to_allocvec(&outline(id)?).ok(),
-        false => postcard::to_allocvec(&library::chapter(id)?).ok(),
+        _ if id == TOUR => postcard::to_vec(&tour()?).ok(),
+        true => postcard::to_vec(&outline(id)?).ok(),
+        false => postcard::to_vec(&library::chapter(id)?).ok(),
     }
 }
 

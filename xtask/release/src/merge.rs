@@ -27,7 +27,7 @@ pub(crate) fn content_size(chunk: &[u8]) -> Result<usize> {
     let mut size = 0;
     for payload in Parser::new(0).parse_all(chunk) {
         size += match payload? {
-            Payload::CodeSectionStart { range, .. } => range.count(),
+            Payload::CodeSectionStart { size, .. } => size as usize,
             Payload::DataSection(data) => data.range().count(),
             _ => 0,
         };

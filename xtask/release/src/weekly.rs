@@ -16,7 +16,7 @@ const SOAK_MILLISECONDS: u64 = 120_000;
 /// Small batches locate a panic or a hang, neither of which prints its seed.
 const BATCH: u64 = 200;
 const BATCH_TIMEOUT: Duration = Duration::from_secs(600);
-const CARGO_DENY: &str = "0.19.0";
+const CARGO_DENY: &str = "0.22.3";
 
 #[derive(clap::Subcommand)]
 pub(crate) enum Step {
@@ -38,7 +38,7 @@ pub(crate) enum Step {
         /// Checks of cargo-deny: advisories, bans, licenses or sources; by default all
         checks: Vec<String>,
     },
-    /// Check that all but the release tools compiles with the oldest supported Rust
+    /// Check that the project compiles with the oldest supported Rust
     OldestRust {
         /// The name or absolute path of that toolchain; by default rustup installs it
         #[arg(long)]
@@ -124,7 +124,7 @@ fn oldest_rust(toolchain: Option<&str>) -> Result<()> {
     );
     let check = || cmd!(shell, "rustup run {toolchain} cargo check --locked");
     check()
-        .args(["--workspace", "--all-targets", "--exclude=xtask-release"])
+        .args(["--workspace", "--all-targets"])
         .arg("--features=quorumscope/jit")
         .run()?;
     let page = ["--package=quorumscope-web", "--package=quorumscope-worker"];

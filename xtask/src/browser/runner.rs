@@ -5,9 +5,6 @@ use anyhow::{Result, ensure};
 use rayon::prelude::*;
 use std::path::Path;
 
-/// How Node.js 20 reports a test that was not selected.
-const UNSELECTED: &str = "# test name does not match pattern";
-
 /// Tests of one file.
 pub struct Selection {
     /// Its name in `tests/browser/`.
@@ -53,8 +50,7 @@ impl Selection {
             .output()?;
         let bytes = [output.stdout, output.stderr].concat();
         let report = String::from_utf8_lossy(&bytes);
-        let lines = report.lines().filter(|line| !line.ends_with(UNSELECTED));
-        println!("\n-- {}\n{}", self.file, Vec::from_iter(lines).join("\n"));
+        println!("\n-- {}\n{}", self.file, report.trim_end());
         costs::record_browser_tests(&self.file, &report)?;
         ensure!(output.status.success(), "a test failed");
         // Node succeeds even if a pattern matches no test.

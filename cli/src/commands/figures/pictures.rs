@@ -67,7 +67,7 @@ impl Pictures {
             _ => Held::Wrong(false),
         };
         let is_ours = figure.text.is_empty() || matches!(held, Held::Wrong(true));
-        let sentence = Some(&*drawn.sentence).filter(|_| is_ours);
+        let sentence = is_ours.then_some(&*drawn.sentence);
         if let (Held::Unknown(Some(cause)), Form::Linked(picture)) = (&held, &figure.form) {
             warn(&format!("{picture} is not refreshed, because {cause}"));
         }

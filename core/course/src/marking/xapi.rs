@@ -208,7 +208,7 @@ mod tests {
         );
         assert_eq!(said[0]["object"]["definition"]["choices"][0]["id"], "a");
         assert_eq!(said[0]["actor"]["account"]["name"], "anonymous");
-        let id = "https://q.example/?chapter=one-service&step=5";
+        let id = "https://q.example/?chapter=one-service&step=6";
         assert_eq!(said[1]["object"]["id"], id);
         assert_eq!(said[1]["object"]["definition"]["interactionType"], "other");
     }

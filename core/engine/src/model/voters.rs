@@ -43,8 +43,6 @@ impl Voters {
         };
         let before = *word;
         *word |= 1u64 << (index % 64);
-        // Not `before & bit == 0`: rustc 1.95 loses a comparison with a constant that is counted
-        // and then branched on (rust-lang/rust#158206).
         let new = *word != before;
         self.count += u32::from(new);
         new

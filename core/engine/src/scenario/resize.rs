@@ -119,7 +119,7 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
         let is_demo = scenario.settings.name(super::DEMO).is_some();
         let client = |node: NodeId| {
             let rank = node.0 - new.nodes_of(new.role_index(node)).start;
-            Some(NodeId(old.servers() + rank.checked_rem(old.clients())?)).filter(|_| is_demo)
+            is_demo.then_some(NodeId(old.servers() + rank.checked_rem(old.clients())?))
         };
         let before = |node: NodeId| {
             new.moved(node, &old)

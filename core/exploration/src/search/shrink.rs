@@ -445,8 +445,8 @@ fn as_given(scenario: &Scenario, given: &Scenario) -> Vec<Scenario> {
     let latency = latency.with_timeouts_following(scenario);
     // Keep regional latencies, which the search never varies, and constant ones, which are
     // simplest.
-    let latency = Some(latency)
-        .filter(|_| !matches!(scenario.latency, Latency::Regions(_) | Latency::Constant(_)));
+    let latency = (!matches!(scenario.latency, Latency::Regions(_) | Latency::Constant(_)))
+        .then_some(latency);
     let all = latency.into_iter().chain(reset);
     all.filter(|latency| latency != scenario).collect()
 }

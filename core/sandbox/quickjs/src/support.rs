@@ -55,7 +55,8 @@ fn word(index: u32) -> MemArg {
     MemArg {
         offset: u64::from(index) * 4,
         align: 2,
-        memory_index: 0,
+        target: wasm_encoder::MemArgTarget::Memory(0),
+        ordering: None,
     }
 }
 

@@ -216,7 +216,6 @@ impl BoundMap {
     }
 
     /// The task whose jobs are the runs. [`Self::measurement`] reads their results.
-    #[must_use]
     pub fn into_task(self) -> Task {
         Box::new(move |number| {
             let attempt = self.attempts.get(number as usize);

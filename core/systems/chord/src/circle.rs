@@ -14,7 +14,7 @@ pub struct Peer {
 }
 
 /// A successor list, or a path.
-pub(crate) type Peers = SmallVec<[Peer; 4]>;
+pub(crate) type Peers = SmallVec<Peer, 4>;
 
 pub(crate) fn identifiers(peers: &[Peer]) -> Vec<Id> {
     peers.iter().map(|peer| peer.id).collect()

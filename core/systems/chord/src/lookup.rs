@@ -35,7 +35,7 @@ impl Node {
         let purpose = Purpose::Application(self.records.len() as u32);
         self.records.push(Record {
             key,
-            path: Peers::from_slice(&[self.me]),
+            path: Peers::from([self.me]),
             owner: None,
             stored: false,
         });
@@ -247,7 +247,7 @@ impl Node {
             Purpose::Join => self.join(owner, successors, out),
             Purpose::Finger(index) => self.fingers[usize::from(index)] = owner,
             Purpose::Application(index) => {
-                path.extend_from_slice(forwarders);
+                path.extend(forwarders);
                 debug_assert_eq!(path.first(), Some(&self.me), "a path begins at its origin");
                 let hops = path.len() as u32;
                 path.push(owner);

@@ -144,7 +144,7 @@ impl Node {
             self.call(first, Msg::Notify, out);
         } else if self.successors.len() > 1 {
             out.because(rules::DROP_SUCCESSOR, label(0, Some(first)));
-            self.set_successors(Peers::from_slice(&self.successors[1..]), out);
+            self.set_successors(Peers::from(&self.successors[1..]), out);
             self.stabilize(out);
         }
     }

@@ -7,7 +7,7 @@ use smallvec::SmallVec;
 
 /// For each slot, the proposals that some acceptor has accepted, with those acceptors.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Votes(PersistentList<SmallVec<[(Proposal, Voters); 1]>>);
+pub(super) struct Votes(PersistentList<SmallVec<(Proposal, Voters), 1>>);
 
 impl Votes {
     /// Counts an acceptance, and returns whether it completes a quorum.

@@ -33,7 +33,7 @@ pub(crate) struct Tally {
     /// Who has voted for anything.
     pub(crate) signers: Voters,
     /// The voters for each digest or for nil, in the order of the first votes.
-    values: SmallVec<[(u64, Voters); 1]>,
+    values: SmallVec<(u64, Voters), 1>,
 }
 
 impl Tally {
@@ -89,7 +89,7 @@ impl Tally {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Round {
     /// The proposals, of which only a faulty proposer signs more than one.
-    pub(crate) proposals: SmallVec<[Signed<Proposal>; 1]>,
+    pub(crate) proposals: SmallVec<Signed<Proposal>, 1>,
     pub(crate) prevotes: Tally,
     pub(crate) precommits: Tally,
     /// Why its own prevote was nil, for display.
@@ -142,7 +142,7 @@ impl Round {
 
 /// The rounds of one height, from round 0 on. Snapshots and gossip share those that do not change.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Rounds(SmallVec<[Rc<Round>; 1]>);
+pub(crate) struct Rounds(SmallVec<Rc<Round>, 1>);
 
 impl Rounds {
     /// One more than the highest round of which a message is held.

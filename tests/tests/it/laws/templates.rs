@@ -128,7 +128,7 @@ fn literals(code: &str) -> Vec<(String, bool)> {
         let before = before.trim_end();
         before.ends_with("text!(") || before.ends_with("t!(") && !before.ends_with("format!(")
     };
-    let pairs = parts.chunks_exact(2);
+    let pairs = parts.as_chunks::<2>().0.iter();
     Vec::from_iter(pairs.map(|pair| (unbroken(pair[1]), is_marked(pair[0]))))
 }
 

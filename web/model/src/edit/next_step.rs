@@ -234,7 +234,7 @@ fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> 
     let Some((_, own)) = traitors.first() else {
         return Vec::new();
     };
-    let own = Some(own).filter(|_| promise == Promise::Acts);
+    let own = (promise == Promise::Acts).then_some(own);
     let behaviours = own.into_iter().chain(attack::leading(scenario.spec));
     behaviours
         .map(|behaviour| {

@@ -81,7 +81,7 @@ impl TimeScale {
 
     /// The compressed intervals, in order.
     pub fn breaks(&self) -> impl Iterator<Item = Break> {
-        self.knots.chunks_exact(2).map(|ends| Break {
+        self.knots.as_chunks::<2>().0.iter().map(|ends| Break {
             from: Time(ends[0][0] as u64),
             to: Time(ends[1][0] as u64),
         })

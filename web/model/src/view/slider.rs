@@ -182,7 +182,6 @@ impl Moved {
     }
 
     /// Says what has changed; `None` if a run is too long to replay, or nothing compares.
-    #[must_use]
     pub fn describe(&self) -> Sliced<'_, Option<String>> {
         Box::pin(async move {
             let Cause::Setting(field) = self.cause else {

@@ -59,7 +59,7 @@ fn Game(context: &PageContext) -> Html {
     let dialog = use_dialog(is_open);
     let key: Key = (cases::host(view.scenario.spec.name), view.ui.place.case);
     let waiting = use_auditor(key.0, is_open);
-    let file = use_memo(Some(key).filter(|_| is_open && waiting.is_none()), |key| {
+    let file = use_memo((is_open && waiting.is_none()).then_some(key), |key| {
         File::open((*key)?)
     });
     let answers = use_state(Vec::<Answer>::new);

@@ -19,8 +19,10 @@ const MOST: usize = 3;
 
 #[component]
 fn Warnings(context: &PageContext) -> Html {
-    let scenario =
-        Some(context.view.scenario.clone()).filter(|_| context.view.may_warn_of_inputs());
+    let scenario = context
+        .view
+        .may_warn_of_inputs()
+        .then_some(context.view.scenario.clone());
     let all = use_memo(scenario, |it| {
         it.as_deref().map(ignored::of).unwrap_or_default()
     });

@@ -3,11 +3,11 @@
 use super::person::{self, Person};
 use super::{Content, Reader, Submission};
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::parsers::MessageStream;
-use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders};
+use mail_parser::{Message, MessageParser, MessagePart, PartFlags};
 use quorumscope_engine::t;
+use std::borrow::Cow;
 
-/// The maximum number of MIME parts in one mail, and so of their nesting.
+/// The maximum number of MIME parts in one mail.
 const MAX_PARTS: usize = 2_000;
 
 /// Whether a file is a mail or a mailbox, by its name or by MIME headers at its start.
@@ -29,45 +29,15 @@ pub(super) fn read(reader: &mut Reader, file: &str, bytes: &[u8]) -> Vec<Submiss
         .collect()
 }
 
-/// Retypes attached mails as plain attachments. The parser would descend into them without a limit;
-/// the [`Reader`] has one.
-fn without_nesting(bytes: &[u8]) -> Result<Vec<u8>, String> {
-    let ends_name = |colon: &usize| {
-        let before = bytes[..*colon]
-            .iter()
-            .rev()
-            .filter(|byte| !byte.is_ascii_whitespace());
-        let name = "content-type";
-        before
-            .take(name.len())
-            .map(u8::to_ascii_lowercase)
-            .eq(name.bytes().rev())
-    };
-    let colons = (0..bytes.len()).filter(|at| bytes[*at] == b':');
-    let mut starts: Vec<usize> = colons.filter(ends_name).map(|at| at + 1).collect();
-    let boundaries = bytes.windows(3).filter(|pair| pair == b"\n--").count();
-    if starts.len().max(boundaries) > MAX_PARTS {
-        return Err(t!(
-            "the mail has more than {most} parts: save its attachments",
-            most = MAX_PARTS
-        ));
+/// An attachment's bytes: in UTF-8 if it names its charset, and else as they were sent.
+fn contents(part: &MessagePart<'_>) -> Vec<u8> {
+    let has_charset = part
+        .content_type()
+        .is_some_and(|kind| kind.has_attribute("charset"));
+    match part.text().filter(|_| has_charset) {
+        Some(text) => text.as_bytes().into(),
+        None => part.decoded().into(),
     }
-    starts.push(bytes.len());
-    let mut flat = bytes[..starts[0]].to_vec();
-    for value in starts.windows(2).map(|pair| &bytes[pair[0]..pair[1]]) {
-        let terminated = [value, b"\n\n"].concat();
-        let parsed = MessageStream::new(&terminated).parse_content_type();
-        match parsed
-            .as_content_type()
-            .map(|it| (it.ctype(), it.subtype()))
-        {
-            Some(("message", _)) => flat.extend(b"application/octet-stream;was="),
-            Some(("multipart", Some("digest"))) => flat.extend(b"multipart/mixed;was="),
-            _ => {}
-        }
-        flat.extend(value);
-    }
-    Ok(flat)
 }
 
 /// Whether an attachment is a picture, a signature (RFC 8551, RFC 3156), a key or a business card.
@@ -87,18 +57,15 @@ const fn is_code(found: &Submission) -> bool {
 
 /// The submissions in the plain text, or in the HTML alternative if only that has a code.
 fn body(reader: &mut Reader, file: &str, mail: &Message<'_>) -> Vec<Submission> {
-    let mut read = |parts: &[u32]| -> Vec<Submission> {
-        let texts = parts
-            .iter()
-            .filter_map(|id| mail.part(*id))
-            .filter(|it| it.is_text());
-        texts
-            .flat_map(|text| reader.contents(file, text.contents()))
-            .collect()
+    let mut read = |texts: &[_]| -> Vec<Submission> {
+        let texts = texts.iter().map(|text: &Cow<'_, str>| text.as_bytes());
+        texts.flat_map(|text| reader.contents(file, text)).collect()
     };
-    let mut found = read(&mail.text_body);
-    if !found.iter().any(is_code) && mail.html_body != mail.text_body {
-        let in_html = read(&mail.html_body);
+    let plain = Vec::from_iter(mail.text_body().filter_map(|part| part.text()));
+    let html = Vec::from_iter(mail.html_body().filter_map(|part| part.text()));
+    let mut found = read(&plain);
+    if !found.iter().any(is_code) && html != plain {
+        let in_html = read(&html);
         if found.is_empty() || in_html.iter().any(is_code) {
             found = in_html;
         }
@@ -109,18 +76,24 @@ fn body(reader: &mut Reader, file: &str, mail: &Message<'_>) -> Vec<Submission> 
 }
 
 fn message(reader: &mut Reader, file: &str, bytes: &[u8]) -> Vec<Submission> {
-    let bytes = match without_nesting(bytes) {
-        Ok(bytes) => bytes,
-        Err(cause) => return vec![Submission::unreadable(file, cause)],
-    };
-    let Some(mail) = MessageParser::default().parse(&bytes) else {
+    let Some(mail) = MessageParser::default().max_parts(MAX_PARTS).parse(bytes) else {
         let cause = t!("the mail is damaged: save it again").to_owned();
         return vec![Submission::unreadable(file, cause)];
     };
+    if mail
+        .parts()
+        .any(|part| part.flags().contains(PartFlags::LIMIT_REACHED))
+    {
+        let cause = t!(
+            "the mail has more than {most} parts, or nests them too deeply: save its attachments",
+            most = MAX_PARTS
+        );
+        return vec![Submission::unreadable(file, cause)];
+    }
     let (mut found, mut unreadable) = (body(reader, file, &mail), Vec::new());
     for part in mail.attachments().filter(|part| !is_decoration(part)) {
         let name = part.attachment_name().unwrap_or("attachment");
-        for it in reader.contents(&format!("{file}/{name:.200}"), part.contents()) {
+        for it in reader.contents(&format!("{file}/{name:.200}"), &contents(&part)) {
             match it.content {
                 Content::Unreadable(_) if it.row.is_none() && it.student().is_none() => {
                     unreadable.push(it);

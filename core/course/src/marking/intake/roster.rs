@@ -62,7 +62,7 @@ impl ClassList {
                     some
                 ));
             }
-            let name = Some(&learner.name).filter(|_| learner.id.is_empty());
+            let name = learner.id.is_empty().then_some(&learner.name);
             let name = name.map(|name| name.to_lowercase()).unwrap_or_default();
             let key = (learner.id.to_lowercase(), name);
             match known.get(&key) {

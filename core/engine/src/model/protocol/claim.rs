@@ -106,7 +106,7 @@ pub enum Claim {
 }
 
 /// The results of a batch of operations; a single result needs no allocation.
-pub type Results = SmallVec<[u64; 1]>;
+pub type Results = SmallVec<u64, 1>;
 
 /// An administrative command from the operator to the cluster's leader.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -177,7 +177,7 @@ impl Axis {
             return stops;
         }
         let mut ticks = Vec::new();
-        for busy in self.stops.chunks_exact(2) {
+        for busy in self.stops.as_chunks::<2>().0 {
             let ((from, left), (to, right), count) = (busy[0], busy[1], ticks.len());
             let grid = Grid {
                 from: from.0 as f64,

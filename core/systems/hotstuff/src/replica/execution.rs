@@ -84,7 +84,7 @@ impl Replica {
         out.claim(Claim::Applied {
             label,
             ops: ops.clone(),
-            results: Results::from_slice(&results),
+            results: Results::from(&results[..]),
         });
         for (op, result) in ops.iter().zip(results) {
             out.send(op.client, Msg::Reply(*op, result));

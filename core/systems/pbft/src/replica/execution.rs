@@ -56,7 +56,7 @@ impl Replica {
         out.claim(Claim::Applied {
             label,
             ops: ops.clone(),
-            results: Results::from_slice(&results),
+            results: Results::from(&results[..]),
         });
         if !already_replied {
             for (op, result) in ops.iter().zip(&results) {

@@ -104,7 +104,7 @@ pub(crate) struct Slot {
     /// The commit certificate, which survives view changes.
     pub(crate) committed: Option<Committed>,
     /// The batches received for this number in any view, with their digests.
-    pub(crate) batches: SmallVec<[(u64, Batch); 1]>,
+    pub(crate) batches: SmallVec<(u64, Batch), 1>,
 }
 
 impl Slot {

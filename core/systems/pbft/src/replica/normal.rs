@@ -29,7 +29,7 @@ impl Replica {
         while !self.pending.is_empty() && self.next_sequence <= self.log.high_watermark() {
             let pending = self.pending.iter().copied();
             let unproposed = pending.filter(|op| self.is_unproposed(*op));
-            let ops: SmallVec<[Op; 1]> = unproposed.take(max_batch).collect();
+            let ops: SmallVec<Op, 1> = unproposed.take(max_batch).collect();
             // While earlier proposals are in progress, a batch waits to fill up.
             let is_busy = self.next_sequence - 1 > self.last_executed;
             if ops.is_empty() || (ops.len() < max_batch && is_busy) {

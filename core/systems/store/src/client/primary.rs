@@ -34,7 +34,7 @@ impl Client {
         }
         if let Some(pending) = self.pending.get_mut(op.number) {
             pending.targets = Rc::new([to]);
-            pending.stored = Some(stored).filter(|_| !op.read);
+            pending.stored = (!op.read).then_some(stored);
         }
     }
 

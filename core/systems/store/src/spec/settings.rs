@@ -273,7 +273,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
         repair: args.flag("repair"),
         write_back: args.flag("write_back"),
         anti_entropy_interval: nonzero("anti_entropy_ms"),
-        hint: Some(span("hint_ms")).filter(|_| fallbacks > 0),
+        hint: (fallbacks > 0).then_some(span("hint_ms")),
         primary: is("mode", "primary"),
         acks: match args.name("ack") {
             Some("one") => Acks::One,
@@ -281,7 +281,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
             _ => Acks::Majority,
         },
         replication_interval: span("ship_ms"),
-        failover: Some(span("failover_ms")).filter(|_| is("failover", "timeout")),
+        failover: is("failover", "timeout").then_some(span("failover_ms")),
         heartbeat_interval: span("beat_ms"),
     };
     let versioning = match args.name("stamp") {

@@ -117,7 +117,9 @@ impl Names<'_> {
         let found = self.mention(before, rest, &|_| true)?;
         let (node, start) = (found.node, found.start);
         if is_formula(&found) || is_request_label(&found) {
-            return Some((self.short(node), start, found.rest)).filter(|_| self.is_sole(node));
+            return self
+                .is_sole(node)
+                .then_some((self.short(node), start, found.rest));
         } else if found.form == Form::Short && found.rest.starts_with(": ") {
             return Some((self.tag(node), start, found.rest));
         }
@@ -267,7 +269,7 @@ fn number(text: &str) -> Option<(u16, &str)> {
         after.as_bytes(),
         [b'.' | b',', b'0'..=b'9', ..] | [b'a'..=b'z' | b'A'..=b'Z' | b'#', ..]
     );
-    Some((digits.parse().ok()?, after)).filter(|_| !goes_on)
+    (!goes_on).then_some((digits.parse().ok()?, after))
 }
 
 /// Where these whole words begin, if a text ends with them, as they are or with a capital.

@@ -407,7 +407,7 @@ fn continue_explaining(state: &mut State) {
         Rc::clone(&state.track.scenario),
     );
     // A read-only page offers no next step.
-    let editable = Some(&scenario).filter(|_| !state.ui.mode.locked);
+    let editable = (!state.ui.mode.locked).then_some(&scenario);
     for explained in state.track.features.outcomes.of_main_run() {
         explained.work_on(editable, &|| !stop.passed());
     }

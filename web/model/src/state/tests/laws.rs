@@ -304,7 +304,7 @@ fn a_masked_fault_changes_no_decision_and_loses_no_request() {
 #[ignore = "slow tier"]
 fn a_named_fault_is_necessary_and_sufficient_and_its_figure_is_that_of_its_replay() {
     let (mut breaches, mut named) = (Breaches::default(), 0);
-    for pair in cases(8).chunks_exact(2) {
+    for pair in cases(8).as_chunks::<2>().0 {
         let both = pair.iter().try_fold(pair[0].start.baseline(), |run, case| {
             case.with(&run, case.random_fault())
         });

@@ -109,7 +109,7 @@ pub(super) fn setting(
             .args
             .node("node")
             .map(|node| run.membership.role_index(node));
-        let at = Some(action.written_at()).filter(|_| field != Field::Latency);
+        let at = (field != Field::Latency).then_some(action.written_at());
         (action.fault.name, role, at)
     };
     let mut unmatched = Vec::from_iter(faults(newer).map(|action| outline(newer, action)));

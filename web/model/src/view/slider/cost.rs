@@ -149,7 +149,7 @@ fn failures(with: Requests, without: Requests) -> Option<Cost> {
 }
 
 fn time(metric: &Metric, with: &dyn World, without: &dyn World) -> Option<Cost> {
-    let measure = Some(metric.measure).filter(|_| metric.unit == Unit::Ms)?;
+    let measure = (metric.unit == Unit::Ms).then_some(metric.measure)?;
     Cost::of_times(t(metric.title), measure(with)?, measure(without)?)
 }
 

@@ -89,7 +89,7 @@ pub fn document(programs: &[Program]) -> Value {
         listed.push(json!([known.unwrap_or(steps.len()), attempt.canonical()]));
         steps.extend(known.is_none().then_some(step));
     }
-    let stored = |step| json!(postcard::to_allocvec(step).unwrap_or_default());
+    let stored = |step| json!(postcard::to_vec(step).unwrap_or_default());
     json!({ "steps": steps.into_iter().map(stored).collect::<Value>(), "programs": listed })
 }
 

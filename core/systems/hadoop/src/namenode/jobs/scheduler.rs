@@ -17,7 +17,7 @@ impl NameNode {
                 let next = self.next_task(datanode, reduce);
                 if let Some(info) = self.datanodes.info_mut(datanode).filter(|_| !reduce) {
                     let local = next.is_some_and(|(distance, ..)| distance == 0);
-                    info.no_local_task_at = Some(self.locality_version).filter(|_| !local);
+                    info.no_local_task_at = (!local).then_some(self.locality_version);
                 }
                 match next {
                     Some((_, job, task)) => self.assign(job, (reduce, task), datanode, out),

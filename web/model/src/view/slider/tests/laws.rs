@@ -104,7 +104,7 @@ fn rival(frame: &Frame, says: &str) -> Option<String> {
     let (_, time) = until_late.rsplit_once(", ")?;
     let late = *numbers(&format!("Late: {time}")).first()?;
     let is_time = says.contains(" ms") || says.contains(" s ");
-    let [with, without] = numbers(Some(says).filter(|_| is_time)?)[..] else {
+    let [with, without] = numbers(is_time.then_some(says)?)[..] else {
         return Some(caption.clone());
     };
     // Each of the three times is rounded to two digits.
