@@ -95,7 +95,7 @@ fn a_link_in_the_html_alternative_is_found_and_a_forwarded_mail_keeps_its_sender
 fn deeply_nested_mail_is_refused_even_inside_an_encoding() {
     let nested = format!(
         "From: a@b.example\n{}",
-        "Content- Type: message/rfc822\n\n".repeat(30_000)
+        "Content-Type: message/rfc822\n\n".repeat(30_000)
     );
     let nested = format!("MIME-Version: 1.0\n{nested}");
     assert_unreadable(&nested, "parts");
