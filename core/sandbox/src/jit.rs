@@ -34,7 +34,7 @@ fn module() -> Option<&'static Module> {
         // As in the interpreter, the bits of a NaN do not depend on the processor.
         config.cranelift_nan_canonicalization(true);
         config.max_wasm_stack(STACK_BYTES);
-        config.wasm_backtrace(false);
+        config.wasm_backtrace_max_frames(None);
         config.generate_address_map(false);
         Module::new(&Engine::new(&config).ok()?, WASM).ok()
     };

@@ -396,3 +396,8 @@ fn a_text_seed_is_its_fnv_hash_in_files_and_links() {
         assert!(link::open(&format!("?seed={bad}")).is_err(), "{bad}");
     }
 }
+
+#[test]
+fn a_json_string_may_hold_a_raw_line_break() {
+    assert_eq!(read("{ \"description\": \"a\nb\" }").description(), "a\nb");
+}

@@ -168,7 +168,7 @@ impl Cursor<'_> {
             Value::Object(object) => {
                 let mut entries = Vec::new();
                 for field in object.properties {
-                    let at = self.advance(field.range().start);
+                    let at = self.advance(field.range.start);
                     let value = self.node(field.value, depth + 1)?;
                     entries.push(Entry::new(field.name.into_string(), at, value));
                 }
