@@ -23,6 +23,6 @@ test('on a phone, the caption of a violation is whole', inEachFont(async () => {
   const page = await openPage({ calm: true, path: '?autoplay=0&preset=two-of-four', width: 320, height: 640 });
   await page.keyboard.press('End');
   await page.getByRole('button', { name: /^Agreement violated at/ }).click();
-  await page.locator('.caption.bad').getByText(/executed request m\d/).waitFor();
+  await page.locator('.caption.bad').getByText(/tolerate only one traitor.* executes m\d/).waitFor();
   assert.ok(await page.locator('.caption .says').evaluate((says) => says.scrollHeight <= says.clientHeight + 1));
 }));
