@@ -28,7 +28,7 @@ test('the primer leads to a topic, whose Use gives the line that Share gives', a
   const line = await page.locator('#scaling').getByRole('textbox').inputValue();
   assert.match(LINE.exec(line)[1], /^http.*\/figures\/scaling\.svg$/);
   await page.locator('#scaling').getByRole('radio', { name: 'HTML' }).check();
-  assert.match(await page.locator('#scaling').getByRole('textbox').inputValue(), /embed\.js[^]*<a href="http[^>]*><img alt="One server[^>]* src="http/);
+  assert.match(await page.locator('#scaling').getByRole('textbox').inputValue(), /embed\.js[^]*<a href="http[^>]*><img alt="Scaling: one server[^>]* src="http/);
   await accessible(page);
   await fitsSideways(page);
 
