@@ -33,7 +33,7 @@ fn an_idea_has_its_anchor_text_figure_and_step() {
         "<meta name=\"description\" content=\"Why?\">",
         "<li><b>A part</b><ul><li><a href=\"#one\">Short</a></li></ul>",
         "<section id=\"one\">\n<h3><a href=\"#one\">An idea</a></h3>",
-        "<p>A <b>term</b>, a &lt;b> and <a href=\"../?case=1\">a game</a>.</p>",
+        "<p>A <b>term</b>, a &lt;b&gt; and <a href=\"../?case=1\">a game</a>.</p>",
         "scenario=\"preset=a&amp;figure=n,f\" figure=\"n,f\" lang=\"en\"",
         "<a href=\"../?chapter=b&amp;step=2&amp;primer=one\">Try it</a></p>\n</section>",
         "<table>\n<tr><th scope=\"col\">What</th><th scope=\"col\">How</th></tr>\n<tr><th scope=\"row\">a cross<span",
