@@ -43,6 +43,8 @@ impl Voters {
         };
         let before = *word;
         *word |= 1u64 << (index % 64);
+        // Not `before & bit == 0`: rustc has miscompiled a comparison with a constant that is
+        // counted and then branched on (rust-lang/rust#158206).
         let new = *word != before;
         self.count += u32::from(new);
         new
