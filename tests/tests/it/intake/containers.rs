@@ -107,6 +107,18 @@ fn deeply_nested_mail_is_refused_even_inside_an_encoding() {
 }
 
 #[test]
+fn a_malformed_header_nests_nothing_and_hides_no_code() {
+    let [code, ..] = codes();
+    let headers = "Content- Type: message/rfc822\n\n".repeat(30_000);
+    let mail = format!("MIME-Version: 1.0\nFrom: a@b.example\n{headers}{code}\n");
+    let found = found("file", mail);
+    assert!(
+        found.len() == 1 && found[0].ends_with("Ada Brook"),
+        "{found:?}"
+    );
+}
+
+#[test]
 fn thousands_of_empty_parts_are_refused() {
     assert_unreadable(
         mail("mixed", &[("text/plain", &"--mixed\n\n".repeat(3_000))]),
