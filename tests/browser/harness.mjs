@@ -113,7 +113,7 @@ export async function becomes(read, wanted, what) {
     await new Promise((resolve) => { setTimeout(resolve, 20); });
     found = await read();
   }
-  assert.equal(found, wanted, what);
+  assert.equal(found, wanted, what ?? `${found} is not ${wanted}`);
 }
 
 /** Fails with a line for each rule of accessibility that the page breaks, or its parts that match a selector. */
