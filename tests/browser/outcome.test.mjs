@@ -73,7 +73,7 @@ test('the timeline marks a cause, and the run without it plays beside this one, 
   const page = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0', calm: true });
   await page.locator('.phase-bar .verdict').click();
   assert.equal(await kind(page), 'requests-failed');
-  assert.match(await page.locator('#why-says').innerText(), /Without the crash of replica 2 at 1 s, no request fails/);
+  assert.match(await page.locator('#why-says').innerText(), /Because of the crash of replica 2 at 1 s, 8 of 36 requests failed/);
   assert.equal(await page.locator('.scrub .tick.cause').count(), 1);
   await button(page, 'Without it').click();
   const linked = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0&beside=without:1,settings.w', calm: true });

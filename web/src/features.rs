@@ -68,6 +68,7 @@ use quorumscope_model::state::features::tally::has_votes;
 use quorumscope_model::state::features::twin::is_requested as is_twin_requested;
 use quorumscope_model::ui::{BottomPanel, Dialog, EditorStart, Panel};
 use quorumscope_model::view::View;
+use quorumscope_model::view::mode::Appearance;
 use quorumscope_systems::LISTED;
 
 // The translation catalogues that a feature needs besides the main one. A field's hint links to
@@ -104,12 +105,12 @@ loader::table! {
     atlas:          MAIN,     [If(State::has_regions)];
     compare:        GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
     editing:        MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];
-    captions:       MAIN,     [If(|state| !state.ui.shows_cards() && !state.ui.mode.is_figure())];
+    captions:       MAIN,     [If(|state| !state.ui.shows_cards() && state.ui.mode.appearance != Appearance::Figure)];
     host:           MAIN,     [Framed];
     sweep:          GLOSSARY, [Dialog(Dialog::Sweep)];
     overview:       MAIN,     [If(State::shows_main_settings)];
     twin:           MAIN,     [If(is_twin_requested)];
-    figure:         MAIN,     [If(|state| state.ui.mode.is_figure())];
+    figure:         MAIN,     [If(|state| state.ui.mode.appearance == Appearance::Figure)];
     replays:        MAIN,     [If(needs_replays)];
     experiments:    MAIN,     [Panel(Panel::Overview)];
     guide:          GLOSSARY, [If(State::shows_terms), If(State::shows_suggestion), If(|it| it.view.ui.selection.sign.is_some())];
@@ -142,7 +143,8 @@ loader::table! {
 /// The features of the visitor's likely next step, in the order in which they are fetched ahead.
 pub(crate) fn likely_next(state: &State) -> impl Iterator<Item = Id> {
     let mode = &state.ui.mode;
-    let is_full_page = !state.is_framed() && !mode.is_embedded() && !state.ui.shows_cards();
+    let is_full_page =
+        !state.is_framed() && mode.appearance == Appearance::Page && !state.ui.shows_cards();
     let invites_edits = (is_full_page || mode.is_slider_player()) && !mode.locked;
     [
         (Id::Screen, is_full_page && offers_tour(&state.view)),

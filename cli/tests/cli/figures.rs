@@ -227,7 +227,7 @@ fn a_story_is_a_strip_of_captioned_stills_that_fits_its_size() {
         );
         assert!(sides[0] == width && sides[1] <= height, "{sides:?}");
         assert!(
-            svg.contains(">1. Fault: ") && svg.contains(". Recovery: "),
+            svg.contains(">1. Fault: ") && svg.contains(". Detection: "),
             "{svg}"
         );
     }

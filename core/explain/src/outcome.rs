@@ -7,7 +7,7 @@
 mod compare;
 mod deciding;
 mod grade;
-mod measure;
+pub(crate) mod measure;
 pub mod story;
 mod subject;
 pub mod time_limit;
@@ -16,6 +16,8 @@ mod word;
 use compare::Evidence;
 pub use compare::factors::Cause;
 pub use compare::factors::without;
+pub(crate) use compare::told as witness;
+pub(crate) use deciding::conclusion;
 pub use deciding::{concluding_event, deciding_event};
 use explainer::{Backlog, Explainer, Reason};
 use figure::Figure;
@@ -23,16 +25,19 @@ pub use grade::{Baseline, Grade, Judgement, Progress, Standing, judge};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::declarations::overview::Bound;
+use quorumscope_engine::declarations::overview::{Bound, Topic};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
 pub use quorumscope_engine::outcome::{explainer, figure, replay, slices, timeouts, trials};
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::registry::linked::registry;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text;
 use quorumscope_engine::world::{World, open};
+use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 use trials::Trials;
+use word::Dated;
+pub(crate) use word::clause;
 
 /// What became of a run. The kinds are in order of severity, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -127,6 +132,7 @@ pub struct Outcome {
     title: String,
     reason: Reason,
     brief: String,
+    dated: Dated,
     causes: Vec<Cause>,
     remedy: Vec<Cause>,
     grade: Grade,
@@ -172,6 +178,21 @@ impl Outcome {
     #[must_use]
     pub fn title(&self) -> &str {
         &self.title
+    }
+
+    /// Its title above a picture. That names a violation as its system does, such as "Stale read".
+    #[must_use]
+    pub fn heading(&self, spec: &Spec) -> String {
+        let overview = deferred::overview(spec.name);
+        let is_named = self.kind == OutcomeKind::Violated && overview.topic != Topic::Consensus;
+        let violated = self.property.filter(|_| is_named);
+        match violated.and_then(|index| spec.properties.get(index)) {
+            Some(property) => {
+                overview.violation(property.name, &spec.property_title(property.name))
+            }
+            None if self.grade == Grade::Unchecked => t(story::Part::Result.title()).into(),
+            None => self.title.clone(),
+        }
     }
 
     /// What happened and why, for a small frame.
@@ -266,6 +287,14 @@ pub async fn explain(world: &dyn World) -> Option<Outcome> {
         None => return None,
     };
     Some(word::outcome(&evidence))
+}
+
+/// Each time that another node has taken over as the leader of a run.
+pub(crate) async fn changes_of_leader(world: &dyn World) -> Vec<measure::leaders::Failover> {
+    let (explainer, trials) = (explainer(world.scenario()), Trials::of(world));
+    measure::leaders::history(world, explainer, &trials)
+        .await
+        .changes
 }
 
 /// Only the kind of an ended run's outcome, which is cheaper than [`of`].

@@ -4,6 +4,7 @@
 //! template, whose law then tests it against the raw trace or a replay. A law shares no code with the
 //! inference. `LAW_SEEDS=200` tries more random runs, and `LAW_PRINT=1` shows their reasons.
 
+mod accounts;
 mod cells;
 mod generals;
 mod protocols;
@@ -69,7 +70,6 @@ const COPIES: &[&str] = &[
     "does not test",
     "fault never begins",
     "No processor or uplink",
-    "The nodes sent",
     "No request was sent",
     "The generals are in round",
     "is a traitor|are traitors}.",

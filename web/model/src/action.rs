@@ -13,8 +13,8 @@ use crate::embed::HostMessage;
 pub use crate::playback::Pacing;
 use crate::study::CourseAction;
 use crate::ui::{
-    BottomPanel, Dialog, Level, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase,
-    StepDirection, StepUnit, Target, Theme,
+    BottomPanel, Dialog, LoopMark, Notice, PageRegion, Panel, Picture, PointerPhase, StepDirection,
+    StepUnit, Target, Theme,
 };
 use quorumscope_course::glossary::Term;
 use quorumscope_course::library::TOUR;
@@ -25,6 +25,7 @@ use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, MessageId};
+use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
 use quorumscope_systems::Presentation;
 use std::fmt;

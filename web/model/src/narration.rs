@@ -2,10 +2,8 @@
 //!
 //! This layer may depend on `run` and `edit`. It neither draws nor modifies a run.
 
-pub(crate) mod account;
 pub mod answer;
 pub mod comparison;
-pub mod conclusion;
 pub mod critical_path;
 pub mod narrator;
 pub(crate) mod ongoing;

@@ -80,8 +80,8 @@ mod token;
 mod traffic;
 
 use crate::geometry::{Point, Rect, at, rect};
-use crate::run::sorting::insertion_sort_by_key;
 use crate::ui::Target;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use std::f32::consts::TAU;
 
 /// Semantic colours, which the theme defines.

@@ -21,6 +21,7 @@
 //! Whatever a lesson's step changes must lie in its workspace or in its `StepRuns`, since both end
 //! with the step. `tests/arrivals.rs` checks that for every step of the course.
 
+pub mod animation;
 mod controller;
 pub mod course;
 mod dialog_links;
@@ -41,12 +42,12 @@ mod need;
 mod panels;
 pub mod pictures;
 mod pointer;
-pub mod screenplay;
 mod settings;
 pub mod snippet;
 mod speed;
 pub mod startup;
 pub mod still;
+pub mod strip;
 #[cfg(test)]
 mod tests;
 mod track;

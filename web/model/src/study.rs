@@ -5,7 +5,7 @@ mod route;
 pub mod tabs;
 pub mod work;
 
-use crate::ui::{BottomPanel, Level};
+use crate::ui::BottomPanel;
 use quorumscope_course::curriculum::{Bundle, Curriculum};
 use quorumscope_course::lesson::{Exhibit, Outcome, Step, Task, fingerprint};
 use quorumscope_course::progress::Progress;
@@ -13,6 +13,7 @@ use quorumscope_course::{labs, library};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventId;
+use quorumscope_explain::narrator::Level;
 use std::borrow::Borrow;
 use std::fmt;
 use std::ops::Deref;

@@ -1,29 +1,12 @@
-//! Short helpers for text on screen: digests, instants, capital letters.
+//! Short helpers for text on screen: numbers, times, capital letters.
 
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::model::stage::duration;
-use quorumscope_engine::t;
 use quorumscope_engine::text::language::numeral;
 pub use quorumscope_engine::text::template::capital;
 use quorumscope_engine::text::times;
 use std::ops::Range;
-
-/// A digest as a short name; the null request has none.
-#[must_use]
-pub fn digest(digest: u64) -> String {
-    if digest == 0 {
-        return t!("null").into();
-    }
-    format!("{:04x}", digest >> 48)
-}
-
-/// Formats a time, rounded to a tenth of a millisecond.
-#[must_use]
-pub fn ms(Time(micros): Time) -> String {
-    Time((micros + 50) / 100 * 100).to_string()
-}
 
 /// Formats a length with at most two decimals; more would not be visible.
 #[must_use]

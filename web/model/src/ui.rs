@@ -276,17 +276,6 @@ pub struct RestPoint {
     pub action: Option<usize>,
 }
 
-/// The narration's level of detail.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// A summary.
-    Summary,
-    /// Also messages and protocol rules.
-    Steps,
-    /// Everything, with references to the paper's sections.
-    Paper,
-}
-
 /// Light or dark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {

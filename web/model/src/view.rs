@@ -14,6 +14,7 @@ mod picture;
 mod reading;
 mod restricted;
 pub mod slider;
+pub mod telling;
 pub mod totals;
 
 pub(crate) use explanation::shown_bound;
@@ -22,21 +23,18 @@ pub use interface::Ui;
 pub use reading::Events;
 pub(crate) use restricted::shown_timeline;
 
-use crate::narration::narrator::caption::Violation;
-use crate::narration::narrator::{Line, Narrator};
 use crate::narration::stage::{describe, describe_without_tally};
 use crate::playback::Pace;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
 use crate::run::marks::Tick;
 use crate::run::message_details::MessageDetails;
-use crate::run::phases::PhaseState;
 use crate::run::present::{Present, RunReader};
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
 use crate::scene::layout::{Layout, LayoutCache};
 use crate::text::capital;
-use crate::ui::{BottomPanel, Level, Notice, Panel, Part, Target};
+use crate::ui::{BottomPanel, Notice, Panel, Part, Target};
 use crate::visibility::Fact;
 use quorumscope_engine::analysis::forecast::Forecast;
 use quorumscope_engine::analysis::operations::Operations;
@@ -53,6 +51,10 @@ use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::{EventId, Transit};
 use quorumscope_engine::world::Awaited;
 use quorumscope_engine::{t, text};
+use quorumscope_explain::narrator::Level;
+use quorumscope_explain::narrator::caption::Violation;
+use quorumscope_explain::narrator::{Line, Narrator};
+use quorumscope_explain::phases::PhaseState;
 use quorumscope_exploration::adversary::SearchOutcome;
 use quorumscope_export::exercise;
 use quorumscope_systems::{charts_of, presets_of};
@@ -348,7 +350,7 @@ impl View {
         let ui = &self.ui;
         ui.shown_panel()
             .is_some_and(|it| it == Panel::Presets || !ui.offers(Panel::Overview))
-            && !ui.mode.is_embedded()
+            && ui.mode.abilities().fills_window
             && ui.place.study.is_none()
             && self.ui.allows(Fact::GlobalState)
             && !self.has_commentary()
@@ -526,7 +528,9 @@ impl View {
                 || scenario.workload != plain.workload
         };
         self.ui.allows(Fact::Faults)
-            && !(mode.is_embedded() || self.ui.place.study.is_some() || self.preset.is_some())
+            && !(!mode.abilities().fills_window
+                || self.ui.place.study.is_some()
+                || self.preset.is_some())
             && states_something()
     }
 }

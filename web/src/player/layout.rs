@@ -19,6 +19,7 @@ use super::stage::{caption, legend, note, phase_bar, ring, transport};
 use crate::features::{Id, Slot, loader};
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
+use quorumscope_model::view::mode::Appearance;
 use yew::prelude::*;
 
 /// The whole page. `retry` repeats the downloads that have failed.
@@ -29,7 +30,7 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
         canvas,
         ..
     } = app;
-    if state.ui.mode.is_figure() {
+    if state.ui.mode.appearance == Appearance::Figure {
         return figure::page(app, retry);
     }
     let (view, context) = (&state.view, &PageContext::of(state));
@@ -57,7 +58,7 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ side_panel::topic(view) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
                 <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
                 <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>
-                <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }{ view.ui.mode.has_sliders().then(|| fill(Slot::MainSettings)) }</div>
+                <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }{ view.ui.mode.has_sliders.then(|| fill(Slot::MainSettings)) }</div>
                 { toolbar::toolbar(context) }
                 { bottom_panel::bottom_panel(context, is_bottom_loading) }
             </main>

@@ -13,8 +13,8 @@ use quorumscope_model::narration::reason_figure;
 use quorumscope_model::run::names::Names;
 use quorumscope_model::scene::figure::{self, Stage};
 use quorumscope_model::scene::stage_view::StageView;
-use quorumscope_model::state::screenplay::Screenplay;
 use quorumscope_model::state::still::view_in_slices;
+use quorumscope_model::state::strip::Strip;
 use quorumscope_systems::comparison::title_alone;
 use quorumscope_systems::presets_of;
 use std::process::ExitCode;
@@ -71,8 +71,8 @@ impl Still {
                     stage(scenario, &shown, size, matches!(self, Self::Exercise)).await
                 }
                 Self::Story(is_exercise) => {
-                    let play = Screenplay::of(scenario, &shown, None, is_exercise).await;
-                    play.strip(&title(scenario, is_exercise), chosen).await
+                    let strip = Strip::of(scenario, &shown, is_exercise).await;
+                    strip.svg(&title(scenario, is_exercise), chosen).await
                 }
                 Self::Reason => {
                     let outcome = outcome::of(world.as_ref()).ok_or("the run has not ended")?;

@@ -23,6 +23,24 @@ pub fn by(indices: Vec<usize>, key: &dyn Fn(usize) -> [u64; 2]) -> Vec<usize> {
     sorted.iter().map(|(.., index)| *index).collect()
 }
 
+/// A stable sort by `key`, for short lists.
+pub fn insertion_sort_by_key<T, K: PartialOrd>(list: &mut [T], key: impl Fn(&T) -> K) {
+    for end in 1..list.len() {
+        let mut at = end;
+        while at > 0 && key(&list[at]) < key(&list[at - 1]) {
+            list.swap(at, at - 1);
+            at -= 1;
+        }
+    }
+}
+
+/// A list of any length in the order of `key`. The sort is stable.
+pub fn sorted_by_key<T>(list: Vec<T>, key: impl Fn(&T) -> u64) -> Vec<T> {
+    let order = by((0..list.len()).collect(), &|index| [key(&list[index]), 0]);
+    let mut items = Vec::from_iter(list.into_iter().map(Some));
+    Vec::from_iter(order.into_iter().filter_map(|index| items[index].take()))
+}
+
 /// The numbers in ascending order, by heapsort: for code that loads before the first frame.
 pub fn few_ascending(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     BinaryHeap::from_iter(numbers).into_sorted_vec()
@@ -43,6 +61,15 @@ mod tests {
     fn numbers_come_in_order_and_equal_ones_count_once() {
         assert_eq!(ascending([3, 1, 2, 1].into_iter()), [1, 1, 2, 3]);
         assert_eq!(distinct([3, 1, 2, 1].into_iter()), 3);
+    }
+
+    #[test]
+    fn sort_is_stable() {
+        let mut list = [(3, 'a'), (1, 'b'), (3, 'c'), (2, 'd')];
+        let sorted = sorted_by_key(list.to_vec(), |(number, _)| *number);
+        insertion_sort_by_key(&mut list, |(number, _)| *number);
+        assert_eq!(sorted, list);
+        assert_eq!(list, [(1, 'b'), (2, 'd'), (3, 'a'), (3, 'c')]);
     }
 
     #[test]

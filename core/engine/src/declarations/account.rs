@@ -1,10 +1,11 @@
 //! Accounts: what a run means, in a few steps that an author writes and the run proves.
 //!
 //! A system declares a [`Written`] account, and [`Written::prove`] turns it into the [`Account`] of
-//! one run. The closing caption, the figure and the strip read that. The page infers an ending only
-//! for a run that no written account fits.
+//! one run. `quorumscope_explain::account` chooses among them, and infers what nobody has written.
 
+use crate::base::sorted::insertion_sort_by_key;
 use crate::base::time::Time;
+use crate::check::property::PropertyStatus;
 use crate::model::protocol::{Claim, NodeId};
 use crate::scenario::Scenario;
 use crate::t;
@@ -22,18 +23,55 @@ pub struct Account {
     pub point: Step,
     /// Whether the point is about the whole run, and so is still true at its end.
     pub concludes: bool,
+    /// Where its point comes from.
+    pub source: Source,
+    /// The violation that its point tells.
+    pub callouts: Callouts,
+    /// Whether the run that has proved its written steps violates a property.
+    pub has_violation: bool,
+    /// The presets for which those steps were written.
+    pub presets: &'static [&'static str],
 }
 
 impl Account {
-    /// The account that these steps make, if there are any. It does not conclude.
+    /// An account that does not conclude, and may tell any violation.
     #[must_use]
-    pub fn of(mut steps: Vec<Step>) -> Option<Self> {
-        Some(Self {
-            point: steps.pop()?,
-            lead: steps,
+    pub const fn new(lead: Vec<Step>, point: Step, source: Source) -> Self {
+        Self {
+            lead,
+            point,
             concludes: false,
-        })
+            source,
+            callouts: Callouts::Any,
+            has_violation: false,
+            presets: &[],
+        }
     }
+}
+
+/// Where the point of an account comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The scenario's notes, whose words stay as they are.
+    Notes,
+    /// The point of an unchanged preset.
+    Preset,
+    /// A [`Written`] account.
+    System,
+    /// The run itself.
+    Inferred,
+}
+
+/// Which violation a sentence tells. A picture beside it marks no other.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Callouts {
+    /// The one that has just happened, or else the gravest, but not the trade-off of a demo.
+    #[default]
+    Any,
+    /// The first of the property with this index.
+    First(usize),
+    /// None.
+    Off,
 }
 
 /// One sentence about one instant.
@@ -50,6 +88,14 @@ pub struct Step {
     pub messages: Vec<MessageId>,
     /// The speed of what follows, in simulated milliseconds per second, if its author has set one.
     pub speed: Option<u32>,
+    /// What it does in a failure's story, such as "Detection", or the title of the outcome.
+    pub title: Option<String>,
+    /// Whether it tells of a fault or a repair.
+    pub is_cause: bool,
+    /// A later instant that shows it better, such as that at which its messages are halfway.
+    pub clearest: Option<Time>,
+    /// When it is over, if that is known.
+    pub end: Option<Time>,
 }
 
 impl Step {
@@ -62,6 +108,10 @@ impl Step {
             nodes: Vec::new(),
             messages: Vec::new(),
             speed: None,
+            title: None,
+            is_cause: false,
+            clearest: None,
+            end: None,
         }
     }
 
@@ -137,11 +187,7 @@ impl Twins {
     /// The account that leads to this point.
     #[must_use]
     pub const fn new(lead: Vec<Step>, point: Step, sides: [Side; 2]) -> Self {
-        let account = Account {
-            lead,
-            point,
-            concludes: false,
-        };
+        let account = Account::new(lead, point, Source::System);
         Self { account, sides }
     }
 }
@@ -373,8 +419,8 @@ impl Written {
         }
     }
 
-    /// Sets its premise. The page also asks it before the run has ended, to save a replay, so it should
-    /// read only the scenario.
+    /// Sets its premise. It is also asked before the run begins, to save that run, so it must read
+    /// only the scenario.
     #[must_use]
     pub const fn given(self, premise: fn(&dyn World) -> bool) -> Self {
         Self { premise, ..self }
@@ -386,7 +432,7 @@ impl Written {
         Self { steps, ..self }
     }
 
-    /// Says that its point is about the whole run, and so is also the closing caption.
+    /// Says that its point is about the whole run.
     #[must_use]
     pub const fn concluding(self) -> Self {
         Self {
@@ -430,15 +476,13 @@ impl Written {
                 None => return None,
             }
         }
-        // Passages may begin in any order. There are few, and a general sort would weigh more.
-        for index in 1..lead.len() {
-            let place = lead[..index].partition_point(|step| step.at <= lead[index].at);
-            lead[place..=index].rotate_right(1);
-        }
+        // Passages may begin in any order.
+        insertion_sort_by_key(&mut lead, |step| step.at);
         Some(Account {
-            lead,
-            point,
             concludes: self.concludes,
+            has_violation: !world.properties().iter().all(PropertyStatus::holds),
+            presets: self.presets,
+            ..Account::new(lead, point, Source::System)
         })
     }
 }

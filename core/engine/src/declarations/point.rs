@@ -1,7 +1,7 @@
 //! The point of a preset: what its figure shows and says.
 //!
 //! A preset is one fixed run, so its point can name an instant and numbers outright, and a test
-//! proves its claim. Any other run is told by a [written account](super::account), or else inferred.
+//! proves its claim. It is the last step of that run's [account](super::account).
 
 use super::account::Step;
 use crate::base::time::{Span, Time};

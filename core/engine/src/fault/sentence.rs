@@ -42,7 +42,7 @@ pub fn sentence(
 ) -> Rendered {
     say(
         template(action, scenario.spec, over),
-        &fields(action, scenario, sending),
+        &fields(action, scenario, sending, over),
     )
 }
 
@@ -63,6 +63,7 @@ fn fields<'a>(
     action: &FaultInjection,
     scenario: &'a Scenario,
     sending: Option<Sending>,
+    over: bool,
 ) -> Fields<'a> {
     let (spec, args) = (scenario.spec, &action.args);
     let known = |name: &str| {
@@ -74,14 +75,16 @@ fn fields<'a>(
     };
     let mut fields = Fields::new(&scenario.membership);
     let mut settings = Vec::new();
-    for (name, value) in &action.unbound().args.0 {
+    // By the end of a fault, its node may have lost the role by which the script has chosen it.
+    let written = if over { action } else { &action.unbound() };
+    for (name, value) in &written.args.0 {
         let arg = match refers(value) {
             true => Some(describe_references(value, args.0.get(name), scenario)),
             false => arg(name, value, scenario),
         };
         match arg {
             Some(arg) if known(name) => fields = fields.with(name, arg),
-            Some(arg) => settings.push(describe_setting(name, &arg, scenario)),
+            Some(arg) => settings.push(describe_setting(action, name, &arg, scenario)),
             None => {}
         }
     }
@@ -232,7 +235,7 @@ fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
 
 /// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
 /// groups of an equivocation are.
-fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
+fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &Scenario) -> String {
     let (value, membership) = (arg.text(&scenario.membership), &scenario.membership);
     let is_self_explanatory = match arg {
         Arg::Sides(_) => true,
@@ -241,6 +244,11 @@ fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
             .is_some_and(|node| membership.role(*node).name == name),
         _ => false,
     };
+    // Two behaviours may give one name different units.
+    let own_name = format!(
+        "{}.{name}",
+        action.args.name("behaviour").unwrap_or_default()
+    );
     match name {
         _ if is_self_explanatory => value,
         "split_clients" => t!("with conflicting real requests").into(),
@@ -249,7 +257,7 @@ fn describe_setting(name: &str, arg: &Arg, scenario: &Scenario) -> String {
         "per_mille" => t!("fraction {value}", value),
         "delay_ms" => t!("delay {value}", value),
         "after_ms" => t!("after {value}", value),
-        _ => match phrase(scenario.spec, name) {
+        _ => match phrase(scenario.spec, &own_name).or_else(|| phrase(scenario.spec, name)) {
             Some(phrase) => t(phrase).replace("{value}", &value),
             None => format!("{} {value}", plain(name)),
         },

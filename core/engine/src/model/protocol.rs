@@ -306,7 +306,7 @@ pub trait Protocol: Clone + Debug + 'static {
     const STAGING: Staging<Self> = Staging::DEFAULT;
 
     /// The outcome of a run that has come to rest, as a sentence without its full stop. With
-    /// `None`, the caption counts the requests instead.
+    /// `None`, the reason counts the requests instead.
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = |_| None;
 
     /// The principal value of a node's card, which it keeps at any size; with `None`, the first row.

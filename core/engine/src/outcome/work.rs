@@ -67,9 +67,16 @@ pub fn alert(world: &dyn World) -> Option<String> {
 /// The result that the stage states at rest, as a sentence.
 pub fn conclusion(world: &dyn World) -> String {
     let own = world.visuals().conclusion().map(|it| sentence(world, it));
-    let count = world.stats().total_sent();
-    (own.or_else(|| answered(world)))
-        .unwrap_or_else(|| t!("The nodes sent {count:# message|# messages}.", count))
+    let result = own.or_else(|| answered(world)).or_else(|| kept(world));
+    result.unwrap_or_else(|| t!("No property could be checked.").into())
+}
+
+/// The most specific property that was checked and holds. Those of every program are listed first.
+fn kept(world: &dyn World) -> Option<String> {
+    let mut all = world.properties().iter();
+    let property = all.rfind(|status| status.is_satisfied())?.promise;
+    let title = world.scenario().spec.property_title(property.name);
+    Some(t!("The run satisfies “{title}”.", title))
 }
 
 /// A clause as a sentence. A node's name keeps its case.

@@ -4,7 +4,7 @@
 //! default system, and any other registers its declarations with [`add`].
 
 use super::Extras;
-use super::linked::Table;
+use super::linked::{Table, registry};
 use crate::base::table;
 use crate::declarations::account::Written;
 use crate::declarations::attack::Attacks;
@@ -113,4 +113,29 @@ fn registered(system: &str) -> Option<&'static Deferred> {
 pub fn arrived(system: &str) -> Option<&'static Deferred> {
     let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
     added.iter().find(|it| it.0 == system).map(|it| it.1)
+}
+
+/// The overview of a loaded system.
+#[must_use]
+pub fn overview(system: &str) -> Overview {
+    let own = lookup(registry().overviews, system, |declared| declared.overview);
+    own.unwrap_or(const { Extras::NONE.overview })
+}
+
+/// The written accounts of a loaded system.
+#[must_use]
+pub fn accounts(system: &str) -> &'static [Written] {
+    lookup(registry().accounts, system, |declared| declared.accounts).unwrap_or_default()
+}
+
+/// The points of the presets of a loaded system.
+#[must_use]
+pub fn points(system: &str) -> &'static [PresetPoint] {
+    lookup(registry().points, system, |declared| declared.points).unwrap_or_default()
+}
+
+/// The point of one of them.
+#[must_use]
+pub fn point_of(system: &str, preset: &str) -> Option<&'static PresetPoint> {
+    points(system).iter().find(|point| point.preset == preset)
 }

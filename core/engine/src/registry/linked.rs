@@ -7,13 +7,15 @@
 
 use super::System;
 use crate::audit::Accountability;
+use crate::declarations::account::Written;
 use crate::declarations::comparable::Comparable;
 use crate::declarations::cue::Cue;
 use crate::declarations::demo::Demo;
 use crate::declarations::meaning::Meaning;
 use crate::declarations::needs::Need;
 use crate::declarations::opening::Opening;
-use crate::declarations::overview::Bound;
+use crate::declarations::overview::{Bound, Overview};
+use crate::declarations::point::PresetPoint;
 use crate::model::removable::RemovableRule;
 use crate::model::spec::Spec;
 use crate::outcome::explainer::{Backlog, Explainer};
@@ -51,6 +53,12 @@ pub struct Registry {
     pub cues: Table<&'static [Cue]>,
     /// The bound on the faults that a scenario tolerates.
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
+    /// What is said of each system as a whole.
+    pub overviews: Table<Overview>,
+    /// The written accounts of its runs.
+    pub accounts: Table<&'static [Written]>,
+    /// The point of each of its presets.
+    pub points: Table<&'static [PresetPoint]>,
     /// The demos of each system.
     pub demos: Table<&'static [Demo]>,
     /// What tells whether a system has work left.
@@ -134,6 +142,9 @@ macro_rules! define_registry {
                 story_explainers: &[$(($linked::SPEC.name, $crate::outcome::explainer::Explainer::without_reasons($linked::EXTRAS.explainer))),*],
                 cues: &[$(($linked::SPEC.name, $linked::EXTRAS.cues)),*],
                 bounds: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.bound)),*],
+                overviews: &[$(($linked::SPEC.name, $linked::EXTRAS.overview)),*],
+                accounts: &[$(($linked::SPEC.name, $linked::EXTRAS.accounts)),*],
+                points: &[$(($linked::SPEC.name, $linked::EXTRAS.points)),*],
                 demos: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.demos)),*],
                 backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::EXTRAS.explainer))),*],
                 accountability: match linked::loads_lazily($built_in) {

@@ -153,4 +153,22 @@ impl Scenario {
         plain.membership = plain.membership.named(&[]).with_request_names(&[]);
         plain
     }
+
+    /// The same run without its title and notes, but with its names.
+    #[must_use]
+    pub fn without_commentary(&self) -> Self {
+        let mut plain = self.clone();
+        plain.commentary = Commentary::default();
+        plain
+    }
+
+    /// Its notes as the run reaches them: one beyond the time limit comes at the end.
+    #[must_use]
+    pub fn reached_notes(&self) -> Vec<Note> {
+        let mut notes = self.notes();
+        for note in &mut notes {
+            note.at = note.at.min(self.until);
+        }
+        notes
+    }
 }

@@ -60,6 +60,8 @@ pub(crate) struct Seen {
     pub(super) is_staged: bool,
     /// The run without faults, if faults acted and it fails too.
     pub(super) failing_baseline: Option<Record>,
+    /// Whether the reason is told at an instant before the last response.
+    pub(super) is_ahead: bool,
     /// The property that is violated with or without the action which the reason is about.
     pub(super) old_violation: Option<&'static Property>,
 }
@@ -207,6 +209,6 @@ fn kept(world: &dyn World) -> Option<&'static Property> {
     gravest.holds().then_some(gravest.promise)
 }
 
-pub(super) fn told(world: &dyn World, witness: &Witness) -> String {
+pub(crate) fn told(world: &dyn World, witness: &Witness) -> String {
     work::sentence(world, Operations::of(world).witness(witness))
 }

@@ -9,7 +9,7 @@ use super::measure::violated_at;
 use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
 use super::trials::Trials;
-use super::word::{self, clause};
+use super::word::{self, Dated, clause};
 use super::{Grade, Outcome, OutcomeKind, explain_at, explainer, subject};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
@@ -17,6 +17,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
@@ -122,6 +123,36 @@ pub async fn concluding_event(
     Some((last, explain_at(scenario, Time::NEVER).await?))
 }
 
+/// The outcome of a whole run, and the instant by which its first sentence is true. Unless that
+/// tells a violation, the last fault and its story have passed by then.
+pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(Time, Outcome)> {
+    if let Some(violation) = subject::of(world).await {
+        let evidence = Evidence::of_violation(world, violation).await;
+        return Some((violation.witness.at, word::outcome(&evidence)));
+    }
+    world.ended().then_some(())?;
+    let evidence = Evidence::of_end(world).await;
+    let (outcome, run) = (word::outcome(&evidence), &evidence.run);
+    let own = match outcome.dated {
+        Dated::Turn if Trials::of(world).afford(world) => {
+            Some(rest(world, &evidence, None, stories).await)
+        }
+        Dated::Turn | Dated::Work => issued_requests(world).filter_map(RequestRecord::end).max(),
+        Dated::End => None,
+    };
+    let later = [
+        run.acted().map(|fault| fault.action.at).max(),
+        stories.last().map(Story::end),
+        run.leaders.changes.last().map(|change| change.at),
+        run.voters.outage.as_ref().map(|outage| outage.to),
+    ];
+    let at = later
+        .into_iter()
+        .flatten()
+        .fold(own.unwrap_or(world.now()), Time::max);
+    Some((at, outcome))
+}
+
 /// Where playback rests in a run without a new violation.
 async fn rest(
     world: &dyn World,
@@ -165,9 +196,13 @@ fn outcome_at(
     evidence.seen.given_up.take_if(|_| old.is_some());
     // The stage counts only up to that instant.
     let what = clause(&evidence.run.achieved);
+    evidence.seen.is_ahead = evidence.run.requests.last_response > Some(at);
+    if (evidence.run.leaders.changes.last()).is_some_and(|change| change.at > at) {
+        evidence.run.leaders.changes.clear();
+    }
     if has_future {
         evidence.run.achieved = t!("Without the later faults and repairs, {what}", what);
-    } else if evidence.run.requests.last_response > Some(at) {
+    } else if evidence.seen.is_ahead {
         evidence.run.achieved = t!("In the whole run, {what}", what);
     }
     evidence.seen.old_violation = old.map(|old| old.property);

@@ -1,6 +1,6 @@
 //! Measures a run: one record of what it did. Replays are measured in the same way.
 
-pub(super) mod leaders;
+pub(crate) mod leaders;
 pub(super) mod voters;
 
 use super::explainer::Explainer;
@@ -11,12 +11,13 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::PROGRESS;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::{Property, PropertyStatus, Witness};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::fault::{ActionKind, FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
-pub(super) use quorumscope_engine::outcome::work;
+pub(crate) use quorumscope_engine::outcome::work;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use voters::{BrokenClient, Voters};
@@ -35,6 +36,8 @@ pub(crate) struct Record {
     pub(super) is_unfinished: bool,
     /// The correct, running nodes that wait for work to finish.
     pub(super) waiting: Vec<NodeId>,
+    /// The servers that are down, silent or paused.
+    pub(super) absent: Vec<NodeId>,
     pub(super) properties: Vec<PropertyStatus>,
     pub(super) assumptions: FaultAssumptions,
     pub(super) bound: Option<Bound>,
@@ -56,10 +59,10 @@ pub(crate) struct Record {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Fault {
     /// Its index in the script, and those of the actions that continue it, such as a restart.
-    pub(super) indices: Vec<usize>,
+    pub(crate) indices: Vec<usize>,
     /// Its `until` is when it really ended.
-    pub(super) action: FaultInjection,
-    pub(super) has_acted: bool,
+    pub(crate) action: FaultInjection,
+    pub(crate) has_acted: bool,
     pub(super) has_only_withheld: bool,
     pub(super) has_lost_state: bool,
 }
@@ -75,7 +78,7 @@ impl Fault {
         self.action.at == other.action.at && shared(self) == shared(other)
     }
 
-    pub(super) fn is_traitor(&self) -> bool {
+    pub(crate) fn is_traitor(&self) -> bool {
         self.action.fault.name == names::CORRUPT
     }
 }
@@ -92,6 +95,13 @@ impl Record {
             requests: work::requests(world),
             has_timed_out: scenario.spec.is_programmable() && Requests::of(world).failed > 0,
             is_unfinished: work::is_unfinished(world, explainer),
+            absent: Vec::from_iter((0..scenario.servers()).map(NodeId).filter(|node| {
+                let condition = Condition::of(world, *node);
+                matches!(
+                    condition,
+                    Condition::Down | Condition::Silent | Condition::Paused
+                )
+            })),
             properties: world.properties().to_vec(),
             assumptions: FaultAssumptions::of(world),
             bound: super::bound(world),
@@ -215,7 +225,7 @@ pub(super) fn witnesses<'a>(all: &'a [PropertyStatus], property: &Property) -> &
     status.map_or(&[], |status| &status.witnesses)
 }
 
-pub(super) fn faults(world: &dyn World) -> Vec<Fault> {
+pub(crate) fn faults(world: &dyn World) -> Vec<Fault> {
     let mut faults: Vec<Fault> = Vec::new();
     for begun in world.begun_actions() {
         let (action, name) = (begun.action, begun.action.fault.name);

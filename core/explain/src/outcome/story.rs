@@ -90,9 +90,41 @@ pub struct Beat {
     pub says: String,
     /// The nodes that it is about.
     pub nodes: Vec<NodeId>,
+    pub(crate) about: About,
+}
+
+/// What a beat is about. That decides beside which faults it may be told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum About {
+    /// What nodes do or wait for.
+    Event,
+    /// The new leader of this round.
+    Leader(u32),
+    /// How the work that the story follows has ended, at no cost.
+    Work,
+    /// What that work has lost, against the run without any fault.
+    Cost,
+    /// The whole run, beyond the beat's instant.
+    WholeRun,
 }
 
 impl Beat {
+    /// A beat about an event.
+    const fn new(part: Part, during: Range<Time>, says: String, nodes: Vec<NodeId>) -> Self {
+        Self {
+            part,
+            during,
+            says,
+            nodes,
+            about: About::Event,
+        }
+    }
+
+    const fn about(mut self, about: About) -> Self {
+        self.about = about;
+        self
+    }
+
     /// Its title and its sentences.
     #[must_use]
     pub fn caption(&self) -> String {
@@ -159,6 +191,10 @@ pub struct Story {
     pub means: Option<&'static str>,
     /// When another node first noticed the fault.
     pub noticed: Option<Time>,
+    /// Its first beat, without the nodes that only become Byzantine.
+    pub(crate) cause: Option<Beat>,
+    /// Whether too few voters are left at its end.
+    pub(crate) lacks_quorum: bool,
     /// The time and the sentence of its first repair, or else of its first detection.
     reaction: Option<(Time, String)>,
 }

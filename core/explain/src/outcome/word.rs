@@ -11,6 +11,7 @@ mod failures;
 mod figures;
 mod held;
 mod naming;
+mod results;
 
 use super::compare::Evidence;
 use super::compare::diagnosis::Finding;
@@ -20,7 +21,7 @@ pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
 use super::measure::{Fault, Record};
 use super::{Grade, Outcome, OutcomeKind};
-pub(super) use contrasts::clause;
+pub(crate) use contrasts::clause;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -37,15 +38,30 @@ struct Draft {
     lead: Reason,
     /// What may follow, the most telling first.
     offers: Vec<Option<String>>,
+    dated: Dated,
+}
+
+/// From when on the first sentence of a reason is true.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Dated {
+    /// From the deciding event.
+    Turn,
+    /// Once the last request has ended.
+    Work,
+    /// At the end of the run.
+    End,
 }
 
 pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     let Evidence { run, finding, .. } = evidence;
     let kind = finding.kind();
-    let Draft { mut lead, offers } =
-        failures::draft(evidence).unwrap_or_else(|| held::draft(evidence));
+    let Draft {
+        mut lead,
+        offers,
+        dated,
+    } = failures::draft(evidence).unwrap_or_else(|| held::draft(evidence));
     let mut further = Vec::from_iter(offers.into_iter().flatten());
-    further.retain(|sentence| !sentence.is_empty());
+    further.retain(|sentence| !sentence.is_empty() && *sentence != lead.fact);
     // These two warn the reader, so they displace the last sentence.
     if let Some(caveat) = old_violation(evidence).or_else(|| unconfirmed(evidence)) {
         further.insert(further.len().min(MAX_FURTHER - 1), caveat);
@@ -78,6 +94,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         kind,
         title: title(evidence),
         brief,
+        dated,
         reason: lead,
         causes: causes(evidence),
         remedy: remedy.map_or(Vec::new(), |contrast| contrast.removed.clone()),

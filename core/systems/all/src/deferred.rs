@@ -3,17 +3,16 @@
 //! There, these functions panic for a system that is not loaded. So call them with the system of a
 //! scenario, never in a loop over all systems. Every other program has all declarations.
 
-use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::attack::Attacks;
 use quorumscope_engine::declarations::demo::curve;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::facts::{Facts, Violation};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::declarations::overview::Overview;
-use quorumscope_engine::declarations::point::PresetPoint;
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::outcome::timeouts::Timeout;
-pub use quorumscope_engine::registry::deferred::{Deferred, add};
+pub use quorumscope_engine::registry::deferred::{
+    Deferred, accounts, add, overview, point_of, points,
+};
 use quorumscope_engine::registry::deferred::{arrived, lookup};
 use quorumscope_engine::registry::linked::Table;
 use quorumscope_engine::registry::{Extras, charts_of};
@@ -34,9 +33,6 @@ macro_rules! accessor {
 /// Defines the accessors, with tables of the systems whose declarations are linked.
 macro_rules! accessors {
     ($($system:ident,)*) => {
-        accessor!([$($system)*] overview: Overview);
-        accessor!([$($system)*] accounts: &'static [Written]);
-        accessor!([$($system)*] points: &'static [PresetPoint]);
         accessor!([$($system)*] experiments: &'static [Experiment]);
         accessor!([$($system)*] facts: fn(&Violation<'_>) -> Option<Facts>);
         accessor!([$($system)*] timeouts: &'static [Timeout]);
@@ -101,10 +97,4 @@ pub fn opening(scenario: &Scenario) -> Opening {
         opening.panel = chart.map_or(opening.panel, |index| Panel::Chart(index as u8));
     }
     opening
-}
-
-/// The point of a preset of a loaded system.
-#[must_use]
-pub fn point_of(system: &str, preset: &str) -> Option<&'static PresetPoint> {
-    points(system).iter().find(|point| point.preset == preset)
 }

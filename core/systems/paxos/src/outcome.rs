@@ -120,6 +120,12 @@ fn achieved(world: &dyn World) -> String {
     let checker = world.checker::<Agreement>();
     let (count, ballots) = checker.map_or((0, 0), |checker| (checker.chosen, checker.ballots));
     match checker.and_then(|checker| checker.first_value) {
+        Some(value) if count == 1 && ballots == 1 => {
+            t!(
+                "{some} was chosen in a single ballot.",
+                some = value.shown()
+            )
+        }
         Some(value) if count == 1 => t!(
             "{some} was chosen, and no other value in {ballots:# ballot|# ballots}.",
             some = value.shown(),

@@ -156,7 +156,8 @@ const CHOICES: &[Choice] = &[
 /// How sentences word the arguments of its Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("every_ms", text!("every {value}")),
-    ("ahead", text!("skipping {value}")),
+    ("false-view-change.ahead", text!("views skipped: {value}")),
+    ("skipped-numbers.ahead", text!("numbers skipped: {value}")),
     ("state", text!("with the {value}")),
     ("unverified_by", text!("unverified by {value}")),
     ("wrong-state", text!("wrong state")),

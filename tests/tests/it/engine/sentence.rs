@@ -355,7 +355,7 @@ fn the_setting_of_a_behaviour_is_worded_and_not_pasted() {
         (
             "pbft",
             json!({ "behaviour": "false-view-change", "ahead": 2 }),
-            "(skipping 2)",
+            "(views skipped: 2)",
         ),
         (
             "pbft",

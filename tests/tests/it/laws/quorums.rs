@@ -74,14 +74,36 @@ pub(super) const LAWS: &[Law] = &[
             .iter()
             .map(|event| event.at)
             .filter(|at| said.is_time("time", *at));
-        instants.any(|at| {
-            let mut states = said.run.states().iter();
-            let old = said.node("old");
-            took_office(at)
-                && old == predecessor(said, at)
-                && (states.any(|state| state.at <= at && !all_can_lead(said.run, state))
-                    || has_lost_a_proposal(said.run, old, at))
-        })
+        // Each change of leader follows a timeout, or is entered by a correct node.
+        let mut attempts =
+            Vec::from_iter(said.run.claims().filter_map(|(event, claim)| match claim {
+                Claim::Entered { .. } | Claim::RoundChangeRequested { .. } => Some(event.at),
+                _ => None,
+            }));
+        attempts.dedup();
+        let is_counted = said.field("count").is_none()
+            || (2..=attempts.len() as u64).contains(&said.number("count"));
+        is_counted
+            && instants.any(|at| {
+                let mut states = said.run.states().iter();
+                let old = said.node("old");
+                took_office(at)
+                    && old == predecessor(said, at)
+                    && (states.any(|state| state.at <= at && !all_can_lead(said.run, state))
+                        || has_lost_a_proposal(said.run, old, at))
+            })
+    }),
+    law(&["changed {count} times, last to"], |said| {
+        let entered = said.run.claims().filter_map(|(event, claim)| match claim {
+            Claim::Entered { round, .. } => Some((event.at, *round)),
+            _ => None,
+        });
+        let mut attempts = Vec::from_iter(entered);
+        attempts.dedup();
+        let is_told = |(at, round): &(Time, u32)| {
+            said.is_time("time", *at) && said.agrees("round", (*round).into())
+        };
+        (2..=attempts.len() as u64).contains(&said.number("count")) && attempts.iter().any(is_told)
     }),
     law(&["while out of touch with"], |said| {
         steps_down(said).is_some_and(|at| {

@@ -1,10 +1,12 @@
 //! The laws of the sentences about requests, replays and bottlenecks.
 
+use super::quotes;
 use super::run::Run;
 use super::statement::{Law, Statement, law};
 use crate::outcomes::replays::without;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, EventKind};
@@ -16,6 +18,61 @@ pub(super) const LAWS: &[Law] = &[
     law(&["got a response."], |said| {
         said.number("count") == said.run.answered()
             && said.number("asked") >= said.run.requests().count() as u64
+    }),
+    law(
+        &["got a response, {count:after", "completed, {count:after"],
+        |said| {
+            said.number("count") == said.run.answered()
+                && said.is_span("time", said.run.latencies().max().unwrap())
+        },
+    ),
+    law(&["The run satisfies"], |said| {
+        let spec = said.run.scenario().spec;
+        let mut kept = said
+            .run
+            .world
+            .properties()
+            .iter()
+            .filter(|status| status.is_satisfied());
+        kept.any(|status| spec.property_title(status.promise.name) == said.text("title"))
+    }),
+    law(&["Despite {some}, {what}"], |said| {
+        let script = &said.run.scenario().script;
+        let names_one = (0..script.len()).any(|index| is_named(said, index));
+        let is_served = said.run.failed() == 0 || said.run.scenario().spec.is_programmable();
+        names_one && is_served && said.ends_truly(said.run)
+    }),
+    law(&["Because of {some}, {what}"], |said| {
+        names_its_replay(said) && remedied(said).failed() == 0 && said.ends_truly(said.run)
+    }),
+    law(&["exceeds the capacity: "], |said| {
+        outcome::bound(&*said.run.world).is_some_and(|bound| !bound.holds)
+            && said.ends_truly(said.run)
+    }),
+    law(&["out of service at the end"], |said| {
+        let state = said.run.state(said.end());
+        let is_out = |node: NodeId| {
+            let status = &state.nodes[node.index()];
+            let mut servers = said.run.nodes().take(said.run.scenario().servers().into());
+            let is_cut_off = said.run.scenario().membership.is_client(node)
+                && !servers.any(|server| state.joins(node, server));
+            !status.up || status.silent || state.paused[node.index()] || is_cut_off
+        };
+        said.each("who", is_out) && said.ends_truly(said.run)
+    }),
+    law(&["The time limit came first"], |said| {
+        said.run.world.now() == said.run.scenario().until && said.ends_truly(said.run)
+    }),
+    law(&["The work stalled"], |said| {
+        let longer = said.run.longer(4);
+        let is_unchanged = || longer.requests().count() == 0 && said.ends_truly(&longer);
+        (!longer.is_done() || is_unchanged()) && said.ends_truly(said.run)
+    }),
+    law(&["The timeouts are too short"], |said| {
+        is_done_with_patience(said) && said.ends_truly(said.run)
+    }),
+    law(&["is not guaranteed: {some}"], |said| {
+        quotes::has_text(said.run, said.place, said.text("some"))
     }),
     law(
         &[
@@ -69,17 +126,7 @@ pub(super) const LAWS: &[Law] = &[
         &["A round trip can take"],
         a_timeout_is_below_the_round_trip,
     ),
-    law(&["With longer timeouts"], |said| {
-        let own = declared::timeouts(said.run.scenario().spec.name);
-        [2, 4, 8, 16, 32, 64, 128].into_iter().any(|factor| {
-            let patient = timeouts::scaled(said.run.scenario(), own, factor);
-            Run::of(&Scenario {
-                until: Time(patient.until.0 * factor),
-                ..patient
-            })
-            .is_done()
-        })
-    }),
+    law(&["With longer timeouts"], is_done_with_patience),
     law(&["{now}, the run finishes"], |said| {
         let longer = with_limit(said);
         longer.is_done() && (longer.failed() == 0 || longer.answered() > said.run.answered())
@@ -177,6 +224,18 @@ pub(super) const LAWS: &[Law] = &[
         )
     }),
 ];
+
+fn is_done_with_patience(said: &Statement<'_>) -> bool {
+    let own = declared::timeouts(said.run.scenario().spec.name);
+    [2, 4, 8, 16, 32, 64, 128].into_iter().any(|factor| {
+        let patient = timeouts::scaled(said.run.scenario(), own, factor);
+        Run::of(&Scenario {
+            until: Time(patient.until.0 * factor),
+            ..patient
+        })
+        .is_done()
+    })
+}
 
 fn failures_are_counted(said: &Statement<'_>) -> bool {
     let failures = Vec::from_iter(said.run.requests().filter_map(|request| request.failed));

@@ -137,10 +137,13 @@ pub(super) const TABLES: &[&str] = &[
 ];
 
 pub(super) fn rare() -> Vec<Scenario> {
-    Vec::from_iter(RARE.iter().map(|(query, actions)| {
-        let actions: Vec<Value> = serde_json::from_str(&format!("[{actions}]")).expect(actions);
-        with(&link::open(query).expect(query).0, actions).expect(query)
-    }))
+    Vec::from_iter(RARE.iter().map(|(query, actions)| of_link(query, actions)))
+}
+
+/// The run of a link, with further script actions.
+pub(super) fn of_link(query: &str, actions: &str) -> Scenario {
+    let actions: Vec<Value> = serde_json::from_str(&format!("[{actions}]")).expect(actions);
+    with(&link::open(query).expect(query).0, actions).expect(query)
 }
 
 fn with(start: &Scenario, actions: Vec<Value>) -> Option<Scenario> {

@@ -170,6 +170,7 @@ pub(super) const LAWS: &[Law] = &[
     law(
         &[
             "was chosen, and no other",
+            "was chosen in a single ballot",
             "slots each got one value",
             "No value was chosen",
         ],
@@ -202,8 +203,10 @@ pub(super) const LAWS: &[Law] = &[
                 u64::from(!said.says("No value") && !said.says("no value")),
                 |_| said.number("count"),
             );
+            let ballots = said.run.reached("preparing").count() as u64;
             values.len() as u64 == count
-                && said.agrees("ballots", said.run.reached("preparing").count() as u64)
+                && said.agrees("ballots", ballots)
+                && (ballots == 1 || !said.says("a single ballot"))
         },
     ),
 ];

@@ -91,9 +91,12 @@ impl Statement<'_> {
             return beat.nodes.clone();
         }
         let membership = &self.run.scenario().membership;
-        let named = membership
-            .given_names()
-            .filter(|(_, name)| text.contains(name));
+        // "N1" is not among "N14 and N21".
+        let has_name = |name: &str| {
+            let mut rests = text.split(name).skip(1);
+            rests.any(|rest| !rest.starts_with(|letter: char| letter.is_ascii_digit()))
+        };
+        let named = membership.given_names().filter(|(_, name)| has_name(name));
         let mut nodes = Vec::from_iter(named.map(|(node, _)| node));
         let words = Vec::from_iter(text.split([' ', ',', '(', ')']));
         for (index, word) in words.iter().enumerate() {
@@ -164,7 +167,8 @@ impl Statement<'_> {
 
     /// Whether the sentence ends in a clause that is true of another run.
     pub(super) fn ends_truly(&self, run: &Run) -> bool {
-        let mut commas = self.sentence.match_indices(", ");
+        let mut commas =
+            (self.sentence.match_indices(", ")).chain(self.sentence.match_indices(": "));
         commas.any(|(comma, _)| {
             (self.check)(&Statement {
                 run,

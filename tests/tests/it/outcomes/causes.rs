@@ -119,7 +119,7 @@ fn an_outage_has_its_interval_in_every_system_with_quorums() {
 #[test]
 fn nothing_is_tolerated_if_work_is_undone_or_was_done_before() {
     let paxos = json!({ "protocol": "paxos", "script": [crash(3, 50)] });
-    assert_outcome(&paxos, "stuck", &json!([0]), "No value was chosen");
+    assert_outcome(&paxos, "stuck", &json!([0]), "stalled: no value was chosen");
     assert_outcome(
         &json!({ "until_ms": 1600 }),
         "out-of-time",
@@ -138,7 +138,7 @@ fn nothing_is_tolerated_if_work_is_undone_or_was_done_before() {
 fn a_silent_traitor_does_not_take_over() {
     for (protocol, part) in [
         ("pbft", "Replica 2 took"),
-        ("tendermint", "Validator 2 took"),
+        ("tendermint", "last to validator 2"),
         ("hotstuff", "view 9"),
     ] {
         assert_outcome(
@@ -182,7 +182,7 @@ fn a_tolerated_fault_states_its_cost_and_a_plain_run_only_its_result() {
     assert_outcome(&json!({ "script": script }), "tolerated", &json!([]), cost);
     assert_eq!(
         report_on(&json!({}))["outcome"]["says"],
-        "5 of 5 requests got a response."
+        "5 of 5 requests got a response, each within 191 ms."
     );
 }
 

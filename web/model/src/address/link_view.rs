@@ -11,13 +11,14 @@ use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
 use crate::playback::{Command, Pace, Pacing, Playback};
 use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
+use crate::ui::{BottomPanel, Panel, RestPoint, Target};
 use crate::view::{Clock, ReasonMode, Ui};
 use crate::visibility::Fact;
 pub(crate) use packed::{BOTTOM_PANELS, SIDE_PANELS};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
 use serde_json::Value;
 

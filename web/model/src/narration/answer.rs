@@ -1,14 +1,15 @@
-//! A student's answer in words, where a result code has only numbers.
+//! The answer to a lesson's step in words: a student's, of which a result code has only numbers, and
+//! the run's.
 
-use super::narrator::Narrator;
-use crate::ui::Level;
-use quorumscope_course::lesson::{Accusation, Evaluation, Step, Task};
+use crate::run::present::Present;
+use quorumscope_course::lesson::{self, Accusation, Evaluation, Step, Task};
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::t;
-use quorumscope_engine::text::template::list;
+use quorumscope_engine::text::template::{Fields, list, say};
 use quorumscope_engine::trace::event_log::NoEffectActions;
+use quorumscope_engine::{t, text};
+use quorumscope_explain::narrator::{Level, Line, Narrator, Tone};
 use std::rc::Rc;
 
 /// The accused, or that one cannot tell.
@@ -54,4 +55,34 @@ pub fn in_words(step: &Rc<Step>, progress: &Progress) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// What a lesson's step has measured. Beside a second run, the caption is that of the first.
+pub(crate) fn measured(
+    exhibits: &[lesson::Exhibit],
+    has_second_run: bool,
+    present: &Present,
+) -> Option<Line> {
+    let own = exhibits
+        .iter()
+        .filter(|exhibit| !has_second_run || exhibit.run == Some(0));
+    let sentences =
+        Vec::from_iter(own.map(|exhibit| format!("{}: {}.", exhibit.label, exhibit.text())));
+    let place = (present.events.saturating_sub(1), present.now);
+    (!sentences.is_empty()).then(|| Line::summary(place, Tone::Step, sentences.join(" ")))
+}
+
+/// Whom the logs prove faulty, in a lesson's step that asks for an accusation.
+pub(crate) fn proved(ruling: &lesson::Ruling, present: &Present) -> Line {
+    let fields = Fields::new(&present.membership).nodes("who", &ruling.culprits);
+    let template = match ruling.culprits.len() {
+        0 => text!("The logs prove nobody faulty."),
+        _ => text!("The logs hold a proof against {who}."),
+    };
+    let text = say(template, &fields).text;
+    Line::summary(
+        (present.events.saturating_sub(1), present.now),
+        Tone::Step,
+        text,
+    )
 }

@@ -1,12 +1,12 @@
 //! Captions between narrated events: messages in flight, or pending timeouts.
 
 use crate::run::present::Present;
-use crate::text::ms;
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{EventKind, event_index};
+use quorumscope_explain::narrator::ms;
 use quorumscope_systems as systems;
 
 /// A caption about the normal-case message type that has the most messages in flight.

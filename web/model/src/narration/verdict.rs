@@ -6,8 +6,8 @@ use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::model::extensions::Focus;
+use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
-use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
 use quorumscope_systems as systems;
 use quorumscope_systems::declared::explains_outcomes;
@@ -157,21 +157,5 @@ fn nothing_failed(present: &Present) -> &'static str {
     match present.spec.extensions().jobs {
         true => t!("No job failed"),
         false => t!("No request failed"),
-    }
-}
-
-/// The title of an outcome's reason. It names a violation as the verdict does.
-#[must_use]
-pub fn reason_title(outcome: &Outcome, present: &Present) -> String {
-    let overview = systems::overview(present.spec.name);
-    let violated = outcome
-        .property()
-        .filter(|_| outcome.kind() == OutcomeKind::Violated && overview.topic != Topic::Consensus);
-    match violated.and_then(|index| present.spec.properties.get(index)) {
-        Some(property) => {
-            overview.violation(property.name, &present.spec.property_title(property.name))
-        }
-        None if outcome.grade() == Grade::Unchecked => t(text!("beat" | "Result")).into(),
-        None => outcome.title().into(),
     }
 }

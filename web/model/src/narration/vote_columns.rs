@@ -1,6 +1,6 @@
 //! The columns of a table of votes. In a large cluster, voters who acted alike share one.
 
-use crate::run::sorting::insertion_sort_by_key;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;

@@ -3,7 +3,7 @@
 use crate::hooks;
 use crate::run::card_sizes::Partner;
 use crate::run::colours;
-use crate::run::conflict::{Callouts, Conflict};
+use crate::run::conflict::Conflict;
 use crate::run::names::Names;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
@@ -13,6 +13,7 @@ use crate::run::tally::Tally;
 use crate::ui::Target;
 use quorumscope_engine::analysis::situation;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::model::illustration::{Illustration, Placement};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{

@@ -7,7 +7,7 @@ mod statements;
 #[cfg(test)]
 pub(crate) mod tests;
 
-pub(crate) use callouts::Callouts;
+use quorumscope_engine::declarations::account::Callouts;
 
 use crate::hooks;
 use crate::run::present::Present;
@@ -163,7 +163,7 @@ impl Conflict {
     /// The conflict of `present`, if it has one. It finds none in faults that `present` hides.
     pub(super) fn of(world: &dyn World, present: &Present, callouts: Callouts) -> Option<Self> {
         let find = hooks::installed().find_conflict?;
-        let narrowed = callouts.narrowed(present, world.scenario());
+        let narrowed = callouts::narrowed(callouts, present, world.scenario());
         find(world, narrowed.as_ref().unwrap_or(present))
     }
 

@@ -5,9 +5,7 @@ mod spacing;
 pub use spacing::spaced;
 
 use crate::run::idle::IdleTime;
-use crate::run::phases::Phases;
 use crate::run::present::RunReader;
-use crate::run::repeats::Repeats;
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::{Lulls, Timeline};
 use quorumscope_engine::analysis::logical_time::LogicalTime;
@@ -17,6 +15,8 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
+use quorumscope_explain::phases::Phases;
+use quorumscope_explain::repeats::Repeats;
 use std::ops::Range;
 
 /// The maximum number of ticks drawn.

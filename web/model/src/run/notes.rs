@@ -1,21 +1,11 @@
 //! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
 
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::scenario::{Note, Scenario};
+use quorumscope_engine::scenario::Note;
 
 /// The milliseconds of wall time to notice a note, and to read each of its characters.
 const NOTICE_MS: f64 = 1_500.0;
 const CHARACTER_MS: f64 = 55.0;
-
-/// The notes of a scenario in order of time; one beyond the end of the run appears at the end.
-#[must_use]
-pub fn of(scenario: &Scenario) -> Vec<Note> {
-    let mut notes = scenario.notes();
-    for note in &mut notes {
-        note.at = note.at.min(scenario.until);
-    }
-    notes
-}
 
 /// The notes of one moment, which are shown together.
 pub fn at(notes: &[Note], moment: Time) -> impl Iterator<Item = &Note> {
@@ -114,6 +104,7 @@ mod tests {
     use crate::playback::{Command, Limits, Playback};
     use crate::run::session::Session;
     use quorumscope_engine::scenario::Note;
+    use quorumscope_engine::scenario::Scenario;
 
     const FRAME_MS: f64 = 50.0;
     const LINGER: Span = Span(500_000);
@@ -121,7 +112,7 @@ mod tests {
     /// Plays at top speed until playback stops; returns the note of each frame, and the instant.
     fn play(document: &str) -> (Vec<Option<Time>>, Time) {
         let scenario = Scenario::parse(document).expect("a scenario");
-        let (notes, mut session) = (of(&scenario), Session::open(&scenario));
+        let (notes, mut session) = (scenario.reached_notes(), Session::open(&scenario));
         session.set_min_end(notes.last().map_or(Time::ZERO, |note| note.at));
         let (mut playback, mut cursor) = (Playback::default(), NoteCursor::default());
         playback.apply(Command::OverrideSpeed(20_000.0));

@@ -15,6 +15,7 @@ use quorumscope_engine::trace::event_log::{EventLog, NoEffectActions};
 use quorumscope_engine::trace::stats::Stats;
 use quorumscope_engine::trace::{DropReason, Transit};
 use quorumscope_engine::world::{Awaited, InFlight, NodeStatus, World};
+use quorumscope_explain::phases::Position;
 use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
@@ -162,6 +163,17 @@ pub struct Present {
 }
 
 impl Present {
+    /// How far the run has come.
+    #[must_use]
+    pub const fn position(&self) -> Position {
+        Position {
+            spec: self.spec,
+            now: self.now,
+            events: self.events,
+            ended: self.ended,
+        }
+    }
+
     /// Whether a node leads. Where quorums choose the leader, a traitor's own word is not enough: a
     /// correct server must follow it, if any is running.
     #[must_use]

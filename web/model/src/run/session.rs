@@ -12,25 +12,26 @@ mod present;
 mod steps;
 mod undo;
 
-use crate::run::conflict::Callouts;
 use crate::run::exercise::Concealment;
 use crate::run::focus::Focus;
 use crate::run::marks::ViolationMark;
 use crate::run::memory;
 use crate::run::message_details::MessageDetails;
 use crate::run::present::{Actor, Flash, FlashKind, Present, RunReader};
-use crate::run::sorting::insertion_sort_by_key;
 use crate::run::staging::Staging;
 use crate::ui::{StepDirection, StepUnit};
 use branch::{Branch, SeekTarget};
 use quorumscope_engine::analysis::budget::Budget;
 use quorumscope_engine::analysis::forecast::{Forecast, forecast};
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Arrangement;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, EventKind, Transit};
-use quorumscope_engine::world::{InFlight, World};
+use quorumscope_engine::world::{InFlight, World, open};
 use steps::Steps;
 
 /// One-way links are computed only for partitions of at most this many nodes.
@@ -78,14 +79,6 @@ pub(crate) struct LastChange {
 enum PendingMove {
     Seek(SeekTarget),
     Step(Steps),
-}
-
-/// The first steps of a run, with their events, for a comparison with the session's own.
-pub(crate) fn beginning(scenario: &Scenario, steps: u64) -> Box<dyn World> {
-    let mut world = quorumscope_engine::world::open(scenario);
-    world.record(true);
-    world.run_until(Time::NEVER, steps);
-    world
 }
 
 impl Session {
@@ -552,6 +545,11 @@ impl Session {
         self.push_branch(branch);
         self.start_move(PendingMove::Seek(SeekTarget::Time(at)));
     }
+}
+
+/// Where the stage puts the nodes of a run.
+pub(crate) fn arrangement(run: &Scenario) -> Arrangement {
+    open(run).visuals().arrangement()
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! What one sentence is about. Its picture draws only that in full.
 
+use quorumscope_engine::declarations::account::Step;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::{MessageId, Transit};
 
@@ -12,6 +13,13 @@ pub struct Spotlight {
 }
 
 impl Spotlight {
+    pub(crate) fn of(step: &Step) -> Self {
+        Self {
+            nodes: step.nodes.clone(),
+            messages: step.messages.clone(),
+        }
+    }
+
     /// Whether a node is drawn in full.
     pub(crate) fn has_node(&self, node: NodeId) -> bool {
         self.nodes.is_empty() || self.nodes.contains(&node)

@@ -7,11 +7,9 @@ mod table;
 
 use super::colours::request_at;
 use super::conflict::{Conflict, Look, ranges};
-use super::phases::Phases;
 use super::present::Present;
-use super::sorting::insertion_sort_by_key;
-use super::votes::named;
 use index::{Key, MAX_OPEN, Slot};
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::{Subject, VoteCount, Voting};
 use quorumscope_engine::model::protocol::{Label, NodeId};
@@ -19,6 +17,8 @@ use quorumscope_engine::model::stage::{Hue, Text};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
+use quorumscope_explain::phases::Phases;
+use quorumscope_explain::votes::named;
 use quorumscope_systems as systems;
 use std::rc::Rc;
 
@@ -121,8 +121,8 @@ pub(crate) fn build(
                     .or_else(|| followed(phases, present, conflict))
             }
             None => followed(phases, present, conflict).map(|key| {
-                let is_over =
-                    (phases.current(present)).is_none_or(|it| it.voting(present.spec).is_none());
+                let is_over = (phases.current(present.position()))
+                    .is_none_or(|it| it.voting(present.spec).is_none());
                 let values = |it: &Key| count(world, &votings[it.0], *it, slots, None).0.len();
                 // Once a contested slot is decided, the count that decided it says more than the last.
                 let mut steps = (0..=key.0).rev().map(|step| (step, key.1));
@@ -286,7 +286,7 @@ pub(crate) fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
 fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> Option<Key> {
     let disagreement = conflict.filter(|conflict| conflict.replaces_rows && present.ended);
     let until = disagreement.map_or(Time::NEVER, |it| it.at);
-    let begun = &phases.stretches[..phases.begun(present)];
+    let begun = &phases.stretches[..phases.begun(present.position())];
     let latest = begun[..begun.partition_point(|begun| begun.from < until)]
         .iter()
         .rev();

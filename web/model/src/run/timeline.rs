@@ -3,12 +3,12 @@
 //! A *lull* is an interval with nothing new: no event, or only heartbeats, retries and elections
 //! that keep failing.
 
-use super::repeats::SendCounts;
-use super::sorting::insertion_sort_by_key;
 use super::time_scale::{Break, TimeScale};
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, Label};
 use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_explain::repeats::SendCounts;
 
 /// How often a message is news, in whichever view or term, until the next script action.
 const FRESH_SENDS: u32 = 3;

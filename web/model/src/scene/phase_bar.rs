@@ -5,9 +5,9 @@ use super::measure::{SMALL, abridged, width};
 use super::shapes::{shape, style};
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, at, rect};
-use crate::run::phases::{PhaseState, Progress};
 use crate::run::present::Present;
 use quorumscope_engine::t;
+use quorumscope_explain::phases::{PhaseState, Progress};
 use std::rc::Rc;
 
 const ROW: f32 = 26.0;
@@ -82,7 +82,7 @@ impl PhaseBar {
         const TEXT: f32 = 12.0;
         let (top, middle, bottom) = (6.0, 18.0, 30.0);
         let length = |state: &PhaseState, symbol: f32| {
-            let symbols = state.kinds(&self.present).count() as f32;
+            let symbols = state.kinds(self.present.kinds).count() as f32;
             TIP + GAP + symbols * symbol + width(t(state.phase.title), TEXT, false)
         };
         let fits = |symbol: f32| {
@@ -107,7 +107,7 @@ impl PhaseBar {
             outline.extend(corners.map(Seg::Line));
             scene.path(outline, Some(fill), None);
             let mut x = left + TIP + GAP;
-            for (kind, _) in state.kinds(&self.present).filter(|_| symbol > 0.0) {
+            for (kind, _) in state.kinds(self.present.kinds).filter(|_| symbol > 0.0) {
                 self.draw_symbol(&mut scene, at(x, middle), kind);
                 x += SYMBOL;
             }
@@ -148,7 +148,7 @@ impl PhaseBar {
     }
 
     fn phase_width(&self, state: &PhaseState, title: &str) -> f32 {
-        let symbols = state.kinds(&self.present).count() as f32;
+        let symbols = state.kinds(self.present.kinds).count() as f32;
         symbols * SYMBOL + width(title, SMALL, true) + GAP + 2.0 * PADDING
     }
 
@@ -164,7 +164,7 @@ impl PhaseBar {
         let chip = rect(corner.x, corner.y, self.phase_width(state, title), CHIP);
         scene.rounded_rect(chip, 4.0, Some(fill), Some((edge, 1.0)));
         let (mut x, y) = (chip.x + PADDING, chip.center().y);
-        for (kind, _) in state.kinds(&self.present) {
+        for (kind, _) in state.kinds(self.present.kinds) {
             self.draw_symbol(scene, at(x, y), kind);
             x += SYMBOL;
         }

@@ -164,7 +164,7 @@ pub(crate) fn reveal_faults(state: &mut State) {
 
 /// Keeps a frame's first scenario for its Reset button. Call it before a change.
 fn remember_original(state: &mut State) {
-    if state.ui.mode.has_sliders() && state.ui.side.original.is_none() {
+    if state.ui.mode.has_sliders && state.ui.side.original.is_none() {
         state.ui.side.original = Some(Rc::clone(&state.track.scenario));
     }
 }

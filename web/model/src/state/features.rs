@@ -14,6 +14,7 @@ pub mod adversary;
 pub mod audit;
 pub mod captions;
 pub mod charts;
+mod closing;
 pub mod comparison;
 pub mod conflicts;
 pub mod critical_path;

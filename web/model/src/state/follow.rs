@@ -47,7 +47,7 @@ pub(crate) fn replays_settings(state: &State) -> bool {
 
 /// Follows a change: plays up to the deciding event, or with reduced motion jumps there.
 pub(crate) fn follow(state: &mut State, cue: Cue) {
-    if !state.ui.mode.follows_faults() {
+    if !state.ui.mode.abilities().has_timeline {
         return wait_for_figure(state, cue);
     }
     // With reduced motion it jumps, like any other run, once the replays have found its end.
@@ -132,7 +132,7 @@ fn may_rest(state: &State) -> bool {
     let ui = &state.ui;
     let is_paced = state.lesson_limits().is_some()
         || state.playback.is_looping()
-        || !ui.mode.follows_faults()
+        || !ui.mode.abilities().has_timeline
         || !state.narration.notes.all.is_empty();
     !is_paced && ui.allows(Fact::GlobalState)
 }
@@ -140,7 +140,7 @@ fn may_rest(state: &State) -> bool {
 /// Whether a violation stops playback unasked: only where its reason appears, and not in a frame.
 fn stops_at_violation(state: &State) -> bool {
     let view = &state.view;
-    !view.ui.mode.is_embedded()
+    view.ui.mode.abilities().volunteers
         && !state.playback.is_looping()
         && view.can_explain()
         && view.has_own_reasons()
@@ -152,7 +152,7 @@ fn stops_at_violation(state: &State) -> bool {
 fn stops_at_answer(state: &State) -> bool {
     let opening = Opening::of(state.track.scenario.spec.name).preset;
     let is_opening = (state.track.preset).is_some_and(|preset| Some(preset.name) == opening);
-    is_opening && !state.view.ui.mode.is_embedded() && accounts::told(state).is_some()
+    is_opening && state.view.ui.mode.abilities().volunteers && accounts::told(state).is_some()
 }
 
 /// Whether the deciding event is worth its search.
@@ -169,6 +169,16 @@ pub(super) fn needs_deciding_event(state: &State) -> bool {
 /// Whether playback has stopped at the deciding event, and is still there.
 pub(crate) fn is_resting(state: &State) -> bool {
     state.playback.is_resting(state.track.session.now())
+}
+
+/// Whether the run has ended or only repeats itself. One that plays whole is over where it rests.
+pub(crate) fn is_over(state: &State) -> bool {
+    let track = &state.track;
+    track.present.ended
+        || track
+            .steady_since()
+            .is_some_and(|since| track.session.now() >= since)
+        || is_resting(state) && Presentation::of(&track.scenario).plays_whole()
 }
 
 /// Whether the search for the deciding event may yet move the run there.

@@ -11,6 +11,7 @@ use super::{
 use crate::playback::{Command, Limits, Pause};
 use crate::scene::stage_view::StageView;
 use crate::view::figure::FigureView;
+use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::Span;
 use std::rc::Rc;
 
@@ -86,7 +87,7 @@ impl State {
         Limits {
             range: self.ui.timeline.loop_range,
             // A figure has no room to ask for a Byzantine node's messages.
-            read_only: self.ui.mode.locked || self.ui.mode.is_figure(),
+            read_only: self.ui.mode.locked || self.ui.mode.appearance == Appearance::Figure,
             is_held: self.track.features.figure.is_steering,
             steady_from: self.track.steady_since(),
             halt: lesson.halt.or(self.track.features.figure.halt()),
@@ -117,7 +118,9 @@ impl State {
         let Self { track, ui, .. } = self;
         // A violation stays where the text is about it: in a lesson, in a figure, and at the end.
         let is_told = !self.playback.is_playing()
-            && (ui.place.study.is_some() || ui.mode.is_figure() || self.view.is_over());
+            && (ui.place.study.is_some()
+                || ui.mode.appearance == Appearance::Figure
+                || self.view.is_over());
         let figure = self.view.figure.as_deref();
         StageView {
             fact_micros: if is_told {
@@ -127,7 +130,7 @@ impl State {
             },
             now: track.session.now(),
             reduced_motion: ui.preferences.reduced_motion,
-            is_figure: ui.mode.is_figure(),
+            is_figure: ui.mode.appearance == Appearance::Figure,
             is_resting: figure.is_some_and(|figure| !figure.is_moving),
             spotlight: figure.and_then(FigureView::spotlight),
             flash_micros: FLASH_MS * self.playback.micros_per_ms(),

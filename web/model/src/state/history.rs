@@ -171,7 +171,7 @@ pub(super) fn write_address(state: &mut State) {
     state.address.url = next_address(state, &now, &link, same_run);
     let entry = entry(state);
     // A reload restores the author's figure, to whose run alone its sentence belongs.
-    if !state.ui.mode.is_figure() {
+    if state.ui.mode.abilities().has_history {
         // A frame shares the history of its host page.
         state.emit(if is_new && !keeps_entry && !state.is_framed() {
             Effect::PushEntry(entry)
@@ -270,7 +270,7 @@ fn link_view(state: &State) -> LinkView {
     let now = state.track.session.destination();
     let mut view = LinkView::of(&state.ui, &state.track.scenario, &state.clock(), now);
     // The start needs a moment only where a reload would play from there.
-    let is_still = state.ui.mode.is_embedded() || state.ui.preferences.reduced_motion;
+    let is_still = !state.ui.mode.abilities().volunteers || state.ui.preferences.reduced_motion;
     if state.playback.is_held() && state.options.autoplay.unwrap_or(!is_still) {
         view.moment = Some(now);
     }

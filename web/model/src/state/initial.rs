@@ -13,12 +13,13 @@ use crate::address::options::{COMPARISON, Options, from_seconds};
 use crate::place::Place;
 use crate::run::exercise::Concealment;
 use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Level, Panel, StepUnit, Theme};
+use crate::ui::{BottomPanel, Panel, StepUnit, Theme};
 use crate::view::interface::{
     BottomState, Dialogs, FaultTools, Preferences, Selection, SideState, Timeline, Ui, Viewport,
 };
 use crate::view::mode::{Appearance, Mode};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::narrator::Level;
 use std::rc::Rc;
 
 impl State {
@@ -88,10 +89,9 @@ impl State {
 }
 
 fn appearance(options: &Options) -> Appearance {
-    let has_sliders = options.shows_sliders();
     match options.figure {
-        Some(_) => Appearance::Figure { has_sliders },
-        None if options.embed => Appearance::Player { has_sliders },
+        Some(_) => Appearance::Figure,
+        None if options.embed => Appearance::Player,
         None => Appearance::Page,
     }
 }
@@ -102,6 +102,7 @@ fn ui(options: &Options, scenario: &Scenario, reduced_motion: bool, theme: Theme
     Ui {
         mode: Mode {
             appearance: appearance(options),
+            has_sliders: options.shows_sliders() && appearance(options) != Appearance::Page,
             hides_side: options.is_bare_frame() && !names_panel,
             hides_bottom: options.embed && !options.shows_bottom_panel(),
             hidden: options.hidden.as_slice().into(),

@@ -86,7 +86,7 @@ impl State {
         let has_button = matches!(self.ui.selection.current, Some(Target::Node(_)))
             || view.present.is_partitioned();
         let has_tools = has_handles || has_button || view.can_undo || self.ui.tools.menu.is_some();
-        if mode.is_embedded() {
+        if !mode.abilities().has_editors {
             has_button && self.ui.can_break()
         } else {
             has_tools && !mode.locked

@@ -17,7 +17,7 @@ fn bottom_key(state: &State) -> String {
 fn is_user_layout(state: &State) -> bool {
     let ui = &state.ui;
     !state.is_framed()
-        && !ui.mode.is_embedded()
+        && ui.mode.abilities().fills_window
         && ui.mode.hidden.is_empty()
         && ui.place.study.is_none()
 }

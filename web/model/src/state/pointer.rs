@@ -65,7 +65,8 @@ fn begin_stroke(state: &mut State, picture: Picture, is_touch: bool, point: Poin
     let scrolls =
         is_touch && !(state.ui.tools.partitioning || grabbed.is_some() && layout.has_pins());
     // A frame has no menu for a link, and no regions to move to.
-    let is_offered = !state.ui.mode.is_embedded() || state.ui.can_break() && grabbed.is_none();
+    let is_offered =
+        state.ui.mode.abilities().has_editors || state.ui.can_break() && grabbed.is_none();
     let allowed = is_offered && !(state.ui.mode.locked || scrolls);
     let draws = allowed && picture == Picture::Stage;
     state.ui.tools.stroke = draws.then_some(Stroke {
@@ -341,7 +342,7 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
         let membership = state.track.scenario.membership;
         let fraction = Window::fraction(x, state.pictures.diagram_width, &membership);
         // A figure's diagram has an axis of its own, and stays at its rest.
-        if fraction < 0.0 || state.ui.mode.is_figure() {
+        if fraction < 0.0 || !state.ui.mode.abilities().has_timeline {
             return;
         }
         let micros = window(state).time_at(fraction, &state.track.marks.scale);

@@ -9,7 +9,6 @@ mod picture;
 mod twin;
 
 use super::features::figure_stage;
-use super::screenplay::Request;
 use crate::address;
 use crate::address::figure::{Figure, button_name, choices};
 use crate::address::options::options;
@@ -20,6 +19,7 @@ use crate::run::staging::Staging;
 use crate::scene::Ink;
 use crate::scene::svg::themed::{colour, image_url, inert};
 use crate::ui::{BottomPanel, Theme};
+use crate::view::telling::Request;
 use picture::Still;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::preset::Preset;

@@ -4,12 +4,13 @@ use super::features::comparison;
 use super::features::outcome::Explaining;
 use super::startup::Startup;
 use super::{Environment, State};
+use crate::action::Navigation;
 use crate::address::RequestedRun;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
 use crate::ui::Theme;
 use crate::view::View;
-use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::pause;
 use std::cell::Cell;
@@ -17,6 +18,9 @@ use std::rc::Rc;
 
 /// How many batches of steps a session makes in one slice.
 const ROUNDS_PER_SLICE: u32 = 8;
+
+/// How much of a frame's time each look at the clock uses up, in milliseconds.
+pub(super) const TICK_MS: f64 = 0.1;
 
 /// No browser. Its clock moves only when it is read, so the work of a frame is the same everywhere.
 #[derive(Default)]
@@ -51,6 +55,50 @@ impl Environment for Headless {
     fn theme(&self) -> Theme {
         Theme::Light
     }
+}
+
+/// A paused page at the start of a run, with the speed and the viewpoint of `shown`. `normal_speed`
+/// is that of its 1×.
+pub(super) fn page(
+    scenario: &Scenario,
+    shown: &LinkView,
+    normal_speed: Option<f64>,
+    hides_faults: bool,
+) -> State {
+    let environment = Rc::new(Headless {
+        tick: TICK_MS,
+        ..Headless::default()
+    });
+    let options = Options {
+        autoplay: Some(false),
+        hides_faults,
+        ..Options::default()
+    };
+    let run = RequestedRun {
+        scenario: scenario.clone(),
+        speed: normal_speed,
+        view: LinkView {
+            speed: shown.speed,
+            ..LinkView::default()
+        },
+        ..RequestedRun::default()
+    };
+    let mut state = State::new(Startup::of(options, Ok(run), &*environment), environment);
+    let (_, viewpoint) = shown.focus(scenario.membership.services().end);
+    state.ui.selection.focus_on((None, viewpoint));
+    state
+}
+
+/// Moves such a page to an instant.
+pub(super) async fn seek(state: &mut State, at: Time) {
+    state.track.session.set_min_end(at);
+    state.navigate(&Navigation::PauseAt(at));
+    while state.track.session.busy() {
+        pause().await;
+        state.continue_seek();
+    }
+    state.track.update_if_changed(Span::ZERO);
+    state.refresh();
 }
 
 /// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.

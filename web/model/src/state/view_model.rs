@@ -43,7 +43,7 @@ impl State {
             comparison: self.compared.view(0),
             third_run: self.compared.view(1),
             shows_previous_run: track.session.shown_ghost().is_some(),
-            phases: track.marks.phases.states(&track.present).into(),
+            phases: track.marks.phases.states(track.present.position()).into(),
             common_horizon: track.session.common_horizon(),
             forecast: features.link.forecast(),
             ticks: self.ticks(&timeline, features.outcomes.shown().as_deref()),
@@ -64,7 +64,9 @@ impl State {
             notice: self.notice.clone(),
             action_error: self.edits.action_error.clone(),
             announcement: Rc::clone(self.narration.announcer.text()),
-            caption: features.captions.shown(track.present.names()),
+            caption: features
+                .captions
+                .shown(track.present.names(), track.features.outcomes.of_stage()),
             notes: Rc::clone(&self.narration.notes.all),
             note,
             caption_is_edit: is_edit,

@@ -3,6 +3,7 @@
 use super::View;
 use crate::edit::variation::Variation;
 use crate::ui::{BottomPanel, Panel};
+use crate::view::mode::Appearance;
 use crate::visibility::Fact;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::PropertyStatus;
@@ -38,9 +39,8 @@ impl View {
     #[must_use]
     pub fn topic_above_stage(&self) -> Option<&'static Preset> {
         let ui = &self.ui;
-        let is_column = ui.viewport.narrow && !ui.mode.is_embedded() && ui.place.study.is_none();
         let is_topic = Presentation::of(&self.scenario).preset.is_some();
-        let is_shown = is_column && is_topic && ui.offers(Panel::Overview);
+        let is_shown = ui.is_column() && is_topic && ui.offers(Panel::Overview);
         self.introduced_preset()
             .filter(|_| is_shown && !self.has_commentary())
     }
@@ -69,7 +69,7 @@ impl View {
         };
         !ui.preferences.has_broken
             && ui.can_break()
-            && !ui.mode.is_figure()
+            && ui.mode.appearance != Appearance::Figure
             && ui.place.study.is_none()
             && ui.selection.current.is_none()
             && self.comparison.is_none()

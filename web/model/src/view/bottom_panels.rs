@@ -47,7 +47,9 @@ impl View {
         }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden
         // too.
-        if chosen != BottomPanel::Hidden && (ui.mode.is_embedded() || !shown(Part::Stage)) {
+        if chosen != BottomPanel::Hidden
+            && (!ui.mode.abilities().fills_window || !shown(Part::Stage))
+        {
             all.pop();
         }
         // The system's charts may still be loading.

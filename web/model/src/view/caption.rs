@@ -5,9 +5,7 @@
 //! line has an opening.
 
 use super::View;
-use crate::narration::narrator::{Line, Tone};
 use crate::narration::ongoing;
-use crate::run::phases::Progress;
 use crate::visibility::Fact;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::opening::Opening;
@@ -16,7 +14,9 @@ use quorumscope_engine::fault::names;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::t;
 use quorumscope_engine::text::times::{rounded, with_rounded_times};
+use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::OutcomeKind;
+use quorumscope_explain::phases::Progress;
 use quorumscope_systems::LISTED;
 use quorumscope_systems::comparison::short_title;
 
@@ -66,7 +66,7 @@ pub fn choose(view: &View) -> ShownCaption {
 fn reason(view: &View) -> Option<ShownCaption> {
     let is_told = (view.caption.as_ref()).is_some_and(|line| line.beat.is_some());
     let outcome = view.outcome_in_caption().filter(|_| !is_told)?;
-    let has_sliders = view.ui.mode.has_reason_in_caption();
+    let has_sliders = view.ui.mode.has_sliders;
     let text = match view.ui.viewport.narrow || has_sliders {
         true => outcome.sentences()[0],
         false => outcome.brief(),
@@ -122,7 +122,7 @@ fn narration(view: &View) -> ShownCaption {
 }
 
 fn offers_reason(view: &View) -> bool {
-    view.ui.mode.has_reason_in_caption()
+    view.ui.mode.has_sliders
         && view.outcome_in_caption().is_some()
         && view.shown_explanation().is_none()
 }
@@ -189,7 +189,7 @@ fn opening(view: &View) -> String {
     }
     let scenario = &view.scenario;
     // A frame has no side panel to say what the run is about.
-    let is_alone = view.ui.mode.is_embedded() && view.ui.place.study.is_none();
+    let is_alone = !view.ui.mode.abilities().fills_window && view.ui.place.study.is_none();
     if let Some(system) = LISTED
         .iter()
         .find(|system| is_alone && system.name == scenario.spec.name)

@@ -211,7 +211,7 @@ impl View {
         let ui = &self.ui;
         ui.bottom.reason == ReasonMode::Automatic
             && ui.place.study.is_none()
-            && !ui.mode.has_reason_in_caption()
+            && !ui.mode.has_sliders
             && ui.bottom.panel == BottomPanel::of(&self.scenario)
     }
 
@@ -229,8 +229,8 @@ impl View {
         let is_covered = self.shown_explanation().is_none()
             || self.ui.mode.hides_bottom
             || self.ui.viewport.narrow;
-        let is_due = self.ui.mode.has_reason_in_caption() && !self.clock.playing
-            || self.is_resting && is_covered;
+        let is_due =
+            self.ui.mode.has_sliders && !self.clock.playing || self.is_resting && is_covered;
         let is_told = is_due && !Presentation::of(&self.scenario).plays_whole();
         Some(&self.explanation.as_ref().filter(|_| is_told)?.outcome)
     }

@@ -2,9 +2,9 @@
 
 use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
-use crate::run::conflict::Callouts;
 use crate::run::spotlight::Spotlight;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::scenario::Scenario;
 use std::rc::Rc;

@@ -12,8 +12,7 @@ use crate::scene::signs::Sign;
 use crate::scene::spacetime::Window;
 use crate::study::{Shared, Study};
 use crate::ui::{
-    BottomPanel, Dialog, Level, LoopMark, Panel, Part, Picture, StepUnit, SweepRequest, Target,
-    Theme,
+    BottomPanel, Dialog, LoopMark, Panel, Part, Picture, StepUnit, SweepRequest, Target, Theme,
 };
 use crate::visibility::{Fact, Visibility};
 use quorumscope_course::curriculum::Bundle;
@@ -27,6 +26,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
+use quorumscope_explain::narrator::Level;
 use std::rc::Rc;
 
 /// The state of the user interface; `address::link_view` says what of it a link restores.
@@ -57,6 +57,18 @@ pub struct Ui {
 }
 
 impl Ui {
+    /// Whether the stage and the panels stand in one column that scrolls, as on a phone.
+    #[must_use]
+    pub fn is_column(&self) -> bool {
+        self.viewport.narrow && self.mode.abilities().fills_window && self.place.study.is_none()
+    }
+
+    /// Whether there is little room, as on a phone or in a frame.
+    #[must_use]
+    pub const fn is_tight(&self) -> bool {
+        self.viewport.narrow || !self.mode.abilities().fills_window
+    }
+
     /// Whether nodes can be broken on the stage. In a frame, that comes with the settings.
     #[must_use]
     pub fn can_break(&self) -> bool {
@@ -87,7 +99,9 @@ impl Ui {
             .iter()
             .any(|(part, it)| *it == panel && hides(*part));
         let fits = match panel {
-            Panel::Overview => !mode.is_embedded() && !hides(Part::Settings) && !in_course,
+            Panel::Overview => {
+                mode.abilities().fills_window && !hides(Part::Settings) && !in_course
+            }
             Panel::Lesson => in_course,
             // Preset descriptions would reveal answers, and the course has its own runs.
             Panel::Presets | Panel::Comparison => !in_course,

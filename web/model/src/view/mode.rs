@@ -1,4 +1,7 @@
 //! What the address has made of the program: the page, a player or a figure, and what that offers.
+//!
+//! Only the code that assembles a layout or its features asks for the [`Appearance`]. All other code
+//! asks for one of its [`Abilities`], so a new appearance is one row of their table.
 
 use crate::run::exercise::Concealment;
 use crate::ui::Part;
@@ -11,15 +14,41 @@ pub enum Appearance {
     #[default]
     Page,
     /// An embedded run with playback controls, or an embedded lesson.
-    Player {
-        /// Whether the main settings stand below the controls.
-        has_sliders: bool,
-    },
-    /// An embedded picture of a run's telling instant, with one sentence.
-    Figure {
-        /// Whether the reader may move its settings.
-        has_sliders: bool,
-    },
+    Player,
+    /// An embedded picture that tells a run's account, one sentence at a time.
+    Figure,
+}
+
+/// What an appearance may do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Abilities {
+    /// Its layout has the window: a side panel, or one long column on a phone. Otherwise a host page
+    /// has fixed its size and chosen its parts.
+    pub fills_window: bool,
+    /// It can leave its run or lesson for another place.
+    pub navigates: bool,
+    /// It starts and stops playback unasked.
+    pub volunteers: bool,
+    /// It has menus and gestures for the links and the layout, and not only for a node.
+    pub has_editors: bool,
+    /// The reader can go to any instant, and the captions, the outcome and the rests follow.
+    pub has_timeline: bool,
+    /// It remembers changes: in the address, and for *Undo*.
+    pub has_history: bool,
+}
+
+impl Appearance {
+    const fn abilities(self) -> Abilities {
+        let (is_page, is_free) = (matches!(self, Self::Page), !matches!(self, Self::Figure));
+        Abilities {
+            fills_window: is_page,
+            navigates: is_page,
+            volunteers: is_page,
+            has_editors: is_page,
+            has_timeline: is_free,
+            has_history: is_free,
+        }
+    }
 }
 
 /// The restrictions that the URL sets.
@@ -27,6 +56,9 @@ pub enum Appearance {
 pub struct Mode {
     /// Whether this is the page, a player or a figure.
     pub appearance: Appearance,
+    /// Whether the main settings stand below the stage, as only those of a frame can. They take the
+    /// room of the reason's panel, so the caption has the reason.
+    pub has_sliders: bool,
     /// Whether the page is embedded without a side panel.
     pub hides_side: bool,
     /// Whether the page is embedded without a bottom panel.
@@ -42,55 +74,27 @@ pub struct Mode {
 }
 
 impl Mode {
-    /// Whether it is a part of a host page.
+    /// What its appearance may do.
     #[must_use]
-    pub const fn is_embedded(&self) -> bool {
-        !matches!(self.appearance, Appearance::Page)
-    }
-
-    /// Whether it is a figure.
-    #[must_use]
-    pub const fn is_figure(&self) -> bool {
-        matches!(self.appearance, Appearance::Figure { .. })
-    }
-
-    /// Whether it is embedded with the main settings.
-    #[must_use]
-    pub const fn has_sliders(&self) -> bool {
-        match self.appearance {
-            Appearance::Page => false,
-            Appearance::Player { has_sliders } | Appearance::Figure { has_sliders } => has_sliders,
-        }
+    pub const fn abilities(&self) -> Abilities {
+        self.appearance.abilities()
     }
 
     /// Whether it is a player with the main settings.
     #[must_use]
     pub const fn is_slider_player(&self) -> bool {
-        matches!(self.appearance, Appearance::Player { has_sliders: true })
+        self.has_sliders && matches!(self.appearance, Appearance::Player)
     }
 
     /// Whether it has the menus, forms and gestures that edit the script, the links and the layout.
     #[must_use]
     pub const fn offers_editors(&self) -> bool {
-        !self.locked && !self.is_embedded()
+        !self.locked && self.abilities().has_editors
     }
 
     /// Whether a node can be broken on the stage. In a frame, that comes with the settings.
     #[must_use]
     pub(crate) const fn offers_faults(&self) -> bool {
-        !self.locked && (!self.is_embedded() || self.has_sliders())
-    }
-
-    /// Whether the caption has the reason for the verdict, since the settings take its panel's room.
-    #[must_use]
-    pub const fn has_reason_in_caption(&self) -> bool {
-        self.has_sliders()
-    }
-
-    /// Whether playback tells the stories of faults, and rests on their outcome. A figure has one
-    /// instant and one sentence instead.
-    #[must_use]
-    pub(crate) const fn follows_faults(&self) -> bool {
-        !self.is_figure()
+        !self.locked && (self.abilities().has_editors || self.has_sliders)
     }
 }

@@ -7,13 +7,10 @@
 
 use super::View;
 use crate::evidence::{Evidence, Standing};
-use crate::narration::narrator::Line;
-use crate::narration::narrator::story::NarratedLog;
 use crate::run::knowledge::kinds_seen;
 use crate::run::message_details::votes;
 use crate::run::plain::PlainRun;
 use crate::run::request::focused_request;
-use crate::ui::Level;
 use crate::visibility::{Fact, Visibility};
 use quorumscope_engine::audit::{self, Servers};
 use quorumscope_engine::base::time::Time;
@@ -24,6 +21,9 @@ use quorumscope_engine::model::stage::Headline;
 use quorumscope_engine::trace::event_log::{EventLog, Executed, RequestRecord};
 use quorumscope_engine::trace::{Event, EventId, event_index};
 use quorumscope_engine::world::World;
+use quorumscope_explain::narrator::Level;
+use quorumscope_explain::narrator::Line;
+use quorumscope_explain::narrator::story::NarratedLog;
 
 /// The events of a run that may be shown.
 #[derive(Clone, Copy)]

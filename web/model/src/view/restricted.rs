@@ -4,10 +4,10 @@
 //! decided here what hides it.
 
 use super::{Clock, ComparisonRun, View};
-use crate::run::phases::{PhaseState, Progress};
 use crate::run::timeline::Timeline;
 use crate::visibility::{Fact, Visibility};
 use quorumscope_engine::base::time::Time;
+use quorumscope_explain::phases::{PhaseState, Progress};
 
 impl View {
     /// This view without what its visibility hides. Components get no other.

@@ -147,7 +147,7 @@ impl Moved {
         };
         let rest = match is_of_whole_runs {
             true => None,
-            false => Some((Point::of(&*Point::Instant(at).replay(newer).await?), at)),
+            false => Some(Point::of_figure(newer, at).await?),
         };
         Some(Self {
             cause,

@@ -5,12 +5,12 @@
 use super::{ComparisonRun, View};
 use crate::narration::comparison::mean_latency;
 use crate::narration::verdict::{Known, Verdict};
-use crate::text::ms;
 use quorumscope_engine::analysis::no_effect::warning;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
+use quorumscope_explain::narrator::ms;
 
 /// A run's verdict.
 #[must_use]

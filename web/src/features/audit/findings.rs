@@ -5,9 +5,9 @@ use crate::widgets::PageContext;
 use crate::widgets::audit::mark;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::Navigation;
 use quorumscope_model::evidence::{Evidence, Finding, Fork, Message, Quorum, Standing, names};
-use quorumscope_model::text::ms;
 use yew::prelude::*;
 
 /// The findings. With the `stage` that shows this run, each message is a link to its moment.

@@ -10,10 +10,10 @@ use crate::widgets::rules::{CHALLENGE, challenge, offers_challenges};
 use quorumscope_engine::model::removable::{self, RemovableRule};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, Edit, UiAction};
 use quorumscope_model::edit::rules;
 use quorumscope_model::run::challenge::{Ending, Evaluation};
-use quorumscope_model::text::ms;
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
@@ -70,7 +70,7 @@ fn banner(context: &PageContext) -> Html {
                 <p role="status" title={title.clone()}><b>{ icon("broken") }{ t!("Broken protocol") }</b>{ " " }{ title }</p>
                 if offers_comparison {
                     <button type="button" class="button" aria-pressed={is_compared.to_string()} onclick={compare}>{ t!("Compare with the rule") }</button>
-                } else if let Some(rule) = rule.filter(|_| !is_playing && !ui.mode.is_embedded()) {
+                } else if let Some(rule) = rule.filter(|_| !is_playing && ui.mode.abilities().navigates) {
                     <button type="button" class="button" onclick={challenge(context, rule)}>{ t!("Try to break it") }</button>
                 }
                 if !ui.mode.locked && ui.allows(Fact::Faults) {

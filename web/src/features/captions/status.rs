@@ -102,7 +102,7 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let is_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
     let can_inspect = selected
         && !is_visible
-        && !view.ui.mode.is_embedded()
+        && view.ui.mode.abilities().fills_window
         && !view.ui.mode.hidden.contains(&Part::Inspect);
     let label = match shown {
         Some(Target::Event(_)) => t!("Why?"),

@@ -76,7 +76,7 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
         act.emit(wheel_action(&event, f64::from(width.max(1))));
     });
     // Over a figure, the wheel scrolls the host page.
-    let onwheel = (!context.view.ui.mode.is_figure()).then_some(onwheel);
+    let onwheel = (context.view.ui.mode.abilities().has_timeline).then_some(onwheel);
     let ms = |micros: f64| decimal(micros / 1000.0, 3);
     let description = t!(
         "Space-time diagram from {from} to {to} milliseconds: a line for each node, an arrow for \

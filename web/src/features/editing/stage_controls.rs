@@ -12,6 +12,7 @@ use quorumscope_model::scene::partition::Border;
 use quorumscope_model::text::hundredths;
 use quorumscope_model::ui::{Panel, Target};
 use quorumscope_model::view::View;
+use quorumscope_model::view::mode::Appearance;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
@@ -59,7 +60,7 @@ pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
         return None;
     }
     let is_inspected = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
-    let has_details = !(is_lesson || is_inspected || view.ui.mode.is_embedded())
+    let has_details = !(is_lesson || is_inspected || !view.ui.mode.abilities().fills_window)
         && view.ui.offers(Panel::Inspect);
     let count = all.len() + usize::from(has_details);
     let columns = count.min(2);
@@ -104,7 +105,7 @@ pub(super) fn node_faults(context: &PageContext) -> Option<Html> {
 pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     // In a figure it would be a second control, over the label that the still has.
-    let is_offered = is_editable(view) && !view.ui.mode.is_figure();
+    let is_offered = is_editable(view) && view.ui.mode.appearance != Appearance::Figure;
     let layout = (is_offered && view.present.is_partitioned()).then(|| view.layout())?;
     let border = Border::of(&view.present, &layout)?;
     let is_partition =

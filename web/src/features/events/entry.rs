@@ -3,7 +3,7 @@
 use crate::browser::icons::{icon, message_icon};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::EventId;
-use quorumscope_model::narration::narrator::{Line, Tone};
+use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_model::run::present::Present;
 use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;

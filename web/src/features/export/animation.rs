@@ -9,7 +9,8 @@ use quorumscope_engine::t;
 use quorumscope_export::{Size, Stretch};
 use quorumscope_model::action::{Action, Navigation};
 use quorumscope_model::address::link_view::LinkView;
-use quorumscope_model::state::screenplay::Screenplay;
+use quorumscope_model::state::animation;
+use quorumscope_model::state::strip::Strip;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 use wasm_bindgen::JsCast;
@@ -28,11 +29,10 @@ async fn compute<T>(work: impl Future<Output = T>, progress: &ProgressFn) -> Res
     done.ok_or_else(|| t!("export cancelled").into())
 }
 
-/// The run as the page plays it, with what the page hides of it.
-async fn screenplay(view: &View) -> Screenplay {
+/// The speed and the viewpoint of the page, and whether it hides the faults.
+fn manner(view: &View) -> (LinkView, bool) {
     let shown = LinkView::of(&view.ui, &view.scenario, &view.clock, Time::ZERO);
-    let (speed, hides_faults) = (Some(view.clock.normal_speed), !view.ui.allows(Fact::Script));
-    Screenplay::of(&view.whole_scenario(), &shown, speed, hides_faults).await
+    (shown, !view.ui.allows(Fact::Script))
 }
 
 /// The strip of stills, as SVG.
@@ -44,11 +44,12 @@ pub(super) async fn strip(
     if !view.ui.allows(Fact::Future) {
         return Err(t!("answer the question first").into());
     }
-    compute(
-        async { screenplay(view).await.strip(&main_title(view), size).await },
-        progress,
-    )
-    .await
+    let (scenario, (shown, hides_faults)) = (view.whole_scenario(), manner(view));
+    let draw = async {
+        let strip = Strip::of(&scenario, &shown, hides_faults).await;
+        strip.svg(&main_title(view), size).await
+    };
+    compute(draw, progress).await
 }
 
 /// A time range at an even speed, with the captions of the page.
@@ -83,12 +84,19 @@ pub(super) async fn record(
         return Err(t!("this browser cannot record video; use the GIF").into());
     }
     let frames = if options.is_paced {
-        let shots = compute(screenplay(view), progress).await?.shots;
-        Vec::from_iter(shots.into_iter().map(|shot| Frame {
-            at: shot.at,
-            ms: shot.ms,
-            caption: Some(shot.caption),
-        }))
+        let (scenario, (shown, hides_faults)) = (view.whole_scenario(), manner(view));
+        let speed = Some(view.clock.normal_speed);
+        let played = animation::frames(&scenario, &shown, speed, hides_faults);
+        Vec::from_iter(
+            compute(played, progress)
+                .await?
+                .into_iter()
+                .map(|frame| Frame {
+                    at: frame.at,
+                    ms: frame.ms,
+                    caption: Some(frame.caption),
+                }),
+        )
     } else {
         even(
             options.range,

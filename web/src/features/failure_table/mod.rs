@@ -40,7 +40,7 @@ fn Panel(context: &PageContext) -> Html {
         &context.view.ui,
         context.on(UiAction::ScrollTo(PageRegion::Bottom)),
     );
-    let is_below = ui.viewport.narrow && !ui.mode.is_embedded() && ui.place.study.is_none();
+    let is_below = ui.is_column();
     use_effect_with(is_below && answer.is_some(), move |scrolls| {
         if *scrolls {
             scroll.emit(());

@@ -3,11 +3,11 @@
 use crate::browser::icons::icon;
 use crate::widgets::PageContext;
 use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::scenario::{Scenario, action_to_value};
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, Edit, Navigation};
-use quorumscope_model::run::sorting::insertion_sort_by_key;
-use quorumscope_model::text::ms;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 use wasm_bindgen::JsCast;

@@ -20,6 +20,7 @@ use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::study::work::Statements;
 use quorumscope_model::ui::Notice;
 use quorumscope_model::view::View;
+use quorumscope_model::view::mode::Appearance;
 use serde_json::json;
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
@@ -75,7 +76,7 @@ impl Controller for Connection {
 
 /// Greets the host page, once the state that it can ask for is complete.
 fn connect(page: &State) -> Option<HostPage> {
-    let narrator = match page.ui.mode.is_figure() {
+    let narrator = match page.ui.mode.appearance == Appearance::Figure {
         true => Id::Figure,
         false => Id::Captions,
     };

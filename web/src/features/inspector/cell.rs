@@ -4,8 +4,8 @@ use super::target_button;
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::{Cell, NodeId};
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::digest;
 use quorumscope_model::narration::narrator::cells::{self, Terms};
-use quorumscope_model::text::digest;
 use quorumscope_model::ui::Target;
 use yew::prelude::*;
 

@@ -4,9 +4,10 @@ use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::trace::EventId;
+use quorumscope_explain::narrator::Level;
+use quorumscope_explain::narrator::Line;
 use quorumscope_model::action::{Action, Navigation, UiAction};
-use quorumscope_model::narration::narrator::Line;
-use quorumscope_model::ui::{Level, Target};
+use quorumscope_model::ui::Target;
 use yew::prelude::*;
 
 /// The maximum length of a displayed causal chain.

@@ -4,9 +4,10 @@ use super::{chain, json, node, target_button};
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventId;
+use quorumscope_explain::narrator::Level;
 use quorumscope_export::trace_json;
 use quorumscope_model::action::Navigation;
-use quorumscope_model::ui::{Level, Target};
+use quorumscope_model::ui::Target;
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 

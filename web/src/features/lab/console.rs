@@ -4,7 +4,7 @@ use super::{clipped, pause_at};
 use crate::widgets::PageContext;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
-use quorumscope_model::text::ms;
+use quorumscope_explain::narrator::ms;
 use quorumscope_systems::own::{self, LogLine};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlSelectElement};

@@ -8,7 +8,7 @@ use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::programmable::{Diagnosis, diagnose};
 use quorumscope_engine::t;
-use quorumscope_model::text::ms;
+use quorumscope_explain::narrator::ms;
 use quorumscope_model::visibility::Fact;
 use quorumscope_systems as systems;
 use quorumscope_systems::own::ProgramError;

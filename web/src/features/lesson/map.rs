@@ -36,7 +36,7 @@ pub(super) fn map(context: &PageContext, study: &Study) -> Html {
                     { handout(study, Handout::RevisionSheet) }
                     { tools(context) }
                     { study.own.as_ref().map_or_else(|| buttons::write(context), |own| buttons::edit(context, own)) }
-                    <button type="button" class="button" hidden={context.view.ui.mode.is_embedded()} onclick={learn(context, CourseAction::Leave)}>{ if study.is_labs() { t!("Leave the labs") } else { t!("Leave the course") } }</button>
+                    <button type="button" class="button" hidden={!context.view.ui.mode.abilities().navigates} onclick={learn(context, CourseAction::Leave)}>{ if study.is_labs() { t!("Leave the labs") } else { t!("Leave the course") } }</button>
                 </div>
                 if !study.has_keyword() {
                     <details class="teacher">

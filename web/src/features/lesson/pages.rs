@@ -60,7 +60,7 @@ pub(super) fn recap(page: &Page<'_>) -> Html {
             if study.is_single() { { map::tools(context) } }
             <p class="onward">
                 if study.is_single() {
-                    <button type="button" class="button" hidden={context.view.ui.mode.is_embedded()} onclick={learn(context, CourseAction::Leave)}>{ t!("Leave the lesson") }</button>
+                    <button type="button" class="button" hidden={!context.view.ui.mode.abilities().navigates} onclick={learn(context, CourseAction::Leave)}>{ t!("Leave the lesson") }</button>
                 } else {
                     <button type="button" class="button" onclick={open(context, CoursePage::Contents)}>{ page.list_label() }</button>
                 }

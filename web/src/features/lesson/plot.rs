@@ -24,7 +24,7 @@ pub(super) enum Place {
 impl Place {
     /// The place for which the layout has room.
     pub(super) fn of(ui: &Ui) -> Self {
-        match ui.viewport.narrow || ui.mode.is_embedded() || ui.mode.hidden.contains(&Part::Stage) {
+        match ui.is_tight() || ui.mode.hidden.contains(&Part::Stage) {
             true => Self::Reply,
             false => Self::MainArea,
         }

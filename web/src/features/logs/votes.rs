@@ -2,8 +2,8 @@
 
 use super::page::{Column, Votes};
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::digest as name;
 use quorumscope_model::narration::narrator::cells::Terms;
-use quorumscope_model::text::digest as name;
 use yew::prelude::*;
 
 /// With more votes than this, node ranges replace individual marks.

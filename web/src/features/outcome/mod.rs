@@ -15,7 +15,6 @@ use quorumscope_explain::outcome::{Outcome, OutcomeKind};
 use quorumscope_model::action::{Action, Change, Edit, Navigation, UiAction, commands};
 use quorumscope_model::edit::next_step::{NextStep, Promise};
 use quorumscope_model::edit::variation::Variation;
-use quorumscope_model::narration::verdict::reason_title;
 use quorumscope_model::scene::look::Look;
 use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::outcome::Explaining;
@@ -52,7 +51,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     // A lesson's run is its author's choice.
     let mode = &view.ui.mode;
     let can_change = !mode.locked
-        && !mode.has_reason_in_caption()
+        && !mode.has_sliders
         && view.ui.place.study.is_none()
         && !mode.hidden.contains(&Part::Settings);
     let next = next.as_ref().filter(|_| can_change);
@@ -64,7 +63,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
     ]);
     html! {
         <section class={classes!("explanation", tone)} data-outcome={outcome.kind().name()} tabindex="0" aria-labelledby="why-title" aria-describedby="why-says">
-            <h2 id="why-title">{ reason_title(outcome, &view.present) }</h2>
+            <h2 id="why-title">{ outcome.heading(view.present.spec) }</h2>
             { figure }
             <div class="words">
                 <p id="why-says"><span>{ annotated(view, fact) }{ " " }</span>if !cause.is_empty() { <span>{ annotated(view, cause) }</span> }</p>

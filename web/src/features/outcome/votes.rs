@@ -10,7 +10,7 @@ use yew::prelude::*;
 const MAX_COLUMNS: [usize; 2] = [7, 4];
 
 pub(super) fn table(view: &View, table: &VoteTable) -> Html {
-    let is_narrow = view.ui.viewport.narrow || view.ui.mode.is_embedded();
+    let is_narrow = view.ui.is_tight();
     let columns = columns(table, MAX_COLUMNS[usize::from(is_narrow)]);
     let marked = columns.iter().filter(|column| column.is_marked).count();
     let frame = |index: usize| {

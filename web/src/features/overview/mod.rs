@@ -29,7 +29,7 @@ impl Feature for Entry {
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         match slot {
             Slot::Notes => Some(html! { <WhatChanged ..context.clone() /> }),
-            Slot::MainSettings if context.view.ui.mode.has_sliders() => Some(sliders(context)),
+            Slot::MainSettings if context.view.ui.mode.has_sliders => Some(sliders(context)),
             Slot::MainSettings => Some(primary_settings(context)),
             _ => None,
         }

@@ -44,8 +44,7 @@ pub(super) fn WhatChanged(context: &PageContext) -> Html {
     // Without a fault, the figure says more than the reason, and takes its place in the caption.
     let reason = context.view.outcome_in_caption();
     // A frame has room for only one of the two.
-    let is_framed_result =
-        context.view.ui.mode.has_reason_in_caption() && !context.view.clock.playing;
+    let is_framed_result = context.view.ui.mode.has_sliders && !context.view.clock.playing;
     let alone = reason
         .map_or(
             is_framed_result && Presentation::of(&context.view.scenario).plays_whole(),

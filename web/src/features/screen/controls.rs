@@ -46,14 +46,15 @@ pub(super) fn controls(page: &Page<'_>) -> Html {
 /// The way on. It is strong after the first result, which is the one that the screen is about.
 fn onward(page: &Page<'_>) -> Html {
     let (view, screen, runs) = (&page.context.view, page.screen, &page.study.runs);
-    if screen.opens_full_page && view.ui.mode.is_embedded() && !view.place_link.is_empty() {
+    if screen.opens_full_page && !view.ui.mode.abilities().navigates && !view.place_link.is_empty()
+    {
         let href = window::base_url() + &view.place_link;
         return html! { <a class="button" {href} target="_blank" rel="noopener">{ translatable(format!("{} ↗\u{fe0e}", t!("Open the full page"))) }</a> };
     }
     let is_done = page
         .result()
         .is_some_and(|result| result.result.is_none_or(|index| index == 0));
-    let leaves = screen.opens_full_page && !view.ui.mode.is_embedded();
+    let leaves = screen.opens_full_page && view.ui.mode.abilities().navigates;
     let label = match screen.next.as_str() {
         next if (is_done || leaves || screen.is_required) && !next.is_empty() => next,
         _ => t!("Continue"),

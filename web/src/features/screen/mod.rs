@@ -105,7 +105,7 @@ impl<'a> Page<'a> {
         html! {
             <div class="screen-bar">
                 <ol aria-label={t!("Steps")}>{ for steps.iter().enumerate().map(dot) }</ol>
-                if self.context.view.ui.mode.is_embedded() && self.study.is_tour() {
+                if !self.context.view.ui.mode.abilities().navigates && self.study.is_tour() {
                     { home_link(&self.context.view.place_link) }
                 } else {
                     <button type="button" class="button bare" onclick={skip}>{ translatable(t!("Skip")) }</button>

@@ -22,7 +22,7 @@ const SHORT_DESCRIPTION: usize = 180;
 fn has_side(view: &View) -> bool {
     let ui = &view.ui;
     let shown = |part| !ui.mode.hidden.contains(&part);
-    !ui.mode.is_embedded()
+    ui.mode.abilities().fills_window
         && !ui.viewport.narrow
         && shown(Part::Side)
         && Panel::ALL.iter().any(|(part, _)| shown(*part))

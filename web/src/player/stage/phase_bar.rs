@@ -7,8 +7,8 @@ use crate::widgets::verdict::verdict;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::t;
+use quorumscope_explain::phases::{PhaseState, Progress};
 use quorumscope_model::action::Navigation;
-use quorumscope_model::run::phases::{PhaseState, Progress};
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
@@ -39,7 +39,7 @@ pub(crate) fn in_figure(context: &PageContext) -> Html {
 
 fn phase(context: &PageContext, state: &PhaseState) -> Html {
     let (view, phase) = (&context.view, state.phase);
-    let kinds = state.kinds(&view.present);
+    let kinds = state.kinds(view.present.kinds);
     let stories: Vec<String> = kinds
         .clone()
         .map(|(_, it)| t!("{name}: {story}.", name = it.title, story = it.description))
@@ -76,7 +76,7 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
     };
     html! {
         <li key={phase.title} {class}>
-            if view.ui.mode.is_figure() {
+            if !view.ui.mode.abilities().has_timeline {
                 <span {title} aria-current={current}>{ content }</span>
             } else {
                 <button type="button" {title} aria-current={current} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ content }</button>

@@ -24,7 +24,7 @@ pub(crate) fn transport(context: &PageContext, action_handles: Html) -> Html {
         false => (t!("Play"), t!("Play (space)")),
     };
     // A frame with sliders has them in the menu.
-    let [back, on] = match view.ui.mode.has_sliders() {
+    let [back, on] = match view.ui.mode.has_sliders {
         true => Default::default(),
         false => step_buttons(context),
     };

@@ -76,7 +76,7 @@ fn note(context: &PageContext, field: Field) -> Option<AttrValue> {
                 .into(),
         ),
         (Field::Latency, _) => Some(t!("mean").into()),
-        (Field::Byzantine, _) if context.view.ui.mode.has_sliders() => {
+        (Field::Byzantine, _) if context.view.ui.mode.has_sliders => {
             let (_, name) = *byzantine_nodes(scenario).first()?;
             Some(t(scenario.spec.behaviour(name)?.title).into())
         }

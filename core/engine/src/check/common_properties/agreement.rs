@@ -80,12 +80,18 @@ fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>)
         .number("slot", label.sequence)
         .node("second", node)
         .text("other", describe_value(ops));
-    let template = match first.ops == *ops {
-        true => {
+    // A node that has lost its log can contradict itself.
+    let template = match (first.node == node, first.ops == *ops) {
+        (true, true) => {
+            "{first} executed two different log entries at position {slot}, although both \
+                contain {one}"
+        }
+        (true, false) => "{first} executed {one} at position {slot}, and later {other}",
+        (false, true) => {
             "{first} and {second} executed different log entries at position {slot}, although \
                 both contain {one}"
         }
-        false => "{first} executed {one} at position {slot}, {second} executed {other}",
+        (false, false) => "{first} executed {one} at position {slot}, {second} executed {other}",
     };
     let description = say(template, &fields);
     context.breaks.push(Witness {

@@ -15,7 +15,7 @@ pub fn brief(
     leader: Option<NodeId>,
 ) -> String {
     let (args, subjects, membership) = (&action.args, action.subjects(), &scenario.membership);
-    let mut fields = fields(action, scenario, None).nodes("who", &subjects);
+    let mut fields = fields(action, scenario, None, over).nodes("who", &subjects);
     if let [node] = subjects[..]
         && leader == Some(node)
         && matches!(scenario.spec.words.leads, Some("leader" | "primary"))

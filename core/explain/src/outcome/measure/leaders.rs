@@ -31,6 +31,8 @@ pub(crate) struct Leaders {
     disruptions: u32,
     /// The first replacement of a faulty leader since the last fault that one followed.
     pub(crate) failover: Option<Failover>,
+    /// Each time that another node took over, for whatever reason.
+    pub(crate) changes: Vec<Failover>,
     /// The first working leader that stepped down for the round of a node that had been cut off.
     pub(crate) disturbance: Option<Disturbance>,
     /// Each round after the first leader's, with the time at which a correct node first turned to it.
@@ -57,7 +59,7 @@ pub(crate) struct Suspicion {
     pub(crate) late: Vec<InFlight>,
 }
 
-/// The replacement of a faulty leader.
+/// The replacement of a leader.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Failover {
     /// The leader just before, which may be the last of several faulty ones.
@@ -65,6 +67,8 @@ pub(crate) struct Failover {
     pub(crate) new: NodeId,
     pub(crate) round: u32,
     pub(crate) at: Time,
+    /// Whether the turn has passed to a node that is down, paused or silent.
+    pub(crate) is_idle: bool,
 }
 
 /// A working leader hears of a round that a node has reached by itself.
@@ -367,6 +371,19 @@ impl Reader<'_> {
         let Some((_, old)) = self.current.replace((round, new)) else {
             return;
         };
+        let change = Failover {
+            old,
+            new,
+            round,
+            at,
+            is_idle: !matches!(
+                Condition::of(past, new),
+                Condition::Correct | Condition::Lying
+            ),
+        };
+        if old != new && !self.explainer.collects_votes {
+            self.leaders.changes.push(change);
+        }
         if self.returned.is_none() && self.can_lead(past, old) {
             // Proposers that compete, and rounds within a slot, depose nobody.
             let holds_office = !self.explainer.collects_votes && self.explainer.slots.is_none();
@@ -392,12 +409,7 @@ impl Reader<'_> {
                     .any(|onset| known.at < *onset && *onset <= at)
             };
             if self.leaders.failover.is_none_or(is_outdated) {
-                self.leaders.failover = Some(Failover {
-                    old,
-                    new,
-                    round,
-                    at,
-                });
+                self.leaders.failover = Some(change);
             }
         }
     }

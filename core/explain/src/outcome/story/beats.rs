@@ -13,12 +13,7 @@ pub(super) struct Beats {
 
 impl Beats {
     pub(super) fn add(&mut self, part: Part, at: Time, says: String, nodes: &[NodeId]) {
-        self.insert(Beat {
-            part,
-            during: at..at,
-            says,
-            nodes: nodes.to_vec(),
-        });
+        self.insert(Beat::new(part, at..at, says, nodes.to_vec()));
     }
 
     /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.

@@ -73,12 +73,8 @@ impl Plot<'_> {
         if since + self.delay > complaint.first.at || heard >= corrections[0].at {
             return None;
         }
-        let beat = |part, during, says, nodes: &[NodeId]| Beat {
-            part,
-            during,
-            says,
-            nodes: nodes.to_vec(),
-        };
+        let beat =
+            |part, during, says, nodes: &[NodeId]| Beat::new(part, during, says, nodes.to_vec());
         let told = |part, at: Time, wave: &Wave<'_>| {
             let says = words::cue(world, wave.cue.says, wave.first, &wave.nodes);
             beat(part, at..at, says, &wave.nodes)

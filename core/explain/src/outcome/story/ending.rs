@@ -2,7 +2,7 @@
 
 use super::plot::{Plot, Wave};
 use super::watch::Seen;
-use super::{Beat, Ending, Part, words};
+use super::{About, Beat, Ending, Part, words};
 use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::voters::BrokenClient;
 use crate::outcome::measure::{voters, work};
@@ -26,7 +26,7 @@ const LATE_DELAYS: u64 = 2;
 pub(super) struct State {
     /// That instant.
     pub(super) at: Time,
-    roll: Option<Roll>,
+    pub(super) roll: Option<Roll>,
     broken_client: Option<BrokenClient>,
     /// The system's own reason for a stall.
     alert: Option<String>,
@@ -373,13 +373,28 @@ impl Plot<'_> {
             }
         };
         let nodes = request.map_or(subjects.to_vec(), |it| vec![it.op.client]);
-        let closing = Beat {
-            part,
-            during: at..at,
-            says,
-            nodes,
-        };
+        let closing = Beat::new(part, at..at, says, nodes).about(self.subject(
+            finale,
+            state,
+            request.is_some(),
+        ));
         in_order(beats, closing)
+    }
+
+    /// What the closing beat is about.
+    fn subject(&self, finale: &Finale, state: &State, has_request: bool) -> About {
+        let cause = || {
+            (state.alert.clone().filter(|_| !has_request))
+                .or_else(|| self.client_words(state))
+                .or_else(|| self.own_words(Role::Blocked))
+        };
+        match finale.ending {
+            Some(Ending::Idle | Ending::OutOfTime) => About::WholeRun,
+            Some(Ending::Late(_) | Ending::Failed) => About::Cost,
+            Some(Ending::Blocked) if cause().is_none() => About::WholeRun,
+            Some(Ending::OnTime) => About::Work,
+            _ => About::Event,
+        }
     }
 
     /// The closing beat of a masked fault: its part and its sentences.
@@ -407,7 +422,13 @@ impl Plot<'_> {
             .filter(|wave| wave.is_reaction())
             .filter(|wave| wave.first.at <= finale.done || wave.cue.role == Role::Detection);
         let mut others = state.running.iter().copied().filter(is_other);
+        // A request that was under way may no longer have needed the node, while the next one does.
+        let is_new = |request: &RequestRecord| request.at >= self.onset.at;
+        let is_untested = self.next != Time::NEVER
+            && finale.request.as_ref().is_some_and(|own| !is_new(own))
+            && issued_requests(&*self.run.world).any(is_new);
         finale.ending == Some(Ending::OnTime)
+            && !is_untested
             && !self.is_repair()
             && !self.is_violated_by(Time::NEVER)
             && self.worse_than(finale.ending, state).is_none()
@@ -465,12 +486,12 @@ impl Plot<'_> {
         });
         let (node, span) = within.max_by_key(|(_, it)| it.end.since(it.start))?;
         let held = span.end.since(span.start).min(late);
-        Some(Beat {
-            part: Part::Wait,
-            during: Time(span.end.0 - held.0)..span.end,
-            says: words::held_up(self.scenario(), *node),
-            nodes: vec![*node],
-        })
+        Some(Beat::new(
+            Part::Wait,
+            Time(span.end.0 - held.0)..span.end,
+            words::held_up(self.scenario(), *node),
+            vec![*node],
+        ))
     }
 
     /// The beat in which a node that has returned gets what it missed, or fails to.
@@ -479,12 +500,7 @@ impl Plot<'_> {
             return Vec::new();
         };
         let scenario = self.scenario();
-        let beat = |part, during, says| Beat {
-            part,
-            during,
-            says,
-            nodes: vec![node],
-        };
+        let beat = |part, during, says| Beat::new(part, during, says, vec![node]);
         let at = self.onset.at;
         let first = self.waves.first().map(|wave| wave.first.at);
         let until = (first.into_iter().chain(caught_up).min()).unwrap_or(at + self.delay.times(2));

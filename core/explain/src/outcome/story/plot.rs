@@ -4,10 +4,10 @@ use super::beats::Beats;
 use super::ending::State;
 use super::watch::{self, Mark, Onset, Seen};
 use super::whole::Whole;
-use super::{Beat, Ending, Part, Story, words};
+use super::{About, Beat, Ending, Part, Story, words};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
-use quorumscope_engine::fault::Family;
+use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::issued_requests;
@@ -335,6 +335,8 @@ impl<'a> Plot<'a> {
             is_attack,
             has_dissent,
             actions,
+            cause: self.cause(),
+            lacks_quorum: state.lacks_quorum(),
             reaction: self.reaction(&told, &beats),
             beats,
             ending: worse.or(finale.ending),
@@ -349,6 +351,26 @@ impl<'a> Plot<'a> {
                 .map(|mark| mark.at)
                 .min(),
         }
+    }
+
+    /// The beat of its faults or repairs, unless those only make nodes Byzantine.
+    fn cause(&self) -> Option<Beat> {
+        let (scenario, &Onset { at, leader, .. }) = (self.scenario(), self.onset);
+        let mut changes = self.onset.changes.clone();
+        changes.retain(|change| {
+            (change.action).is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
+        });
+        let part = match changes.first()?.is_repair {
+            true => Part::Return,
+            false => Part::Fault,
+        };
+        let says = words::onset(scenario, &changes, leader);
+        Some(Beat::new(
+            part,
+            at..at + self.delay,
+            says,
+            words::subjects(scenario, &changes),
+        ))
     }
 
     /// The beat of the first repair that is told, or else of the first detection.
@@ -382,7 +404,7 @@ impl<'a> Plot<'a> {
         } else {
             Part::Fault
         };
-        let says = words::onset(self.scenario(), self.onset);
+        let says = words::onset(self.scenario(), &self.onset.changes, self.onset.leader);
         beats.add(part, self.onset.at, says, &self.subjects);
         let mut closing = closing.into_iter().peekable();
         for (index, wave) in told.iter().enumerate() {
@@ -406,6 +428,10 @@ impl<'a> Plot<'a> {
             let wave = told
                 .last()
                 .filter(|_| ends_on_wave && worse.is_none() && !self.is_repair());
+            // After an earlier fault, the time may be due to that one.
+            let is_first = self.run.onsets[0].at == self.onset.at;
+            let is_own = |node: NodeId| self.subjects.contains(&node);
+            let wave = wave.filter(|wave| is_first || wave.first.other.is_some_and(is_own));
             let note = suspect.or_else(|| Some(words::took(wave?.end().since(self.onset.at))));
             last.says.extend(note.map(|it| format!(" {it}")));
         }
@@ -436,11 +462,13 @@ impl<'a> Plot<'a> {
         {
             who.clone_from(peers);
         }
-        (!who.is_empty()).then(|| Beat {
-            part: Part::Wait,
-            during: since + self.delay..at,
-            says: words::cue(&*self.run.world, wave.cue.waits, wave.first, &who),
-            nodes: who,
+        (!who.is_empty()).then(|| {
+            Beat::new(
+                Part::Wait,
+                since + self.delay..at,
+                words::cue(&*self.run.world, wave.cue.waits, wave.first, &who),
+                who,
+            )
         })
     }
 
@@ -467,6 +495,9 @@ impl<'a> Plot<'a> {
         if let Some(beat) = beats.all.last_mut() {
             beat.nodes = wave.nodes_by(beat.during.start);
             beat.says = words::cue(world, template, wave.first, &beat.nodes);
+            if wave.cue.sign == Sign::Leader {
+                beat.about = About::Leader(wave.first.label.view);
+            }
         }
     }
 
@@ -483,7 +514,9 @@ impl<'a> Plot<'a> {
         };
         let change = self.onset.changes.iter().find(|change| !change.is_repair)?;
         let action = &self.scenario().script[change.action?];
-        (state.running.contains(&node) && told.iter().any(blames))
+        let is_alone =
+            (state.roll.as_ref()).is_none_or(|roll| roll.answering() + 1 >= roll.members.len());
+        (state.running.contains(&node) && is_alone && told.iter().any(blames))
             .then(|| words::was_alive(self.scenario(), action, node))?
     }
 }

@@ -105,11 +105,13 @@ impl Plot<'_> {
             .node("who", stray.node)
             .number("round", turn.round);
         let template = "{Old} steps down: {who} has reached the higher {term} {round}.";
-        self.is_repair().then(|| Beat {
-            part: Part::Detection,
-            during: turn.at..turn.at,
-            says: say(template, &fields).text,
-            nodes: vec![turn.node],
+        self.is_repair().then(|| {
+            Beat::new(
+                Part::Detection,
+                turn.at..turn.at,
+                say(template, &fields).text,
+                vec![turn.node],
+            )
         })
     }
 
@@ -121,11 +123,13 @@ impl Plot<'_> {
             .number("round", turn.round);
         let template = "{Who}, a traitor, leads {term} {round} without an election.";
         let at = turn.at.max(wave.first.at);
-        (wave.cue.role == Role::Setback).then(|| Beat {
-            part: Part::NoRecovery,
-            during: at..at,
-            says: say(template, &fields).text,
-            nodes: vec![turn.node],
+        (wave.cue.role == Role::Setback).then(|| {
+            Beat::new(
+                Part::NoRecovery,
+                at..at,
+                say(template, &fields).text,
+                vec![turn.node],
+            )
         })
     }
 }

@@ -295,6 +295,14 @@ impl Watcher<'_> {
         {
             return;
         }
+        // After the end of one of two such faults, their node is as faulty as before.
+        let mut ongoing = past
+            .ongoing_faults()
+            .into_iter()
+            .filter(|(index, _)| Some(*index) != action);
+        if is_lifted && fault.is_some_and(|own| ongoing.any(|(_, other)| are_alike(own, other))) {
+            return;
+        }
         let node = fault.and_then(|it| it.args.node("node").or(it.args.node("from")));
         let node = node.unwrap_or(event.node);
         let (name, is_up) = (fault.map(|it| it.fault.name), past.node_status(node).up);
@@ -500,4 +508,14 @@ impl Watcher<'_> {
 /// The usual time between the events of one wave, such as the timeouts of several nodes.
 pub(super) fn delay(scenario: &Scenario) -> Span {
     scenario.latency.sampled_mean().max(Span(4))
+}
+
+/// Whether two actions differ at most in how much they delay.
+fn are_alike(one: &FaultInjection, other: &FaultInjection) -> bool {
+    let without_amount = |action: &FaultInjection| {
+        let mut args = action.args.clone();
+        args.0.remove("extra_ms");
+        (action.fault.name, args)
+    };
+    without_amount(one) == without_amount(other)
 }

@@ -3,7 +3,7 @@
 
 use super::ending::State;
 use super::plot::Plot;
-use super::{Beat, Ending, Part, words};
+use super::{About, Beat, Ending, Part, words};
 use crate::outcome::compare::sequel::{Sequel, sequel};
 use crate::outcome::trials::Trials;
 use crate::outcome::{is_unfinished, subject};
@@ -62,11 +62,14 @@ impl Plot<'_> {
             Part::Recovery => has_losses && !self.scenario().spec.is_programmable(),
             _ => false,
         };
-        (is_needed && self.is_final()).then(|| Beat {
-            part: Part::Result,
-            during: at..at,
-            says: words::losses(&*self.run.world, &*self.calm.world),
-            nodes: Vec::new(),
+        (is_needed && self.is_final()).then(|| {
+            Beat::new(
+                Part::Result,
+                at..at,
+                words::losses(&*self.run.world, &*self.calm.world),
+                Vec::new(),
+            )
+            .about(About::WholeRun)
         })
     }
 
@@ -77,12 +80,7 @@ impl Plot<'_> {
         state: &State,
     ) -> Option<(Ending, Beat)> {
         let world = &*self.run.world;
-        let beat = |part, at: Time, says, nodes| Beat {
-            part,
-            during: at..at,
-            says,
-            nodes,
-        };
+        let beat = |part, at: Time, says, nodes| Beat::new(part, at..at, says, nodes);
         let has_failed = matches!(
             followed,
             Some(Ending::Failed | Ending::NoQuorum | Ending::Blocked)
@@ -116,6 +114,9 @@ impl Plot<'_> {
             Ending::Failed => (Part::Result, words::losses(world, &*self.calm.world)),
             _ => (Part::NoRecovery, words::whole_run(world)),
         };
-        Some((ending, beat(part, self.onset.at, says, Vec::new())))
+        Some((
+            ending,
+            beat(part, self.onset.at, says, Vec::new()).about(About::WholeRun),
+        ))
     }
 }

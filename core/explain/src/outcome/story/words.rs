@@ -1,7 +1,7 @@
 //! The sentences of a story that fit every system.
 
 use super::Ending;
-use super::watch::{Change, Mark, Onset};
+use super::watch::{Change, Mark};
 use crate::outcome::measure::work;
 use crate::outcome::word::clause;
 use crate::outcome::word::{fields, joined};
@@ -41,14 +41,14 @@ pub(super) fn subjects(scenario: &Scenario, changes: &[Change]) -> Vec<NodeId> {
     all
 }
 
-/// What fails or returns.
-pub(super) fn onset(scenario: &Scenario, onset: &Onset) -> String {
+/// What fails or returns at one instant, before which `leader` has led.
+pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<NodeId>) -> String {
     let action = |change: &Change| Some(&scenario.script[change.action?]);
     let are_all = |name| {
         let is = |it: &Change| action(it).is_some_and(|action| action.fault.name == name);
-        onset.changes.iter().all(is)
+        changes.iter().all(is)
     };
-    let nodes = subjects(scenario, &onset.changes);
+    let nodes = subjects(scenario, changes);
     if are_all("corrupt") {
         return about(scenario, "{Who} {who:is a traitor|are traitors}.", &nodes);
     } else if are_all("crash") && nodes.len() > 1 {
@@ -61,17 +61,17 @@ pub(super) fn onset(scenario: &Scenario, onset: &Onset) -> String {
             action,
             scenario,
             change.is_lifted,
-            onset.leader.filter(|_| !change.is_repair),
+            leader.filter(|_| !change.is_repair),
         ),
         None if change.is_repair => about(scenario, "{Who} is repaired.", &[change.node]),
         None => about(scenario, "{Who} crashes at random.", &[change.node]),
     };
-    let (first, count) = (sentence(&onset.changes[0]), onset.changes.len());
-    match &onset.changes[1..] {
+    let (first, count) = (sentence(&changes[0]), changes.len());
+    match &changes[1..] {
         [] => first,
         [second] if sentence(second) == first => first,
         [second] => joined(&[&first, &sentence(second)]),
-        _ if onset.changes.iter().all(|change| change.is_repair) => {
+        _ if changes.iter().all(|change| change.is_repair) => {
             t!("{count} faults end at once.", count)
         }
         _ if are_all("slow") => t!("Messages on {count} links are slowed down.", count),

@@ -115,6 +115,12 @@ pub(super) fn replay(evidence: &Evidence) -> Option<String> {
     })
 }
 
+/// The name of the one fault without which the failure is gone.
+pub(super) fn sole_cause(evidence: &Evidence) -> Option<String> {
+    let told = chosen(evidence).filter(|told| told.scope == Scope::Fault && told.is_cure)?;
+    (!is_blame_shared(evidence)).then(|| removed_faults(&evidence.run, told))
+}
+
 /// That sentence, if it tells by how much the faults have delayed the work.
 pub(super) fn delay(evidence: &Evidence) -> Option<String> {
     replay(evidence)

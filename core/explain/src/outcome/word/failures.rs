@@ -1,11 +1,11 @@
 //! The sentences for a run that has violated a property, stalled or lost requests.
 
-use super::contrasts::{fails_anyway, faults, replay, with_causes, with_replay};
+use super::contrasts::{fails_anyway, faults, replay, sole_cause, with_causes, with_replay};
 use super::figures::{late_messages, stall_figure};
 use super::naming::{setting, since_start};
 use super::{
-    Draft, broken_assumption, broken_client, clause, fields, given_up, held, limit, needs_traitor,
-    roll_fields,
+    Dated, Draft, broken_assumption, broken_client, clause, fields, given_up, held, limit,
+    needs_traitor, roll_fields,
 };
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
@@ -90,6 +90,7 @@ fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     Some(Draft {
         lead,
         offers: vec![Some(why), replay(evidence), fails_anyway(evidence)],
+        dated: Dated::Turn,
     })
 }
 
@@ -97,9 +98,24 @@ fn requests_failed(evidence: &Evidence) -> Option<Draft> {
     let awaited = evidence.seen.awaited.as_deref().map(without_title);
     let why =
         first_cause(evidence).or_else(|| awaited.map(|some| t!("At that time: {some}", some)));
+    let (run, counted) = (&evidence.run, failed_requests(&evidence.run)?);
+    let (what, is_overloaded) = (clause(&counted), why.is_some() && why == overload(evidence));
+    let (fact, offers) = match sole_cause(evidence) {
+        Some(some) => (t!("Because of {some}, {what}", some, what), vec![why]),
+        None if is_overloaded => (
+            t!("The load exceeds the capacity: {some}", some = what),
+            with_replay(evidence, why),
+        ),
+        None => (counted, with_replay(evidence, why)),
+    };
     Some(Draft {
-        lead: plain(failed_requests(&evidence.run)?),
-        offers: with_replay(evidence, why),
+        lead: plain(fact),
+        offers,
+        dated: if run.requests.open() > 0 {
+            Dated::End
+        } else {
+            Dated::Work
+        },
     })
 }
 
@@ -151,6 +167,7 @@ fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     Some(Draft {
         lead: plain(say(template, &fields).text).showing(Figure::Roll(roll)),
         offers: with_causes(evidence, elsewhere),
+        dated: Dated::Turn,
     })
 }
 
@@ -168,6 +185,7 @@ fn recovered(evidence: &Evidence) -> Option<Draft> {
     Some(Draft {
         lead: plain(say(template, &fields).text).showing(Figure::Roll(outage.roll.clone())),
         offers: with_causes(evidence, held::leader_changes(run).into_iter().next()),
+        dated: Dated::Turn,
     })
 }
 
@@ -208,8 +226,12 @@ fn timeout_too_short(evidence: &Evidence) -> Draft {
         return Draft {
             lead: Reason {
                 figure: stall_figure(run),
-                ..plain(run.achieved.clone())
+                ..plain(t!(
+                    "The timeouts are too short: {some}",
+                    some = super::results::achievement(run)
+                ))
             },
+            dated: Dated::End,
             offers: {
                 let cure = Some(t!("With longer timeouts, the run finishes.").into());
                 match evidence.seen.awaited.clone() {
@@ -220,7 +242,7 @@ fn timeout_too_short(evidence: &Evidence) -> Draft {
         };
     };
     let (set, expired) = suspicion.timer;
-    let left = run.is_unfinished.then(|| clause(&run.achieved));
+    let left = run.is_unfinished.then(|| super::results::achievement(run));
     let fields = (fields(&run.setup).node("who", suspicion.node))
         .node("old", suspicion.leader)
         .number("count", run.leaders.needless)
@@ -256,6 +278,12 @@ fn timeout_too_short(evidence: &Evidence) -> Draft {
             fails_anyway(evidence),
             faults(evidence),
         ],
+        // Its count includes rounds that replace no leader.
+        dated: match run.is_unfinished || run.leaders.needless as usize > run.leaders.deposed.len()
+        {
+            true => Dated::End,
+            false => Dated::Turn,
+        },
     }
 }
 
@@ -267,6 +295,7 @@ fn staged(Evidence { run, seen, .. }: &Evidence) -> Draft {
     });
     let why = t!("The script sets the schedule, and no timer expires by itself.");
     Draft {
+        dated: Dated::End,
         offers: vec![
             Some(why.into()),
             kept.as_ref().map(|_| run.achieved.clone()),
@@ -282,12 +311,20 @@ fn staged(Evidence { run, seen, .. }: &Evidence) -> Draft {
 fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let Evidence { run, seen, .. } = evidence;
     let late = seen.witness.clone();
-    let (fact, awaited) = match run.requests.asked {
-        0 => (
+    let what = super::results::achievement(run);
+    let (mut fact, awaited) = match run.requests.asked {
+        0 if late.is_some() || !sequel.is_stuck() => (
             late.unwrap_or_else(|| run.achieved.clone()),
             seen.awaited.clone(),
         ),
-        _ => (run.achieved.clone(), seen.awaited.clone().or(late)),
+        _ if sequel.is_stuck() => (
+            t!("The work stalled: {some}", some = what),
+            seen.awaited.clone().or(late),
+        ),
+        _ => (
+            t!("The time limit came first: {some}", some = what),
+            seen.awaited.clone().or(late),
+        ),
     };
     let client = run
         .broken_client
@@ -303,6 +340,7 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
         return Draft {
             lead: plain(fact.clone()),
             offers: with_causes(evidence, None),
+            dated: Dated::End,
         };
     }
     let shortage = needs_traitor(run);
@@ -313,9 +351,14 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
                 ..plain(fact.clone())
             },
             offers: with_causes(evidence, None),
+            dated: Dated::End,
         };
     }
     let why = why.or(shortage).or(awaited);
+    // The others' work has not stalled.
+    if let Some(client) = run.broken_client.filter(|_| sequel.is_stuck()) {
+        fact = super::results::without(run, &[client.node]);
+    }
     let more_time = Some(more_time(run, sequel));
     let offers = match (sequel.is_stuck(), why) {
         (true, why) => [with_replay(evidence, why), vec![more_time]].concat(),
@@ -329,5 +372,6 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
             ..plain(fact)
         },
         offers,
+        dated: Dated::End,
     }
 }

@@ -2,12 +2,15 @@
 
 use super::contrasts::{all_faults, faults, replay};
 use super::naming::{self, since_start};
-use super::{Draft, broken_assumption, fields, given_up, limit, needs_traitor, roll_fields};
+use super::results;
+use super::{
+    Dated, Draft, broken_assumption, clause, fields, given_up, limit, needs_traitor, roll_fields,
+};
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::explainer::Reason;
 use crate::outcome::figure::Figure;
-use crate::outcome::measure::Record;
+use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::t;
@@ -29,6 +32,10 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
         (_, Some(own)) => (Some(own.fact.clone()), Some(own.cause.clone())),
         (_, None) => (change(), None),
     };
+    let dated = dated(evidence, fact.as_ref());
+    // After a count of all traitors, a list of those that acted would seem to contradict it.
+    let is_partial = idle_traitors(run).is_some() && possible_attack(run).is_some();
+    let despite = results::despite_faults(evidence).filter(|_| fact.is_none() && !is_partial);
     let mut changes = leader_changes(run);
     changes.retain(|told| Some(told) != fact.as_ref());
     // A system without requests states its result in its own reason.
@@ -50,6 +57,8 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
             margin.or_else(|| reaction(evidence))
         })],
     };
+    let named = all_faults(run).filter(|_| despite.is_some());
+    offers.retain(|offer| *offer != named);
     changes.retain(|told| !offers.iter().flatten().any(|offer| offer == told));
     offers.extend(changes.into_iter().take(1).map(Some));
     // A violated property must not go untold, whatever else there is to say.
@@ -61,9 +70,8 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
     offers.extend([own.map(|own| own.details.clone()), limit(evidence)]);
     let has_room = offers.iter().flatten().all(String::is_empty);
     let idle = idle_traitors(run).filter(|_| !matches!(finding, Finding::Excused(_)));
-    // After a count of all traitors, a list of those that acted would seem to contradict it.
-    let is_partial = idle.is_some() && possible_attack(run).is_some();
-    let listed = faults(evidence).filter(|_| !matches!(finding, Finding::Normal) && !is_partial);
+    let listed = faults(evidence)
+        .filter(|_| !matches!(finding, Finding::Normal) && !is_partial && despite.is_none());
     match own {
         // It has named the fault that matters.
         Some(_) => offers.extend([replay(evidence), result, listed]),
@@ -71,13 +79,30 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
         None => offers.extend([replay(evidence), listed, result]),
     }
     offers.push(idle);
-    let fact = fact.unwrap_or_else(|| run.achieved.clone());
+    let fact = fact.or(despite).unwrap_or_else(|| results::plain(evidence));
+    // The bottleneck has taken the place of the result.
+    offers.extend((limit(evidence).as_ref() == Some(&fact)).then(|| Some(run.achieved.clone())));
     Draft {
         lead: Reason {
             figure: figure(evidence),
             ..Reason::new(fact, String::new())
         },
         offers,
+        dated,
+    }
+}
+
+/// From when on the first sentence is true, given the `fact` that takes the place of the result.
+fn dated(Evidence { run, seen, .. }: &Evidence, fact: Option<&String>) -> Dated {
+    let own = seen.own.as_ref().filter(|own| Some(&own.fact) == fact);
+    match own.map(|own| &own.figure) {
+        // A reason about one vote counts nothing.
+        Some(Some(Figure::Votes(_))) if run.acted().all(Fault::is_traitor) => Dated::Turn,
+        Some(Some(Figure::Votes(_))) => Dated::Work,
+        Some(_) => Dated::End,
+        None if fact.is_some() && !run.leaders.is_unstable() => Dated::Turn,
+        None if fact.is_none() && run.requests.asked > 0 && run.requests.open() == 0 => Dated::Work,
+        None => Dated::End,
     }
 }
 
@@ -109,6 +134,7 @@ fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
             Some(warning.into()),
             (!warning.contains(". ")).then_some(last),
         ],
+        dated: Dated::End,
     }
 }
 
@@ -126,7 +152,18 @@ fn unguaranteed(
         // What holds of every run of the system must not displace the faults of this one.
         let is_general = matches!(run.assumptions.guarantee(property), Guarantee::Never(_));
         if let Some(faults) = all_faults(run).filter(|_| is_general && !explainer.is_consensus) {
-            return vec![Some(faults), broken_assumption(run, property)];
+            let why = broken_assumption(run, property).map(|why| {
+                t!(
+                    "“{title}” is not guaranteed: {some}",
+                    title = some,
+                    some = clause(&why)
+                )
+            });
+            // The system's own result has named an attack.
+            return match run.acted().all(Fault::is_traitor) {
+                true => vec![why, Some(faults)],
+                false => vec![Some(faults), why],
+            };
         }
         // Of a consensus protocol, the title means its agreement.
         return vec![
@@ -207,11 +244,27 @@ fn untested(run: &Record, index: usize) -> String {
 }
 
 pub(super) fn failover(run: &Record) -> Option<String> {
-    let it = run.leaders.failover?;
-    let fields = (fields(&run.setup).node("old", it.old).node("new", it.new))
-        .number("round", it.round)
-        .text("time", since_start(it.at));
-    let template = "{New} took over from {old} as the {leader}, in {term} {round} at {time}.";
+    let (change, changes) = (run.leaders.failover?, &run.leaders.changes);
+    // A successor that was replaced in turn has not ended the trouble.
+    let later = changes
+        .last()
+        .filter(|last| last.at > change.at && changes.len() > 1);
+    let template = match later {
+        Some(_) => "The {leader} changed {count} times, last to {new} in {term} {round} at {time}.",
+        None => {
+            "{New} took over from {old} as the {leader}, in {term} {round} at {time}[, in one of \
+            {count} such changes]."
+        }
+    };
+    let change = later.unwrap_or(&change);
+    let mut fields = (fields(&run.setup)
+        .node("old", change.old)
+        .node("new", change.new))
+    .number("round", change.round)
+    .text("time", since_start(change.at));
+    if changes.len() > 1 {
+        fields = fields.number("count", changes.len() as u64);
+    }
     Some(say(template, &fields).text)
 }
 

@@ -97,7 +97,8 @@ fn fault(
     let groups = action.args.groups("groups").iter();
     let count = groups.len();
     let smallest = if action.is_resolved() {
-        groups.min_by_key(|group| group.len())
+        // Of two halves, that with node 0 has the first leader or the clients' entry.
+        groups.min_by_key(|group| (group.len(), group.contains(&NodeId(0))))
     } else {
         None
     };

@@ -21,11 +21,14 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if let Some(hops) = lookups.max_hops {
         fields = fields.number("hops", hops);
     }
+    if lookups.asked > lookups.answered {
+        fields = fields.number("left", lookups.asked - lookups.answered);
+    }
     // Joins and fingers need lookups too, but only those of the application count.
     let template = match lookups.asked {
         0 => text!("{right} of {all} members {right:has|have} the right successor"),
         _ => text!(
-            "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}], and {right} of {all} members {right:has|have} the right successor"
+            "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}][, {left} {left:was|were} not], and {right} of {all} members {right:has|have} the right successor"
         ),
     };
     Some(say(template, &fields).text)

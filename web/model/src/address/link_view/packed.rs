@@ -2,12 +2,13 @@
 
 use super::{COMPARISON, LinkView, Tabs, zoom};
 use crate::scene::spacetime::Window;
-use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
+use crate::ui::{BottomPanel, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
+use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::{LinkExtras, decode, find_in, fragment};
 use serde_json::{Map, Value, json};
 

@@ -1,11 +1,12 @@
 //! The captions that tell a failure's story. Between its beats, the ordinary steps are told.
 
-use super::steps::{Caption, LULL, Topic};
-use super::{Line, Tone};
+use super::steps::{Caption, LULL};
 use crate::playback::Tempo;
 use crate::run::present::Present;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::Topic;
+use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::story::{Beat, Part, Story};
 use quorumscope_systems as systems;
 

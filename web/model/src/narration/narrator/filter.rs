@@ -1,11 +1,11 @@
 //! Filters the event log's lines by category, node and words.
 
-use super::{Line, Member};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::Arg;
 use quorumscope_engine::trace::{Event, EventKind, Recipients};
 use quorumscope_engine::{t, text};
+use quorumscope_explain::narrator::{Line, Member};
 
 /// The category of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -254,9 +254,9 @@ fn tokenize(text: &str, membership: &Membership) -> (Vec<String>, Vec<String>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::narration::narrator::Tone;
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::scenario::Scenario;
+    use quorumscope_explain::narrator::Tone;
 
     fn line(text: &str) -> Line {
         let member = |node: u16| Member {

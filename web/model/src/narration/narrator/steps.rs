@@ -3,22 +3,19 @@
 //! A step is a phase, or else an event. It lasts for a span of simulated time, so its caption cannot
 //! outlast its picture.
 
-use super::brief::LIE;
-use super::{Line, Narrator, Tone};
 use crate::playback::Tempo;
-use crate::run::phases::{Phases, Stretch};
 use crate::run::present::Present;
-use crate::ui::Level;
 use crate::visibility::{Fact, Visibility};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
 use quorumscope_engine::world::World;
+use quorumscope_explain::narrator::Level;
+use quorumscope_explain::narrator::{self, LIE, Topic};
+use quorumscope_explain::narrator::{Line, Narrator, Tone};
 use quorumscope_explain::outcome::story::Story;
+use quorumscope_explain::phases::{Phases, Stretch};
 use std::ops::Range;
-
-/// What the captions of a repeated step have in common: two names and a number.
-pub(crate) type Topic = (&'static str, &'static str, u64);
 
 /// The topic of the time between two steps.
 pub(crate) const LULL: Topic = ("lull:", "", 0);
@@ -36,17 +33,23 @@ pub(crate) struct Viewer {
 }
 
 impl Viewer {
-    pub(crate) fn sees(&self, event: &Event) -> bool {
-        self.visibility.shows_once_past(event)
-    }
-
     /// A caption that lasts less than this would only flicker.
     const fn glimpse(&self) -> Span {
         Span(self.dwell.0 / 2)
     }
+}
 
-    pub(super) fn knows_traitors(&self) -> bool {
+impl narrator::Viewer for Viewer {
+    fn sees(&self, event: &Event) -> bool {
+        self.visibility.shows_once_past(event)
+    }
+
+    fn knows_traitors(&self) -> bool {
         self.visibility.allows(Fact::GlobalState)
+    }
+
+    fn knows_future(&self) -> bool {
+        self.visibility.allows(Fact::Future)
     }
 }
 
@@ -168,15 +171,15 @@ impl Steps {
                 ),
             };
             if now < end
-                && let Some((topic, line)) = narrator.brief(step.event, viewer)
+                && let Some((topic, line)) = narrator.brief(step.event, &viewer)
             {
                 return caption(topic, line, step.during.start..end);
             }
             from = end.min(now);
         }
-        let (earlier, later) = phases.stretches.split_at(phases.begun(present));
+        let (earlier, later) = phases.stretches.split_at(phases.begun(present.position()));
         let next = later.first().map_or(next_step, |it| it.from.min(next_step));
-        let stretch = phases.current(present);
+        let stretch = phases.current(present.position());
         let end = |it: &Stretch| match it.is_final {
             true => it.to.min(next),
             false => bridged(it.to, next, viewer.glimpse()),
@@ -184,18 +187,18 @@ impl Steps {
         let (during, (topic, text)) = match stretch.filter(|it| now < it.to.max(end(it))) {
             Some(it) => (
                 it.from.max(from)..end(it),
-                narrator.phase_caption(world, it, viewer),
+                narrator.phase_caption(world, it, &viewer),
             ),
             None => {
                 let during = earlier.last().map_or(from, |it| it.to.max(from))..next;
                 let step = self.all.get(begun).filter(|_| next == next_step);
                 let event = step.map(|it| it.event).or(later.first().map(|it| it.event));
-                let awaited = narrator.awaited(event, &during, viewer);
+                let awaited = narrator.awaited(event, &during, &viewer);
                 // A round lasts until its timer fires, and so does the caption of its messages.
                 let round = self.all[..begun].last().filter(|last| {
                     awaited.is_some_and(|timer| narrator.ends_round(timer, last.at))
                 });
-                let text = match round.and_then(|last| narrator.brief(last.event, viewer)) {
+                let text = match round.and_then(|last| narrator.brief(last.event, &viewer)) {
                     Some((_, line)) => line.text,
                     None => narrator.lull(awaited),
                 };
@@ -246,9 +249,9 @@ impl Steps {
                 break;
             }
             self.indexed.end = event.id + 1;
-            let topic = narrator.topic(event, viewer).filter(|(class, ..)| {
+            let topic = narrator.topic(event, &viewer).filter(|(class, ..)| {
                 let is_beat = matches!(*class, "action:" | "lifted:" | "lost:" | "timer:");
-                viewer.sees(event)
+                viewer.visibility.shows_once_past(event)
                     && !(is_beat && self.stories.iter().any(|story| story.contains(&event.at)))
             });
             if let Some(topic) = topic {

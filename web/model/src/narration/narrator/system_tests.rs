@@ -1,11 +1,13 @@
 //! Checks every system's text for raw identifiers, other systems' terms and stale captions.
 
-use super::caption::{fallback, stale_after};
 use super::cells::{self, Terms};
-use super::story::NarratedLog;
-use super::*;
 use crate::run::session::Session;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::narrator::caption::{fallback, stale_after};
+use quorumscope_explain::narrator::story::NarratedLog;
+use quorumscope_explain::narrator::*;
 use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::expected::expected;
 use std::collections::BTreeSet;

@@ -1,12 +1,13 @@
 //! The steps of a proved account as captions. Each stays until the next begins.
 
+use super::beats;
 use super::passages::{PASSAGE, WORD_MS};
 use super::steps::Caption;
-use super::{Line, Tone, beats};
 use crate::playback::Tempo;
 use crate::run::present::Present;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, Step};
+use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::story::{Beat, Part, Story};
 use std::ops::Range;
 

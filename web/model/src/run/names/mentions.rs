@@ -8,6 +8,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{capital, list};
+use quorumscope_explain::narrator::Line;
 
 /// Stands for a field, to find the words of a translated template around it.
 const HOLE: &str = "\u{1}";
@@ -51,6 +52,15 @@ impl Names<'_> {
             grammar::append(before, &phrase, self.is_sentence_start(before, &old));
             Some(rest)
         })
+    }
+
+    /// A line of narration in those words.
+    pub(crate) fn line(&self, line: &Line) -> Line {
+        Line {
+            text: self.sentence(&line.text),
+            why: line.why.as_ref().map(|why| self.sentence(why)),
+            ..line.clone()
+        }
     }
 
     /// Renames the only node of a role in a label, where there is no room for articles.

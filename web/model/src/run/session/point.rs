@@ -1,8 +1,10 @@
 //! Replays a run to the point that corresponds to an instant of another run.
 
+use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, issued_requests, open};
+use quorumscope_explain::outcome::story;
 use quorumscope_explain::outcome::trials::Trials;
 
 /// How far both runs are measured.
@@ -24,6 +26,17 @@ impl Point {
         }
     }
 
+    /// That of a figure which rests `at` an instant, and its time. Runs without faults differ in how
+    /// long their work takes, so they are compared by their first request.
+    pub(crate) async fn of_figure(run: &Scenario, at: Time) -> Option<(Self, Time)> {
+        let world = Self::Instant(at).replay(run).await?;
+        let is_plain = !story::is_possible(run) && Violation::leading(&*world).is_none();
+        Some(match first_response(&*world).filter(|_| is_plain) {
+            Some(first) => (Self::FirstResponse, first),
+            None => (Self::of(&*world), at),
+        })
+    }
+
     pub(crate) async fn replay(self, scenario: &Scenario) -> Option<Box<dyn World>> {
         let trials = Trials::default();
         let end = match self {
@@ -42,14 +55,6 @@ impl Point {
     }
 }
 
-/// A whole run with all of its events. It does not pause, so the run must be known to be short.
-pub(crate) fn recorded(scenario: &Scenario) -> Box<dyn World> {
-    let mut world = open(scenario);
-    world.record(true);
-    world.run_until(Time::NEVER, u64::MAX);
-    world
-}
-
 /// A run at an instant, unless that takes more than `max_steps`. It goes on from an `earlier`
 /// replay of the same scenario, if that has not passed the instant.
 pub(crate) fn replayed_to(
@@ -61,27 +66,6 @@ pub(crate) fn replayed_to(
     let usable = earlier.filter(|world| world.now() <= at);
     let mut world = usable.unwrap_or_else(|| open(scenario));
     world.run_until(at, max_steps).then_some(world)
-}
-
-/// A whole run with all of its events, which is simulated a slice at a time.
-pub(crate) struct Recording(Box<dyn World>);
-
-impl Recording {
-    pub(crate) fn of(scenario: &Scenario) -> Self {
-        let mut world = open(scenario);
-        world.record(true);
-        Self(world)
-    }
-
-    /// Simulates one slice, and returns whether the run has ended.
-    pub(crate) fn advance(&mut self) -> bool {
-        const SLICE_STEPS: u64 = 1_000;
-        self.0.run_until(Time::NEVER, SLICE_STEPS)
-    }
-
-    pub(crate) fn world(&self) -> &dyn World {
-        &*self.0
-    }
 }
 
 fn first_response(world: &dyn World) -> Option<Time> {

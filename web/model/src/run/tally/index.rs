@@ -1,12 +1,12 @@
 //! An incremental index of a run's votes, so that a frame reads only new events.
 
-use crate::run::phases::Phases;
-use crate::run::repeats::Repeats;
 use quorumscope_engine::declarations::overview::{VoteCount, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{EventId, event_index};
 use quorumscope_engine::world::World;
+use quorumscope_explain::phases::Phases;
+use quorumscope_explain::repeats::Repeats;
 use std::cell::RefCell;
 use std::ops::Range;
 

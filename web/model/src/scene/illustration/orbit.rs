@@ -1,9 +1,9 @@
 //! The ellipse on which nodes lie. Angles are fractions of a turn, clockwise from the top.
 
 use crate::geometry::Point;
-use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::layout::Layout;
 use crate::scene::shapes::on_circle;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::illustration::Placement;
 use quorumscope_engine::model::protocol::NodeId;
 use std::f32::consts::TAU;

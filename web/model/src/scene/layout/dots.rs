@@ -98,7 +98,7 @@ fn rows(membership: &Membership) -> Vec<Place> {
             tiers.push(tier);
         }
     }
-    crate::run::sorting::insertion_sort_by_key(&mut tiers, |tier| *tier);
+    quorumscope_engine::base::sorted::insertion_sort_by_key(&mut tiers, |tier| *tier);
     tiers.into_iter().map(Place::Tier).collect()
 }
 

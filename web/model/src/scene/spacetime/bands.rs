@@ -4,9 +4,9 @@ use super::super::{Align, Ink, Mark, Scene, Seg};
 use super::sketch::Sketch;
 use super::{FOOTER, HEADER};
 use crate::geometry::{Rect, at};
-use crate::run::sorting::insertion_sort_by_key;
 use crate::scene::measure::{bounds, width};
 use crate::scene::shapes::{self, style};
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_systems as systems;
@@ -108,7 +108,7 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
     let (index, present) = (&sources.marks.phases, sources.present);
     if sources.shows_faults() && !index.stretches.is_empty() {
         let phases = systems::overview(present.spec.name).phases;
-        let begun = &index.stretches[..index.begun(present)];
+        let begun = &index.stretches[..index.begun(present.position())];
         let first = begun
             .partition_point(|begun| sketch.grid.x(begun.to.min(sources.now)) < sketch.grid.left());
         let visible = begun[first..]

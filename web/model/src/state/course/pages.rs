@@ -78,7 +78,7 @@ impl Course<'_> {
         let step = if asks_name { None } else { step };
         if let (Some(step), Ok([run, ..])) = (&step, scenarios.as_deref())
             && step.screen().is_some_and(Screen::leaves_at_once)
-            && !self.state.ui.mode.is_embedded()
+            && self.state.ui.mode.abilities().navigates
         {
             return screen::open_in_full_page(self.state, step, run);
         }

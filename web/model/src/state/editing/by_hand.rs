@@ -9,7 +9,6 @@ use crate::edit::setup::{check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
 use crate::state::{State, editing, panels, speed};
-use crate::text::ms;
 use crate::ui::{Notice, Target};
 use crate::visibility::Fact;
 use quorumscope_engine::base::time::{Span, Time};
@@ -17,6 +16,7 @@ use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::{Scenario, action_to_value};
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::ms;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
@@ -78,7 +78,7 @@ fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjec
 /// Whether the script may lose the faults and repairs that have not begun. A figure's slider may be
 /// one of their numbers, and it has no *Undo*.
 pub(super) fn may_drop_future(state: &State) -> bool {
-    may_add_work(state) && !state.ui.mode.is_figure()
+    may_add_work(state) && state.ui.mode.abilities().has_history
 }
 
 /// Appends actions to the script, with enough work after them to show their effect.

@@ -3,7 +3,6 @@
 use super::remember_original;
 use crate::action::{Action, Edit};
 use crate::edit::setup::{ScriptLoss, byzantine_nodes, script_losses};
-use crate::narration::narrator::Narrator;
 use crate::state::SMALL_CLUSTER;
 use crate::state::editing;
 use crate::state::follow::{self, Cue, follow};
@@ -14,6 +13,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::Narrator;
 use quorumscope_systems::Presentation;
 use std::mem::discriminant;
 
@@ -55,7 +55,7 @@ pub(crate) fn edit(state: &mut State, edit: &Edit) {
         return;
     }
     let mut seek_to = time_after_edit(state, &before, &changed, now, started_at);
-    let is_main = is_main || state.ui.mode.has_sliders();
+    let is_main = is_main || state.ui.mode.has_sliders;
     if is_main && follow::replays_settings(state) {
         seek_to = None;
     }
@@ -146,7 +146,7 @@ fn dropped_actions_notice(state: &State, before: &Scenario, changed: &Scenario) 
         return None;
     }
     // A figure has no Undo, and the list would cover its picture.
-    if state.ui.mode.is_figure() {
+    if !state.ui.mode.abilities().has_history {
         return Some(Notice::info(
             t!("Actions of removed nodes are left out.").into(),
         ));

@@ -6,15 +6,15 @@ use crate::edit::applicable::{self, fits};
 use crate::edit::by_hand::{Intervention, has_story};
 use crate::edit::forms::{self, Draft, node_lists};
 use crate::edit::setup::parse_actions;
-use crate::narration::narrator::Narrator;
 use crate::state::State;
-use crate::text::ms;
 use crate::ui::{Picture, Target};
 use crate::visibility::Fact;
 use quorumscope_engine::fault::{Fault, FaultInjection, actions, brief};
 use quorumscope_engine::model::parameter::Parameter;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::Narrator;
+use quorumscope_explain::narrator::ms;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -1,43 +1,56 @@
-//! Proves the written account of the whole run, whose steps are then the captions and whose point
-//! is where playback rests.
+//! Keeps the written account of the run on the stage. Its steps are the captions, playback rests on
+//! its point, and that point closes the run.
 //!
-//! An account reads a run that has ended, so a second world runs ahead in slices. A demo has its
-//! passages instead, and a violation is told by the narrator and its reason, unless an opening stages it.
-//! Beyond its system's bound, the account's point explains it.
+//! A demo has its passages instead of steps. A violation is told by the narrator and its reason,
+//! unless an opening stages it; beyond its system's bound, the point explains it.
 
-use crate::narration::account::{self, MAX_EVENTS};
-use crate::run::session::point::Recording;
-use crate::state::{State, settings};
+use crate::state::{State, follow, settings};
 use crate::ui::Part;
 use crate::visibility::Fact;
-use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::declarations::account::{Account, Written};
-use quorumscope_engine::world::World;
+use quorumscope_engine::declarations::account::{Account, Source};
+use quorumscope_engine::declarations::opening::Opening;
+use quorumscope_explain::account;
+use quorumscope_explain::outcome::slices::{Sliced, advance};
 use quorumscope_systems::{Presentation, overview};
+use std::rc::Rc;
+use std::task::Poll;
 
-/// The proof of one run's account.
+/// The search for one run's written account.
 #[derive(Default)]
 pub(crate) enum Proof {
     #[default]
     NotBegun,
-    Running(Recording),
-    Done(Option<Account>),
-    /// Only the point is told: as the cause of a violation, or at a rest without a story.
-    BeyondBound(Account),
+    Running(Sliced<'static, Option<Account>>),
+    Done(Option<Box<Found>>),
+}
+
+/// An account, and how much of it the page tells before the end of the run.
+pub(crate) struct Found {
+    account: Account,
+    tells_steps: bool,
+    /// Whether its point is told as the cause of a violation, or at a rest without a story.
+    is_beyond_bound: bool,
 }
 
 impl Proof {
     pub(crate) const fn is_working(&self) -> bool {
         matches!(self, Self::Running(_))
     }
+
+    fn found(&self) -> Option<&Found> {
+        match self {
+            Self::Done(found) => found.as_deref(),
+            _ => None,
+        }
+    }
 }
 
-/// Whether the page may tell an account. A lesson, an author's notes and a figure have their own
-/// words, and one account cannot speak for two runs.
+/// Whether the page may tell an account during playback. A lesson, an author's notes and a figure
+/// have their own words, and one account cannot speak for two runs.
 fn is_wanted(state: &State) -> bool {
     let ui = &state.ui;
     ui.allows(Fact::Outcome)
-        && ui.mode.follows_faults()
+        && ui.mode.abilities().has_timeline
         && ui.place.study.is_none()
         && !ui.shows_cards()
         && !ui.mode.hidden.contains(&Part::Caption)
@@ -45,79 +58,67 @@ fn is_wanted(state: &State) -> bool {
         && state.narration.notes.all.is_empty()
 }
 
-/// The account that the page tells, once it is proved.
+/// The account whose steps the page tells, once it is proved.
 pub(crate) fn told(state: &State) -> Option<&Account> {
-    match &state.track.features.account {
-        Proof::Done(account) if is_wanted(state) => account.as_ref(),
-        _ => None,
-    }
+    let found = state.track.features.account.found()?;
+    (found.tells_steps && is_wanted(state)).then_some(&found.account)
 }
 
 /// The account of a run beyond its system's bound, if only its point is told.
 pub(crate) fn beyond_bound(state: &State) -> Option<&Account> {
-    match &state.track.features.account {
-        Proof::BeyondBound(account) if is_wanted(state) => Some(account),
-        _ => None,
-    }
+    let found = state.track.features.account.found()?;
+    (found.is_beyond_bound && is_wanted(state)).then_some(&found.account)
+}
+
+/// The account whose point closes the run. A point about one instant would give away a lesson's
+/// next answer, and notes have their own place.
+pub(super) fn closing(state: &State) -> Option<&Account> {
+    let account = &state.track.features.account.found()?.account;
+    (account.concludes || is_wanted(state)).then_some(account)
 }
 
 /// Continues the proof, until it is done or the time for background work is up.
 pub(super) fn work(state: &mut State) {
-    if matches!(
-        state.track.features.account,
-        Proof::Done(_) | Proof::BeyondBound(_)
-    ) {
+    if matches!(state.track.features.account, Proof::Done(_)) {
         return;
     }
     let proof = std::mem::take(&mut state.track.features.account);
-    if !is_wanted(state) || settings::is_searching(state) {
+    // Only its steps are needed before the end. One step of a user's program can take a frame.
+    let scenario = Rc::clone(&state.track.scenario);
+    let is_ours = !scenario.spec.is_programmable() || state.track.preset.is_some();
+    let is_early = is_wanted(state) && is_ours;
+    let is_due = is_early || state.ui.allows(Fact::Outcome) && follow::is_over(state);
+    if !is_due || settings::is_searching(state) {
         return;
     }
-    let mut recording = match proof {
-        Proof::Running(recording) => recording,
-        _ if state.track.session.reader().with_world(may_fit) => {
-            Recording::of(&state.track.scenario)
-        }
-        _ => {
-            state.track.features.account = Proof::Done(None);
-            return;
-        }
+    let mut work = match proof {
+        Proof::Running(work) => work,
+        _ => Box::pin(async move { account::written(&scenario.without_commentary()).await }),
     };
     let deadline = state.background_deadline();
     state.track.features.account = loop {
-        let has_ended = recording.advance();
-        let world = recording.world();
-        if has_ended {
-            break of_ended(world);
-        } else if world.events() > MAX_EVENTS {
-            break Proof::Done(None);
-        } else if deadline.passed() {
-            break Proof::Running(recording);
+        match advance(&mut work) {
+            Poll::Ready(account) => break Proof::Done(account.map(|own| found(state, own))),
+            Poll::Pending if deadline.passed() => break Proof::Running(work),
+            Poll::Pending => {}
         }
     };
 }
 
-fn of_ended(world: &dyn World) -> Proof {
-    let account = match world.properties().iter().all(PropertyStatus::holds) {
-        true => account::concluding(world),
-        false => account::of_opening(world),
-    };
-    let told = account.filter(|account| !account.lead.is_empty());
-    let scenario = world.scenario();
+fn found(state: &State, account: Account) -> Box<Found> {
+    let scenario = &state.track.scenario;
+    let opening = Opening::of(scenario.spec.name).preset;
+    let is_opening = opening.is_some_and(|name| account.presets.contains(&name));
+    let has_passages = Presentation::of(scenario).plays_whole();
+    let tells_steps = (account.concludes || account.source == Source::Preset)
+        && !account.lead.is_empty()
+        && !has_passages
+        && (is_opening || !account.has_violation);
     let bound = (overview(scenario.spec.name).bound)(scenario);
-    if told.is_none() && bound.is_some_and(|bound| !bound.holds) {
-        return account::concluding(world).map_or(Proof::Done(None), Proof::BeyondBound);
-    }
-    Proof::Done(told)
-}
-
-/// Whether the run is worth the second world.
-fn may_fit(world: &dyn World) -> bool {
-    let is_candidate = |written: &Written| {
-        written.concludes && !written.steps.is_empty() && (written.premise)(world)
-    };
-    Presentation::of(world.scenario()).account.is_none()
-        && account::candidates(world.scenario())
-            .iter()
-            .any(is_candidate)
+    let is_beyond = bound.is_some_and(|bound| !bound.holds);
+    Box::new(Found {
+        is_beyond_bound: is_beyond && account.concludes && !tells_steps && !has_passages,
+        tells_steps,
+        account,
+    })
 }

@@ -4,27 +4,32 @@
 //! beat, or else the present step. A paused run gets a full sentence. An outcome or a lesson's answer
 //! replaces any of these.
 
+use super::closing::{self, Closing};
 use super::{accounts, no_effect, stories};
-use crate::narration::conclusion::{conclusion, measured, proved};
+use crate::narration::answer::{measured, proved};
 use crate::narration::narrator::beats::{self, Position};
-use crate::narration::narrator::caption::{Violation, fallback, most_severe, violations};
-use crate::narration::narrator::passages::{PASSAGE, Passages, WORD_MS};
-use crate::narration::narrator::steps::Topic;
+use crate::narration::narrator::passages::{self, PASSAGE, WORD_MS};
 use crate::narration::narrator::steps::{Caption, LULL, SKIP, Steps, Viewer};
-use crate::narration::narrator::story::NarratedLog;
-use crate::narration::narrator::{Line, Narrator, Tone, written};
+use crate::narration::narrator::written;
 use crate::playback::{Command, Rest, Tempo, Wait};
 use crate::run::names::Names;
 use crate::state::{Controller, Signal, State, follow};
-use crate::ui::{Level, Part};
+use crate::ui::Part;
 use crate::visibility::Fact;
 use quorumscope_course::lesson::Task;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, event_index};
+use quorumscope_explain::account::passages::Passages;
+use quorumscope_explain::narrator::Level;
+use quorumscope_explain::narrator::caption::{Violation, fallback, most_severe, violations};
+use quorumscope_explain::narrator::story::NarratedLog;
+use quorumscope_explain::narrator::{Line, Narrator, Tone};
+use quorumscope_explain::outcome::Outcome;
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
+use std::task::Poll;
 
 /// How many of the latest narration lines are candidates for the caption of a paused run.
 const RECENT_LINES: usize = 8;
@@ -54,7 +59,7 @@ impl Controller for Captions {
             }
             Signal::Advanced if state.track.features.account.is_working() => {
                 accounts::work(state);
-                if accounts::told(state).is_some() {
+                if !state.track.features.account.is_working() {
                     state.rendered_at = f64::NEG_INFINITY;
                 }
             }
@@ -66,7 +71,8 @@ impl Controller for Captions {
                 state.track.features.captions.violations = update_caption(state).into();
                 state.track.features.captions.warning = no_effect::script_warning(state);
                 state.track.features.captions.answer = answer_line(state);
-                state.track.features.captions.conclusion = closing_line(state);
+                state.track.features.captions.closing =
+                    closing::of(state, paused_beat(state).is_some());
             }
             _ => {}
         }
@@ -81,8 +87,8 @@ pub(crate) struct Captioner {
     passages: Option<((usize, Option<usize>), Passages)>,
     playing: Option<Caption>,
     paused: Option<Line>,
-    /// The outcome, which replaces the caption where playback stops on it.
-    conclusion: Option<Line>,
+    /// The ending of the account, which replaces the caption once the run is over.
+    closing: Option<Closing>,
     /// A step's answer, likewise. Its times stay as exact as those in the step's text.
     answer: Option<Line>,
     warning: Option<Rc<str>>,
@@ -92,12 +98,20 @@ pub(crate) struct Captioner {
 }
 
 impl Captioner {
-    /// The text below the stage.
-    pub(crate) fn shown(&self, names: Names<'_>) -> Option<Rc<Line>> {
+    /// The text below the stage, given the run's outcome if the page has or awaits one.
+    pub(crate) fn shown(
+        &self,
+        names: Names<'_>,
+        outcome: Poll<Option<&Outcome>>,
+    ) -> Option<Rc<Line>> {
         if let Some(answer) = &self.answer {
-            return Some(Rc::new(answer.on_stage(names)));
+            return Some(Rc::new(names.line(answer)));
         }
-        let mut line = self.conclusion.as_ref().or(self.line())?.on_stage(names);
+        let closing = self
+            .closing
+            .as_ref()
+            .and_then(|closing| closing.line(outcome));
+        let mut line = names.line(closing.as_ref().or(self.line())?);
         line.text = with_rounded_times(&line.text);
         line.why = line.why.as_deref().map(with_rounded_times);
         Some(Rc::new(line))
@@ -119,20 +133,9 @@ impl Captioner {
         self.violations.get(announced..).unwrap_or_default()
     }
 
-    /// Whether playback only tells of a lull, or of steps that it skips.
-    pub(crate) fn is_filler(&self) -> bool {
-        self.playing
-            .as_ref()
-            .is_some_and(|caption| matches!(caption.topic, LULL | SKIP))
-    }
-
-    /// The caption during playback.
-    pub(crate) const fn playing(&self) -> Option<&Caption> {
-        self.playing.as_ref()
-    }
-
     /// What playback is telling.
-    pub(crate) fn topic(&self) -> Option<Topic> {
+    #[cfg(test)]
+    pub(crate) fn topic(&self) -> Option<quorumscope_explain::narrator::Topic> {
         Some(self.playing.as_ref()?.topic)
     }
 
@@ -226,7 +229,7 @@ fn passage(state: &State, captioner: &mut Captioner) -> Option<(Caption, f64)> {
         let (_, passages) = captioner
             .passages
             .get_or_insert_with(|| (known, Passages::of(declared, world, stories, added)));
-        passages.caption(world, &track.present, end)
+        passages::caption(passages, world, &track.present, end)
     })
 }
 
@@ -348,7 +351,7 @@ fn full_caption(
     let present = &state.track.present;
     let level = state.ui.level();
     let events = present.events as usize;
-    let shown = |event: &Event| viewer.sees(event);
+    let shown = |event: &Event| viewer.visibility.shows_once_past(event);
     let story = |level| NarratedLog::new(narrator, level, &shown);
     let step_at = |level| most_important(story(level).step(events));
     // The chosen level may have no words for the event of a single step.
@@ -405,26 +408,6 @@ pub(in crate::state) fn narrator<'a>(state: &'a State, log: &'a EventLog) -> Nar
         no_effect_actions: &track.present.no_effect_actions,
         repeats: track.marks.repeats.repeated(),
     }
-}
-
-/// The outcome, once the run has ended or only repeats itself. A step or an action that the user
-/// has just made keeps its own caption, and so does the last beat of its story, unless the run
-/// plays whole.
-fn closing_line(state: &State) -> Option<Line> {
-    let State { track, ui, .. } = state;
-    let present = &track.present;
-    let now = track.session.now();
-    let is_resting = follow::is_resting(state);
-    let rests_whole = is_resting && Presentation::of(&track.scenario).plays_whole();
-    let is_over =
-        present.ended || rests_whole || track.steady_since().is_some_and(|since| now >= since);
-    let is_hidden = !ui.allows(Fact::Outcome);
-    let is_asking = present.awaited.iter().any(|held| held.transit.sent == now);
-    let has_own_caption =
-        state.edits.injected_at == Some(now) || (is_resting && paused_beat(state).is_some());
-    let is_users = state.playback.has_stepped() || (has_own_caption && !rests_whole);
-    (is_over && present.events > 0 && !(is_hidden || is_asking || is_users))
-        .then(|| track.session.reader().with_world(conclusion))
 }
 
 /// The answer of a lesson's step, where its run stops to show it. The latest event there is often

@@ -12,10 +12,10 @@ mod stepping;
 
 pub use replays::{Replaying, needs_replays};
 
-use crate::state::screenplay::Request;
 use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice};
 use crate::view::figure::{Button, FigureView, TellingInstant};
+use crate::view::telling::Request;
 use film::Film;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;

@@ -18,13 +18,11 @@ use crate::study::{CourseAction, Section};
 use crate::ui::{LANGUAGE_KEY, LANGUAGES, Notice, PageRegion, Panel};
 use crate::visibility::Fact;
 use quorumscope_engine::analysis::forecast::Forecast;
-use quorumscope_engine::declarations::preset::Preset;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_export::link::{find_in, is_parameter, missing_systems, query_of, warnings};
 use quorumscope_systems::{self as systems, presets};
-use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The link of a run, and the estimate of its size.
@@ -128,29 +126,12 @@ impl Controller for Links {
     }
 }
 
-thread_local! {
-    /// The parsed presets of the systems that are loaded so far.
-    static PRESETS: RefCell<Vec<(&'static Preset, Scenario)>> = const { RefCell::new(Vec::new()) };
-}
-
-/// The preset that equals a scenario, ignoring commentary and node names.
-pub(in crate::state) fn preset_of(scenario: &Scenario) -> Option<&'static Preset> {
-    let scenario = scenario.unannotated();
-    PRESETS.with_borrow_mut(|parsed| {
-        for preset in presets::known() {
-            if !parsed.iter().any(|(cached, _)| cached.name == preset.name) {
-                parsed.push((preset, preset.scenario().unannotated()));
-            }
-        }
-        let found = parsed.iter().find(|(_, cached)| *cached == scenario);
-        found.map(|(preset, _)| *preset)
-    })
-}
-
 /// Updates what is derived from the scenario: its preset, its estimated size and its link.
 fn identify_scenario(state: &mut State) {
     let revealed = state.ui.allows(Fact::Script) && state.ui.allows(Fact::Future);
-    state.track.preset = revealed.then(|| preset_of(&state.track.scenario)).flatten();
+    state.track.preset = revealed
+        .then(|| presets::of(&state.track.scenario))
+        .flatten();
     if let Some(preset) = state.track.preset {
         settings::note_preset(state, preset.name);
     }
@@ -309,7 +290,7 @@ fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) 
     if let Some(moment) = requested.view.moment {
         state.navigate(&Navigation::PauseAt(moment));
         if requested.view.plays
-            && !state.ui.mode.is_embedded()
+            && state.ui.mode.abilities().volunteers
             && !state.ui.preferences.reduced_motion
         {
             state.navigate(&Navigation::Toggle);

@@ -2,7 +2,6 @@
 
 use super::{conflicts, stories};
 use crate::edit::next_step::next_step;
-use crate::narration::verdict::reason_title;
 use crate::state::follow;
 use crate::state::narration::announcer;
 use crate::state::{Controller, Signal, State, settings};
@@ -63,6 +62,14 @@ impl Outcomes {
     /// The explanation of the main run alone, if one is due.
     pub(crate) fn shown(&self) -> Option<Rc<Explanation>> {
         self.shown.clone()
+    }
+
+    /// The outcome of the main run, alone or beside others, unless replays are still to find it.
+    pub(crate) fn of_stage(&self) -> Poll<Option<&outcome::Outcome>> {
+        match self.shown.as_ref().or(self.shown_compared[0].as_ref()) {
+            None if self.all().any(|explained| !explained.is_known()) => Poll::Pending,
+            shown => Poll::Ready(shown.map(|explanation| &explanation.outcome)),
+        }
     }
 
     /// Those of the runs that stand side by side.
@@ -217,12 +224,12 @@ impl Explained {
 #[must_use]
 pub fn needs_outcome(state: &State) -> bool {
     let view = &state.view;
-    if view.ui.mode.is_figure() {
+    if !view.ui.mode.abilities().has_timeline {
         return false;
     }
     // A small frame saves the download, unless a green verdict could hide an idle traitor.
     let is_wanted = !view.ui.mode.hides_bottom
-        || view.ui.mode.has_sliders()
+        || view.ui.mode.has_sliders
         || view.ui.bottom.reason == ReasonMode::Asked
         || conflicts::may_show_conflict(state);
     follow::needs_deciding_event(state)
@@ -235,7 +242,7 @@ pub(crate) fn is_outcome_costly(state: &State) -> bool {
     let present = &state.track.present;
     // One step of a user's program can take longer than a frame.
     present.events > MAX_UNASKED_EVENTS
-        || present.spec.is_programmable() && !state.ui.mode.has_sliders()
+        || present.spec.is_programmable() && !state.ui.mode.has_sliders
 }
 
 /// Announces the bound, the verdict and the reason once the run stands still. A lesson has its
@@ -246,7 +253,7 @@ fn announce_result(state: &mut State) {
     };
     if !state.playback.is_playing() && !follow::may_jump(state) && state.ui.place.study.is_none() {
         let (bound, outcome) = (announcer::spoken_bound(state), &explanation.outcome);
-        let title = reason_title(outcome, &state.track.present);
+        let title = outcome.heading(state.track.present.spec);
         let says = state.track.present.names().sentence(&outcome.says());
         let text = format!("{bound} {title}. {says}");
         state.narration.announcer.queue_result(text);
@@ -257,7 +264,7 @@ fn announce_result(state: &mut State) {
 fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
     let (track, ui) = (&state.track, &state.ui);
     if !ui.allows(Fact::Outcome)
-        || ui.mode.is_figure()
+        || !ui.mode.abilities().has_timeline
         || state.has_comparison()
         || track.session.busy()
         || settings::is_searching(state)
@@ -285,7 +292,7 @@ fn explain_outcome(state: &mut State) -> Option<Rc<Explanation>> {
         .as_ref()
         .is_none_or(|it| it.violation != violation || it.is_final != is_final)
     {
-        let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders();
+        let is_shown = is_over && ui.place.study.is_none() || ui.mode.has_sliders;
         let is_unwanted = !is_shown && !state.view.has_own_reasons();
         if !is_asked && (is_outcome_costly(state) || is_unwanted) {
             return None;

@@ -65,11 +65,11 @@ impl Controller for Telling {
 pub fn needs_stories(state: &State) -> bool {
     let scenario = &state.track.scenario;
     // One step of a user's program can take longer than a frame.
-    let is_costly = scenario.spec.is_programmable() && !state.ui.mode.has_sliders();
+    let is_costly = scenario.spec.is_programmable() && !state.ui.mode.has_sliders;
     story::is_possible(scenario)
         && state.ui.allows(Fact::Outcome)
         && !state.ui.shows_cards()
-        && state.ui.mode.follows_faults()
+        && state.ui.mode.abilities().has_timeline
         && !is_costly
 }
 

@@ -13,12 +13,13 @@ use crate::state::startup::default_speed;
 use crate::state::workspace;
 use crate::state::{Effect, State};
 use crate::study::{Phase, Shared, Study};
-use crate::ui::{BottomPanel, Level, PageRegion, Target};
+use crate::ui::{BottomPanel, PageRegion, Target};
 use crate::visibility::Fact;
 use quorumscope_course::lesson::{Evaluation, Moment, Outcome, Secret, Step, Task, View};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::Level;
 use quorumscope_systems::comparison::short_title;
 use std::rc::Rc;
 

@@ -1,6 +1,5 @@
 //! Shows the author's notes as playback reaches them, and pauses where they ask for it.
 
-use crate::narration::narrator::caption::stale_span;
 use crate::playback::{Command, Pause};
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
@@ -8,6 +7,7 @@ use crate::state::features::stories;
 use crate::ui::Part;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Note;
+use quorumscope_explain::narrator::caption::stale_span;
 use std::rc::Rc;
 
 /// The scenario author's timed notes for the main run.
@@ -22,7 +22,7 @@ pub(crate) struct Notes {
 /// Loads the notes of a new or changed scenario; none if the caption is hidden.
 pub(crate) fn load_notes(state: &mut State) {
     let scenario = &state.track.visible_scenario;
-    let mut all = notes::of(scenario);
+    let mut all = scenario.reached_notes();
     if state.ui.mode.hidden.contains(&Part::Caption) {
         all.clear();
     }

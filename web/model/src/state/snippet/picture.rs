@@ -16,7 +16,7 @@ use crate::state::features::comparison::comparison_lags;
 use crate::state::features::diagram::{self, Diagram};
 use crate::state::features::twin::{self, Twinning};
 use crate::state::startup::Startup;
-use crate::state::still::Headless;
+use crate::state::still::{Headless, TICK_MS};
 use crate::state::{State, update};
 use crate::ui::{BottomPanel, Part};
 use crate::view::figure::{FigureView, TellingInstant};
@@ -29,8 +29,6 @@ use std::rc::Rc;
 const WIDTHS: [f32; 2] = [SIZE.0 as f32, 360.0];
 /// The height of the phase bar.
 const PHASES: f32 = 36.0;
-/// How much of a frame's time each look at the clock uses up, in milliseconds.
-const TICK_MS: f64 = 0.1;
 
 /// The picture of a figure at one instant.
 pub(super) struct Still {

@@ -1,12 +1,9 @@
 //! A written account fits the runs that name it, and the run must prove each of its claims.
 
-use super::experiments::{opening, paused};
-use crate::action::Change;
-use crate::address::link_view::LinkView;
+use super::experiments::{ending, finished, opening, paused, stills};
+use crate::action::{Change, Navigation};
 use crate::edit::experiments::fitting;
-use crate::narration::conclusion::{conclusion, inferred_conclusion};
-use crate::run::session::point::recorded;
-use crate::state::screenplay::{Screenplay, TellingInstant};
+use crate::view::figure::TellingInstant;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::demo;
@@ -34,13 +31,11 @@ fn figure(run: &Scenario) -> String {
 }
 
 fn strip(run: &Scenario, hides_faults: bool) -> Vec<String> {
-    let play = finish(Screenplay::of(
-        run,
-        &LinkView::default(),
-        None,
-        hides_faults,
-    ));
-    Vec::from_iter(play.stills().iter().map(|still| still.caption.to_string()))
+    Vec::from_iter(
+        stills(run, hides_faults)
+            .into_iter()
+            .map(|still| still.caption),
+    )
 }
 
 /// The preset `read-after-restart`, after an edit of its document.
@@ -57,7 +52,7 @@ fn every_account_fits_the_runs_that_name_it() {
     for system in LISTED {
         for account in written(system.name) {
             for name in account.presets {
-                let world = recorded(&preset(name));
+                let world = finished(&preset(name));
                 assert_eq!(world.scenario().spec.name, system.name, "{name}");
                 assert!(account.prove(&*world).is_some(), "{name}");
             }
@@ -67,7 +62,7 @@ fn every_account_fits_the_runs_that_name_it() {
                 let experiment = offered.find(|experiment| experiment.title == *title);
                 let mut page = paused(&run);
                 page.act(Change::Experiment(experiment.expect(title)));
-                let world = recorded(&page.state.view.scenario);
+                let world = finished(&page.state.view.scenario);
                 assert!(account.prove(&*world).is_some(), "{title}");
             }
         }
@@ -81,7 +76,7 @@ fn every_ending_is_refused_for_some_preset() {
         for (index, account) in written(system.name).enumerate() {
             for ending in account.endings {
                 let mut runs = presets_of(system.name).iter();
-                let is_refused = runs.any(|run| ending(&*recorded(&run.scenario())).is_none());
+                let is_refused = runs.any(|run| ending(&*finished(&run.scenario())).is_none());
                 assert!(is_refused, "account {index} of {}", system.name);
             }
         }
@@ -97,7 +92,9 @@ fn the_caption_the_figure_and_the_strip_read_one_account() {
         assert_eq!(stills.len(), 4, "{stills:?}");
         assert!(stills[1].starts_with("A write completes without replica 0"));
         assert_eq!(stills[3], point);
-        let closing = conclusion(&*recorded(&run)).text;
+        let mut page = paused(&run);
+        page.finish(Navigation::End);
+        let closing = &page.state.view.caption.as_ref().unwrap().text;
         assert!(closing.contains("was down during the last write") && closing.contains(value));
     }
 }
@@ -106,11 +103,12 @@ fn the_caption_the_figure_and_the_strip_read_one_account() {
 fn an_account_is_shown_whole_or_not_at_all() {
     // The crash interrupts the first write, so the second step is untrue. The ending still holds.
     let run = restart(|document| document["script"][1]["at_ms"] = json!(50));
-    let world = recorded(&run);
+    let world = finished(&run);
     let account = &accounts("store")[0];
     assert!((account.endings[0])(&*world).is_some());
     assert_eq!(account.prove(&*world), None);
-    assert_eq!(conclusion(&*world).text, inferred_conclusion(&*world).text);
+    let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
+    assert_eq!(ending(&run), outcome.sentences()[0]);
     assert!(!figure(&run).contains("was down during"));
 }
 
@@ -125,13 +123,16 @@ fn an_exercise_that_hides_the_faults_gets_no_account() {
 
 #[test]
 fn the_inference_names_all_faults_of_a_failure() {
-    let sentence = figure(&read(&json!({ "script": [
+    let run = read(&json!({ "script": [
         { "do": "crash", "node": 3 },
         { "at_ms": 1000, "do": "crash", "node": 2 },
-    ] })));
-    assert!(
-        sentence.starts_with("Replica 3 crashes. Replica 2 crashes."),
-        "{sentence}"
+    ] }));
+    let mut told = strip(&run, false);
+    assert!(told.pop().unwrap().starts_with("No quorum: 2 of 4"));
+    told.retain(|caption| caption.starts_with("Fault"));
+    assert_eq!(
+        told,
+        ["Fault: Replica 3 crashes.", "Fault: Replica 2 crashes."]
     );
 }
 
@@ -146,7 +147,7 @@ fn the_inference_counts_the_failures() {
         "workload": { "requests": 100, "arrivals": "even", "rate_per_s": 100, "work_ms": 600 },
         "script": [{ "at_ms": 3000, "do": "omit", "node": 2, "direction": "receive" }],
     }));
-    let failed = Requests::of(&*recorded(&run)).failed;
+    let failed = Requests::of(&*finished(&run)).failed;
     let sentence = figure(&run);
     assert!(
         failed > 5 && sentence.contains(&format!("{failed} of")),

@@ -4,11 +4,12 @@ use super::*;
 use crate::action::{Navigation, UiAction};
 use crate::state::features::charts::Charts;
 use crate::study::{CourseAction, CoursePage, Phase, Section};
-use crate::ui::{BottomPanel, Level};
+use crate::ui::BottomPanel;
 use quorumscope_course::lesson::Task;
 use quorumscope_course::library;
 use quorumscope_engine::declarations::chart::Source;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::narrator::Level;
 use quorumscope_systems::{LISTED, charts_of};
 use quorumscope_testkit::sample;
 

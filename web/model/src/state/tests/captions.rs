@@ -9,15 +9,15 @@ use crate::action::{Navigation, UiAction};
 use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::setup::with_traitors;
-use crate::narration::narrator::Tone;
 use crate::narration::narrator::written::WRITTEN;
 use crate::playback::Command;
 use crate::run::exercise::Concealment;
-use crate::run::phases::Progress;
 use crate::state::features::accounts;
 use crate::visibility::Fact;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
+use quorumscope_explain::narrator::Tone;
+use quorumscope_explain::phases::Progress;
 use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 50.0;
@@ -76,7 +76,7 @@ impl Page {
                 && line.beat.is_none()
                 && !is_written
                 && text != "Skipping ahead.";
-            let current = self.state.track.marks.phases.current(stage);
+            let current = self.state.track.marks.phases.current(stage.position());
             if let Some(stretch) = current.filter(|it| {
                 tells_phase && at < it.to && !matches!(line.tone, Tone::Action | Tone::Violation)
             }) {

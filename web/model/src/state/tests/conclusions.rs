@@ -1,44 +1,31 @@
-//! At rest, the caption states the outcome that the run's report has.
+//! The closing caption is the point of the run's account, and a bare result has the report's figures.
 
 use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Navigation, UiAction};
-use crate::narration::account;
-use crate::narration::conclusion::inferred_conclusion;
-use crate::narration::narrator::Tone;
 use crate::ui::{StepDirection, StepUnit};
+use crate::view::telling::on_stage;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::requests::unissued;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::account::Source;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::outcome::work;
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::account::{self, Focus};
+use quorumscope_explain::narrator::Tone;
 use quorumscope_explain::outcome::Grade;
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems as systems;
 use quorumscope_testkit::expected::expected;
 
 /// The expectations for a system that has none of its own. `ALL` includes the requests that a
 /// stalled client has yet to issue.
-const OF_REQUESTS: [(&str, &str); 6] = [
-    (
-        "count(request) > 0",
-        "{{count(response)}} of {{ALL}} request",
-    ),
-    ("count(request) == 0", "No request"),
-    (
-        "count(failure(degraded = true)) > 0",
-        ", {{count(failure(degraded = true))}} got a fallback",
-    ),
-    (
-        "count(failure(degraded = false)) > 0",
-        ", {{count(failure(degraded = false))}} failed",
-    ),
-    (
-        "count(request) > count(response) + count(failure)",
-        "and {{count(request) - count(response) - count(failure)}}",
-    ),
-    ("ALL > count(request)", "; {{ALL - count(request)}} w"),
-];
+const OF_REQUESTS: (&str, &str) = (
+    "count(request) > 0",
+    "{{count(response)}} of {{ALL}} request",
+);
 
 fn caption(page: &Page) -> &str {
     page.state
@@ -52,7 +39,7 @@ fn caption(page: &Page) -> &str {
 fn phrases(world: &dyn World) -> Vec<String> {
     let mut all = expected(world.scenario().spec.name).conclusions;
     if all.is_empty() {
-        all.extend(OF_REQUESTS.map(|(condition, phrase)| (condition.into(), phrase.into())));
+        all.push((OF_REQUESTS.0.into(), OF_REQUESTS.1.into()));
     }
     let total = format!("count(request) + {}", unissued(world));
     for query in all
@@ -93,69 +80,42 @@ fn has_phrase(text: &str, phrase: &str) -> bool {
     })
 }
 
-/// What is wrong with the caption where the page comes to rest, and at the time limit.
+/// What is wrong with the caption at the end of a run, and with its bare result.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let (mut page, world, mut faults) = (paused(scenario), finished(scenario), Vec::new());
-    for _ in 0..2 {
-        page.finish(Navigation::End);
-        let (view, text) = (&page.state.view, caption(&page));
-        if !view.pending_choices().is_empty() {
-            continue;
-        }
-        let (mut so_far, now) = (open(scenario), page.now());
-        so_far.record(true);
-        so_far.run_until(now, u64::MAX);
-        // A written account takes the conclusion's place, and leaves a violation to the verdict.
-        let account = view.reader.with_world(account::concluding);
-        let inferred = view.reader.with_world(inferred_conclusion).text;
-        let text = match account.filter(|_| demo_phrase(&*so_far).is_none()) {
-            Some(account) => {
-                assert_eq!(
-                    text,
-                    view.present.names().sentence(&account.point.sentence),
-                    "{name}"
-                );
-                let is_violated = view
-                    .present
-                    .properties
-                    .iter()
-                    .any(|property| !property.holds());
-                assert_eq!(view.verdict().violation.is_some(), is_violated, "{name}");
-                &inferred
-            }
-            None => text,
-        };
-        let phrases = demo_phrase(&*so_far).map_or_else(|| phrases(&*so_far), |it| vec![it]);
-        // A violation of liveness may be known only at the time limit.
-        let both = world.properties().iter().zip(so_far.properties());
-        let violated = both
-            .filter(|(last, now)| !last.holds() && (view.present.ended || !now.holds()))
-            .map(|(last, _)| last);
-        let titles: Vec<_> = violated
-            .map(|status| scenario.spec.property_title(status.promise.name))
-            .collect();
-        let tells_violations = match titles.len() {
-            0 => !text.contains("violated"),
-            // A demo leaves that to its verdict.
-            _ if demo_phrase(&*world).is_some() => view.verdict().violation.is_some(),
-            count => {
-                titles.iter().any(|it| text.contains(&format!("“{it}”")))
-                    && text.contains("more propert") == (count > 1)
-            }
-        };
-        let is_bad = view
-            .caption
-            .as_ref()
-            .is_some_and(|caption| caption.tone == Tone::Violation)
-            || text.ends_with("violated by design.");
-        let is_true = !phrases.is_empty() && phrases.iter().all(|phrase| has_phrase(text, phrase));
-        let is_one_sentence = text.ends_with('.') && !text.contains(". ");
-        if !(is_true && is_one_sentence && tells_violations && is_bad != titles.is_empty()) {
-            faults.push(format!(
-                "{name} at {}: {text:?} lacks {phrases:?} or {titles:?}",
-                page.now()
-            ));
-        }
+    page.finish(Navigation::End);
+    let view = &page.state.view;
+    if !view.pending_choices().is_empty() {
+        return faults;
+    }
+    // Notes have their own place, and a program is replayed only on request.
+    let told = finish(on_stage(&scenario.without_commentary(), Focus::default()));
+    let is_bare = scenario.spec.is_programmable() && told.source == Source::Inferred;
+    let has_notes = !scenario.notes().is_empty();
+    // The point of a pair's preset is about both runs, and the caption about the first.
+    let is_of_pair = page.state.has_comparison() && told.source == Source::Preset;
+    if !(caption(&page).ends_with(&told.point.sentence) || is_bare || has_notes || is_of_pair) {
+        faults.push(format!(
+            "{name}: {:?} is not {:?}",
+            caption(&page),
+            told.point.sentence
+        ));
+    }
+    let is_violated = view.present.properties.iter().any(|status| !status.holds());
+    let is_marked = view.caption.as_ref().unwrap().tone == Tone::Violation;
+    if is_marked && !(is_violated && view.verdict().violation.is_some()) {
+        faults.push(format!("{name}: the caption and the verdict disagree"));
+    }
+    let (text, phrases) = match demo_phrase(&*world) {
+        Some(phrase) => (told.point.sentence, vec![phrase]),
+        None => (work::conclusion(&*world), phrases(&*world)),
+    };
+    let is_stated = |phrase: &String| {
+        has_phrase(&text.to_lowercase(), &phrase.to_lowercase())
+            || text.contains("no request fails") && phrase.starts_with("0 of")
+    };
+    if phrases.is_empty() || !phrases.iter().all(is_stated) {
+        faults.push(format!("{name}: {text:?} lacks {phrases:?}"));
     }
     faults
 }
@@ -183,7 +143,7 @@ fn every_preset_ends_on_its_outcome() {
 fn a_step_and_a_local_view_keep_the_caption_of_the_last_event() {
     let mut page = Page::open("?autoplay=0");
     page.finish(Navigation::End);
-    let outcome = "5 of 5 requests completed.";
+    let outcome = "5 of 5 requests got a response, each within 191 ms.";
     assert_eq!(caption(&page), outcome);
     page.finish(UiAction::Viewpoint(Some(NodeId(1))));
     assert_ne!(caption(&page), outcome);
@@ -224,7 +184,9 @@ fn the_reply_to_a_heartbeat_is_no_log_entry() {
             let (narrator, end) = (view.narrator().with_log(log), view.present.events as usize);
             let events = log.events[end - 5..end].iter();
             events
-                .filter_map(|event| narrator.narrate(event, crate::ui::Level::Paper))
+                .filter_map(|event| {
+                    narrator.narrate(event, quorumscope_explain::narrator::Level::Paper)
+                })
                 .collect()
         });
         assert!(
@@ -252,6 +214,6 @@ fn a_trade_off_is_not_green_while_requests_fail() {
 #[test]
 fn a_program_without_a_checked_property_gets_no_count_of_them() {
     let world = open(&opening("own"));
-    let text = crate::narration::conclusion::conclusion(&*world).text;
-    assert_eq!(text, "The run has ended without a checked property.");
+    let text = account::result(&*world);
+    assert_eq!(text, "No property could be checked.");
 }

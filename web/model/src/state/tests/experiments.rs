@@ -3,16 +3,35 @@
 use super::*;
 use crate::action::Navigation;
 use crate::edit::experiments::fitting;
+use crate::state::strip::{Still, Strip};
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::analysis::no_effect::warning;
+use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
 use quorumscope_engine::world::{World, open};
+use quorumscope_explain::account::{self, Focus};
+use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::declared::{Meaning, named};
 use quorumscope_systems::{self as systems, presets};
 use quorumscope_testkit::expected::expected;
 use quorumscope_testkit::sample;
 use std::collections::BTreeSet;
+
+/// The account that an author has written for a run.
+pub(super) fn written(run: &Scenario) -> Option<Account> {
+    finish(account::written(run))
+}
+
+/// The last sentence of a run's account.
+pub(super) fn ending(run: &Scenario) -> String {
+    finish(account::of(run, Focus::default())).point.sentence
+}
+
+/// The stills of its strip.
+pub(super) fn stills(run: &Scenario, hides_faults: bool) -> Vec<Still> {
+    finish(Strip::of(run, &Default::default(), hides_faults)).stills(usize::MAX)
+}
 
 /// When a button is pressed, in percent of the run's length.
 const MOMENTS: [u64; 4] = [0, 50, 90, 100];

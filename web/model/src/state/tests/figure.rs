@@ -7,8 +7,9 @@ use crate::edit::by_hand::Intervention;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
 use crate::state::features::figure::Illustrating;
-use crate::state::screenplay::{Screenplay, TellingInstant};
 use crate::ui::{BottomPanel, Part};
+use crate::view::figure::TellingInstant;
+use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::outcome::slices::finish;
@@ -75,9 +76,9 @@ fn it_rests_on_the_last_still_of_the_strip_and_plays_from_before_the_cause() {
         ("crashed-or-slow", "a false positive"),
     ] {
         let scenario = presets::find(name).unwrap().scenario();
-        let play = finish(Screenplay::of(&scenario, &Default::default(), None, false));
+        let stills = super::experiments::stills(&scenario, false);
         let found = instant(&open(&format!("?figure&preset={name}")));
-        assert_eq!(found.at, play.stills().last().unwrap().at, "{name}");
+        assert_eq!(found.at, stills.last().unwrap().at, "{name}");
         assert!(found.sentence.contains(says), "{}", found.sentence);
         let cause = scenario.script.first().map_or(Time::ZERO, |fault| fault.at);
         assert!(found.lead[0].from <= cause, "{name}");
@@ -153,7 +154,7 @@ fn a_preset_rests_on_its_point_and_any_other_run_on_its_result() {
     // Its checkpoints are unusual too, but are not its subject.
     let inferred = super::findings::open_alike("heavy-tail").1.sentence;
     assert!(
-        inferred.contains("The client accepts the result of request m1"),
+        inferred.ends_with("12 of 12 requests got a response, each within 577 ms."),
         "{inferred}"
     );
 }
@@ -318,9 +319,9 @@ fn what_has_no_effect_gets_a_notice() {
             "{address}: {}",
             page.notice()
         );
-        assert!(!page.state.ui.mode.is_figure());
+        assert!(page.state.ui.mode.appearance != Appearance::Figure);
     }
-    assert!(!Page::open("?figure=0").state.ui.mode.is_embedded());
+    assert!(Page::open("?figure=0").state.ui.mode.appearance == Appearance::Page);
 }
 
 #[test]

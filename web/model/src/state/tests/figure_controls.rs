@@ -94,6 +94,15 @@ fn a_write_at_the_origin_goes_on_to_a_stale_read() {
 }
 
 #[test]
+fn a_demo_keeps_its_words_after_a_fault_that_ends_all_progress() {
+    let mut page = open("?figure=crash-the-namenode&preset=parallelism&workers=3");
+    press(&mut page);
+    page.follow_steps();
+    let sentence = instant(&page).sentence;
+    assert_eq!(&*sentence, "Without the NameNode, the job cannot finish.");
+}
+
+#[test]
 fn a_button_that_has_nothing_left_to_do_is_spent() {
     let mut page = open("?preset=parallelism&workers=3&figure=crash-the-namenode");
     press(&mut page);

@@ -5,7 +5,7 @@ use super::demos::demos;
 use super::experiments::{opening, paused, selected_systems};
 use crate::action::Change;
 use crate::edit::experiments::fitting;
-use crate::state::screenplay::TellingInstant;
+use crate::view::figure::TellingInstant;
 use quorumscope_engine::declarations::demo::Demo;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::finish;

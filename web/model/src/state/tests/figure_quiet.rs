@@ -2,7 +2,6 @@
 
 use super::{CONTROLLERS, Page};
 use crate::address;
-use crate::narration::account;
 use crate::scene::layout::Layout;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
@@ -52,7 +51,7 @@ fn the_steps_of_an_opening_name_the_nodes_and_messages_of_their_sentences() {
         let mut world = world::open(&scenario);
         world.record(true);
         world.run_until(Time::NEVER, u64::MAX);
-        let account = account::fitting(&*world).expect(preset);
+        let account = super::experiments::written(world.scenario()).expect(preset);
         let step = account.lead.get(index).unwrap_or(&account.point);
         let named = (step.nodes.len(), step.messages.len());
         assert_eq!(named, expected, "{preset}: {}", step.sentence);

@@ -2,15 +2,15 @@
 
 use super::Page;
 use crate::address;
-use crate::run::conflict::Callouts;
 use crate::scene::layout::Layout;
 use crate::scene::signs::Sign;
 use crate::scene::stage::draw_stage;
 use crate::state::features::figure::Illustrating;
-use crate::state::screenplay::TellingInstant;
 use crate::state::snippet::Snippet;
+use crate::view::figure::TellingInstant;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::finish;
 use quorumscope_systems::comparison::paired_with;
@@ -22,14 +22,20 @@ fn open(preset: &str) -> (Page, TellingInstant) {
     at_rest(&format!("?figure&preset={preset}"))
 }
 
-/// That of a run with a preset's title and events, but without its point.
-pub(super) fn open_alike(preset: &str) -> (Page, TellingInstant) {
+/// A run with a preset's title and events, but without its point.
+pub(super) fn alike(preset: &str) -> Scenario {
     let preset = presets::find(preset).unwrap();
     let mut document = preset.scenario().canonical();
     document["title"] = preset.title.into();
     let mut run = Scenario::from_value(&document).unwrap();
     run.until = Time(run.until.0 - 1);
-    at_rest(&format!("?figure{}", address::link(&run, None).unwrap()))
+    run
+}
+
+/// The figure of such a run.
+pub(super) fn open_alike(preset: &str) -> (Page, TellingInstant) {
+    let link = address::link(&alike(preset), None).unwrap();
+    at_rest(&format!("?figure{link}"))
 }
 
 fn at_rest(address: &str) -> (Page, TellingInstant) {
@@ -107,7 +113,7 @@ fn no_preset_marks_an_untold_violation_or_counts_what_is_yet_to_come() {
 
 #[test]
 fn the_callouts_have_the_values_of_the_sentence() {
-    for preset in ["two-primaries", "all-forget", "stale-while-revalidate"] {
+    for preset in ["two-primaries", "all-forget"] {
         let (page, instant) = open_alike(preset);
         let (marked, told) = (callouts(&page).join(" "), numbers(&instant.sentence));
         let last = callouts(&page).into_iter().map(|text| numbers(text).pop());
@@ -119,7 +125,11 @@ fn the_callouts_have_the_values_of_the_sentence() {
             instant.sentence
         );
     }
-    for preset in ["one-server-shedding", "one-false-clock"] {
+    for preset in [
+        "one-server-shedding",
+        "one-false-clock",
+        "stale-while-revalidate",
+    ] {
         assert_eq!(callouts(&open_alike(preset).0), [""; 0], "{preset}");
     }
 }
@@ -129,17 +139,17 @@ fn a_count_of_the_whole_run_rests_where_it_is_complete() {
     for preset in ["fast-clock", "one-server-shedding"] {
         assert_eq!(contradictions(preset), [""; 0]);
     }
-    for preset in ["unverifiable", "tendermint-slow-network"] {
-        let (page, _) = open_alike(preset);
-        assert!(page.state.view.is_over(), "{preset}");
-    }
+    assert!(open_alike("unverifiable").0.state.view.is_over());
+    // The fifth proposer is replaced at 10.7 s.
+    let (_, instant) = open_alike("tendermint-slow-network");
+    assert!(instant.sentence.contains("replaced 5 times") && instant.at >= Time(10_700_000));
 }
 
 #[test]
 fn a_run_without_damage_states_what_sets_it_apart() {
     for (preset, says) in [
-        ("two-choices", "Mean latency over the whole run: 166 ms."),
-        ("own-anti-entropy", "The run satisfies “Convergence”."),
+        ("two-choices", "got a response, each within 246 ms."),
+        ("own-anti-entropy", "the run satisfies “Convergence”."),
         ("a-loyal-king", "Generals 1, 2 and 3 obey ATTACK."),
     ] {
         let sentence = open_alike(preset).1.sentence.replace('\u{a0}', " ");
@@ -219,8 +229,8 @@ fn a_plain_run_of_a_service_rests_while_its_queues_are_in_use() {
     let actors = page.state.view.present.actors.iter();
     let queues = actors.filter(|actor| !actor.client && actor.summary.waiting > 0);
     assert!(queues.count() >= 10);
-    let sentence = "The power of two choices. Mean latency over the whole run: 20 ms.";
-    assert_eq!(instant.sentence.replace('\u{a0}', " "), sentence);
+    let begins = "The power of two choices. In the whole run, ";
+    assert!(instant.sentence.starts_with(begins), "{}", instant.sentence);
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn assert_one_result(page: &mut Page, case: &str) {
     let bound = view.bound();
     let bound = bound.map(|bound| bound.description).unwrap_or_default();
     assert_eq!(all.len(), 1, "{case}: {all:?}");
-    let title = crate::narration::verdict::reason_title(outcome, &view.present).to_string();
+    let title = outcome.heading(view.present.spec);
     let says = view.present.names().sentence(&outcome.says());
     for part in [&bound, &title, says.trim()] {
         assert!(all[0].contains(part), "{case}: {all:?} lacks {part}");

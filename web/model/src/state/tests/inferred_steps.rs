@@ -1,9 +1,9 @@
 //! The steps that no author has written are true, and in order.
 
+use super::experiments::stills;
 use super::figure::{instant, open};
 use crate::address;
-use crate::address::link_view::LinkView;
-use crate::state::screenplay::{Screenplay, Shot, TellingInstant};
+use crate::view::figure::TellingInstant;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::finish;
@@ -12,10 +12,6 @@ use quorumscope_testkit::sample;
 
 fn preset(name: &str) -> Scenario {
     address::read(&format!("?preset={name}")).unwrap().scenario
-}
-
-fn stills(scenario: &Scenario) -> Vec<Shot> {
-    finish(Screenplay::of(scenario, &LinkView::default(), None, false)).stills()
 }
 
 /// The beats of all stories of a run, a line each.
@@ -90,27 +86,23 @@ fn the_steps_of_two_ballots_do_not_mix() {
         "{told}"
     );
     let strip = Vec::from_iter(
-        stills(&preset("paxos-late-accept"))
+        stills(&super::findings::alike("paxos-late-accept"), false)
             .into_iter()
             .map(|still| still.caption),
     )
     .join("\n");
     assert!(
-        strip.contains("proposes B") && strip.contains("accept B"),
+        strip.contains("proposes B") && strip.contains("accept B") && !strip.contains("ballot 1"),
         "{strip}"
     );
 }
 
 #[test]
-fn a_result_after_a_repair_names_the_repair() {
+fn a_repair_is_a_step() {
     let document = r#"{ "protocol": "election", "script": [
         { "at_ms": 0, "do": "crash", "node": 4 }, { "at_ms": 700, "do": "restart", "node": 4 }] }"#;
-    let found = finish(TellingInstant::of(
-        &Scenario::parse(document).unwrap(),
-        None,
-        None,
-    ));
-    assert!(found.sentence.contains("restarts"), "{}", found.sentence);
+    let told = steps(&Scenario::parse(document).unwrap());
+    assert_states(&told, "Node 4 restarts", &["disk intact"]);
 }
 
 #[test]
@@ -159,7 +151,7 @@ fn a_figure_at_a_moment_has_the_written_step_of_that_moment() {
 #[ignore = "slow tier"]
 fn the_times_of_no_strip_run_backwards() {
     for preset in sample::presets() {
-        let (name, all) = (preset.name, stills(&preset.scenario()));
+        let (name, all) = (preset.name, stills(&preset.scenario(), false));
         assert!(all.is_sorted_by_key(|still| still.told), "{name}: {all:?}");
         assert!(all.is_sorted_by_key(|still| still.at), "{name}: {all:?}");
     }

@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::edit::experiments::fitting;
-use crate::narration::narrator::Line;
 use crate::narration::stage::describe;
 use crate::run::names::Names;
 use crate::run::present::Present;
@@ -10,6 +9,7 @@ use quorumscope_course::lesson::Figures;
 use quorumscope_course::library;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::open;
+use quorumscope_explain::narrator::Line;
 use quorumscope_systems as systems;
 
 /// Whether a text has these whole words, in either case.

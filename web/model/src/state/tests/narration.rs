@@ -60,7 +60,7 @@ fn an_action_after_the_end_has_its_warning_at_the_start_only() {
 
 #[test]
 fn an_empty_block_of_another_branch_is_no_repeat() {
-    use crate::narration::narrator::{Narrator, story::NarratedLog};
+    use quorumscope_explain::narrator::{Narrator, story::NarratedLog};
     let mut page = Page::open("?preset=hotstuff-fork&reveal=0&t=0.08");
     page.settle();
     let view = &page.state.view;
@@ -72,8 +72,12 @@ fn an_empty_block_of_another_branch_is_no_repeat() {
             no_effect_actions: &view.present.no_effect_actions,
             repeats: &view.repeats,
         };
-        NarratedLog::new(narrator, crate::ui::Level::Summary, &|_| true)
-            .before(view.present.events as usize, 200)
+        NarratedLog::new(
+            narrator,
+            quorumscope_explain::narrator::Level::Summary,
+            &|_| true,
+        )
+        .before(view.present.events as usize, 200)
     });
     assert!(lines.len() > 10 && !view.repeats.is_empty());
     assert_eq!(lines.iter().find(|it| it.text.contains("repeats")), None);

@@ -1,8 +1,7 @@
 //! Every preset has a point, which its run proves and its figure shows.
 
-use crate::narration::conclusion::conclusion;
-use crate::state::screenplay::TellingInstant;
 use crate::state::snippet::Snippet;
+use crate::view::figure::TellingInstant;
 use quorumscope_course::lesson::Query;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::point::{PresetPoint, Statement};
@@ -112,8 +111,11 @@ pub(crate) fn fault(point: &PresetPoint) -> Option<String> {
         Err(error) => return Some(error),
     }
     let told = finish(TellingInstant::of(&scenario, None, None));
-    if is_title_with_count(&told.sentence, preset.title, &conclusion(&*world).text)
-        && point.statement.is_some()
+    if is_title_with_count(
+        &told.sentence,
+        preset.title,
+        &quorumscope_explain::account::result(&*world),
+    ) && point.statement.is_some()
     {
         return Some(format!("it says too little: {}", told.sentence));
     }

@@ -9,7 +9,7 @@ use crate::address::link_view::{LinkView, Tabs};
 use crate::edit::setup::Field;
 use crate::state::features::figure::Illustrating;
 use crate::study::{CourseAction, Section};
-use crate::ui::{BottomPanel, Level, Panel, RestPoint, Target};
+use crate::ui::{BottomPanel, Panel, RestPoint, Target};
 use crate::view::ReasonMode;
 use quorumscope_course::curriculum::Bundle;
 use quorumscope_course::gradebook::{Flag, Gradebook, Marking};
@@ -17,6 +17,7 @@ use quorumscope_course::search::primer;
 use quorumscope_course::{code, intake};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world;
+use quorumscope_explain::narrator::Level;
 use quorumscope_export::link;
 use quorumscope_systems::{Presentation, presets};
 

@@ -203,11 +203,13 @@ fn the_last_beat_of_a_run_that_falls_silent_can_be_read() {
 
 #[test]
 fn a_conclusion_names_the_servers_that_it_leaves_out() {
-    for (fault, says) in [("crash", "is down."), ("silence", "is silent.")] {
+    for fault in ["crash", "silence"] {
         let script = json!([{ "do": fault, "node": 1 }]);
         let document = json!({ "protocol": "election", "script": script });
-        let world = super::experiments::finished(&Scenario::from_value(&document).unwrap());
-        let text = crate::narration::conclusion::conclusion(&*world).text;
-        assert!(text.ends_with(&format!("node 1 {says}")), "{text}");
+        let text = super::experiments::ending(&Scenario::from_value(&document).unwrap());
+        assert!(
+            text.starts_with("Node 1 is out of service at the end; "),
+            "{text}"
+        );
     }
 }

@@ -8,7 +8,6 @@ use crate::edit::setup::{Field, byzantine_nodes, check, latency, loss, opening_r
 use crate::edit::sliders::{Move, Setup, Sliders};
 use crate::edit::stops;
 use crate::edit::typed_link::TypedLink;
-use crate::run::session::beginning;
 use crate::state::settings;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{self, ParameterType};
@@ -445,8 +444,13 @@ fn runs_of(run: &Scenario, field: Field) -> Vec<Scenario> {
 fn changes_the_run(run: &Scenario, field: Field) -> bool {
     let moved = runs_of(run, field);
     [300, 30_000].into_iter().any(|steps| {
-        let trace = beginning(run, steps).trace_hash();
-        let differs = |other: &Scenario| beginning(other, steps).trace_hash() != trace;
+        let beginning = |run: &Scenario| {
+            let mut world = quorumscope_engine::world::open(run);
+            world.run_until(Time::NEVER, steps);
+            world.trace_hash()
+        };
+        let trace = beginning(run);
+        let differs = |other: &Scenario| beginning(other) != trace;
         moved.iter().any(differs)
     })
 }

@@ -7,7 +7,6 @@ use crate::action::{Edit, Navigation};
 use crate::edit::by_hand::offers;
 use crate::edit::experiments::fitting;
 use crate::edit::sliders::{Move, Sliders};
-use crate::narration::conclusion::conclusion;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::declarations::demo::{self, Demo};
 use quorumscope_engine::fault::names;
@@ -118,7 +117,10 @@ fn after_each_crash_requests_fail_exactly_if_the_capacity_is_below_the_load() {
             press_at_end(&mut page, title);
             let run = (*page.state.view.scenario).clone();
             let world = finished(&run);
-            let (failed, ending) = (Requests::of(&*world).failed, conclusion(&*world).text);
+            let (failed, ending) = (
+                Requests::of(&*world).failed,
+                super::experiments::ending(world.scenario()),
+            );
             assert_eq!(failed > 0, 5 * servers < 14, "{servers}: {ending}");
             assert_eq!(ending.contains("cannot keep up"), failed > 0, "{ending}");
             for rate in [8, 14, 40] {
@@ -173,7 +175,10 @@ fn without_a_fault_no_position_of_a_demos_sliders_fails_for_an_unnamed_cause() {
                     continue;
                 }
                 let world = finished(&run);
-                let (requests, ending) = (Requests::of(&*world), conclusion(&*world).text);
+                let (requests, ending) = (
+                    Requests::of(&*world),
+                    super::experiments::ending(world.scenario()),
+                );
                 let bound = (systems::overview(run.spec.name).bound)(&run);
                 let is_overloaded = bound.is_some_and(|bound| !bound.holds);
                 let is_named = ending.contains("waits only")
@@ -207,7 +212,7 @@ fn a_typed_latency_that_outlasts_a_timeout_is_named() {
         ),
     ] {
         let page = Page::open(&format!("?preset={link}"));
-        let told = conclusion(&*finished(&page.state.view.scenario)).text;
+        let told = super::experiments::ending(&page.state.view.scenario);
         assert!(told.starts_with(ending), "{told}");
     }
 }

@@ -144,7 +144,7 @@ fn the_story_of_a_lie_tells_if_an_honest_primary_is_replaced() {
         let (scenario, _) = quorumscope_export::link::open(&link).unwrap();
         let world = super::experiments::finished(&scenario);
         let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
-        let steps = crate::narration::account::fitting(&*world).unwrap().lead;
+        let steps = super::experiments::written(world.scenario()).unwrap().lead;
         let is_told = (steps.iter()).any(|step| step.sentence.contains("replica 1 is honest"));
         assert_eq!(is_told, outcome.title() == "Honest leader replaced", "{n}");
     }
@@ -156,7 +156,7 @@ fn no_passage_says_that_writes_go_to_an_origin_that_is_down() {
     for (indices, is_told) in [(&[0][..], true), (&[2, 0], false)] {
         let (page, _) = after(&run, indices);
         let world = super::experiments::finished(&page.state.view.scenario);
-        let steps = crate::narration::account::fitting(&*world).unwrap().lead;
+        let steps = super::experiments::written(world.scenario()).unwrap().lead;
         let mut sentences = steps.iter().map(|step| &step.sentence);
         assert_eq!(sentences.any(|text| text.starts_with("Writes go")), is_told);
     }

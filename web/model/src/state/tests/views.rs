@@ -9,9 +9,10 @@ use crate::edit::sliders::Move;
 use crate::state::follow::is_resting;
 use crate::state::follow::replays_settings;
 use crate::state::pointer::window;
-use crate::ui::{BottomPanel, LANGUAGE_KEY, Level, Panel, Target};
+use crate::ui::{BottomPanel, LANGUAGE_KEY, Panel, Target};
 use quorumscope_engine::base::rng::{below, mix};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_explain::narrator::Level;
 use quorumscope_systems as systems;
 
 fn settled(mut page: Page) -> Page {

@@ -8,7 +8,6 @@ use crate::action::Navigation;
 use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::narration::stage::headline;
-use crate::narration::verdict::reason_title;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_systems::{self as systems, presets};
 
@@ -21,7 +20,7 @@ fn texts(page: &Page) -> Vec<String> {
         all.extend(line.why.clone());
     }
     if let Some(explanation) = &view.explanation {
-        all.push(reason_title(&explanation.outcome, &view.present));
+        all.push(explanation.outcome.heading(view.present.spec));
         all.push(explanation.outcome.says());
     }
     all
@@ -136,7 +135,12 @@ fn the_verdict_and_the_reason_name_a_violation_alike() {
     page.finish(Navigation::End);
     page.finish(crate::action::UiAction::ShowReason(true));
     let view = &page.state.view;
-    let title = reason_title(&view.explanation.as_ref().unwrap().outcome, &view.present);
+    let title = view
+        .explanation
+        .as_ref()
+        .unwrap()
+        .outcome
+        .heading(view.present.spec);
     assert_eq!(title, "Stale read");
     assert!(view.verdict().text.starts_with(&title));
 }

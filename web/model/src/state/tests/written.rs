@@ -6,7 +6,6 @@ use crate::action::{Edit, Navigation, UiAction};
 use crate::edit::experiments::fitting;
 use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
-use crate::narration::account;
 use crate::state::features::stories;
 use quorumscope_engine::analysis::voters::best_roll;
 use quorumscope_engine::base::time::Span;
@@ -26,7 +25,7 @@ fn assert_tells_account(page: &mut Page) -> String {
     let story = page.story();
     let all = Vec::from_iter(story.iter().map(|shown| &*shown.text)).join("\n");
     println!("{all}\n");
-    let account = account::concluding(&*finished(&page.state.view.scenario)).expect(&all);
+    let account = super::experiments::written(&page.state.view.scenario).expect(&all);
     let told = &story[story.len() - 1 - account.lead.len()..];
     for (step, shown) in account.lead.iter().zip(told) {
         let words = step.sentence.split(' ').count();
@@ -92,7 +91,7 @@ fn the_steps_of_every_account_are_in_order_and_fade_no_node_that_they_name() {
     for written in LISTED.iter().flat_map(|system| accounts(system.name)) {
         for name in written.presets.iter().filter(|_| !written.steps.is_empty()) {
             let world = finished(&presets::find(name).unwrap().scenario());
-            let account = account::fitting(&*world).expect(name);
+            let account = super::experiments::written(world.scenario()).expect(name);
             assert!(!account.lead.is_empty(), "{name}");
             for step in account.lead.iter().chain([&account.point]) {
                 println!("{name} at {}: {}", step.at, step.sentence);
@@ -117,7 +116,7 @@ fn the_steps_of_every_account_are_in_order_and_fade_no_node_that_they_name() {
 fn a_crash_is_called_fail_stop_only_where_silence_proves_it() {
     for (change, is_proof) in [("", true), ("&timeout_ms=90", false)] {
         let page = Page::open(&format!("?preset=heartbeats-stop{change}"));
-        let told = account::concluding(&*finished(&page.state.view.scenario));
+        let told = super::experiments::written(&page.state.view.scenario);
         let mut steps = told.iter().flat_map(|account| &account.lead);
         let is_named = steps.any(|step| step.sentence.contains("fail-stop"));
         assert_eq!(is_named, is_proof, "{change}");

@@ -22,7 +22,7 @@ pub(super) fn options(context: &PageContext) -> Html {
         Pace::Events => format!("{}/s", format_speed(clock.rate)),
     };
     let mode = &context.view.ui.mode;
-    let (label, face) = match mode.has_sliders() || mode.hidden.contains(&Part::Speed) {
+    let (label, face) = match mode.has_sliders || mode.hidden.contains(&Part::Speed) {
         true => (t!("Playback options").into(), icon("more")),
         false => (
             t!("{speed}: speed and playback options", speed),
@@ -100,7 +100,7 @@ fn units(context: &PageContext) -> Html {
     html! { <p class="option">
         <label for="step-unit">{ t!("Step by") }</label>
         <select id="step-unit" {onchange}>{ for STEP_UNITS.iter().map(option) }</select>
-        if context.view.ui.mode.has_sliders() { { Html::from_iter(super::step_buttons(context)) } }
+        if context.view.ui.mode.has_sliders { { Html::from_iter(super::step_buttons(context)) } }
     </p> }
 }
 

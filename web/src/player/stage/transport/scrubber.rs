@@ -48,8 +48,8 @@ pub(super) fn scrubber(context: &PageContext, action_handles: Html) -> Html {
         })
     };
     let leave = context.on::<PointerEvent>(Pointer::Hover(None));
-    let is_short =
-        view.ui.mode.is_embedded() && view.ui.viewport.stage.0 * view.ui.viewport.scale < NARROW;
+    let is_short = !view.ui.mode.abilities().fills_window
+        && view.ui.viewport.stage.0 * view.ui.viewport.scale < NARROW;
     let now = part(view.present.now);
     let span = |class: &'static str, from: f64, to: f64| {
         let style = format!("x:{};width:calc({:.5} * (100% - 16px))", x(from), to - from);

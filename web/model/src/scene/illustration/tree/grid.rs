@@ -1,6 +1,6 @@
 //! Assigns the blocks of a tree to columns and rows.
 
-use crate::run::sorting::insertion_sort_by_key;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::illustration::{Branch, TreeBlock};
 
 /// The heights to show, in ascending order: the highest, but with up to half of the columns for

@@ -83,7 +83,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
             let tally = present.tally(None).unwrap();
             if let Some((_, voting)) = marks
                 .phases
-                .current(&present)
+                .current(present.position())
                 .and_then(|it| it.voting(spec))
             {
                 assert_eq!(tally.voting.votes, voting.votes, "{} at {ms}", spec.name);

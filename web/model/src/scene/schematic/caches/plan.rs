@@ -5,7 +5,7 @@
 
 use crate::geometry::{Point, Rect, at};
 use crate::run::present::Present;
-use crate::run::sorting::insertion_sort_by_key;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Caches;
 

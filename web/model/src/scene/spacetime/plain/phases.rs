@@ -38,7 +38,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> bool {
         let text = t(title);
         let extent = (width(text, size, false), size);
         // A column that still grows has its title from the start, where there will be room for it.
-        let growing = sources.marks.phases.current(sources.present);
+        let growing = sources.marks.phases.current(sources.present.position());
         let growing = growing.filter(|stretch| (from..to).contains(&stretch.from));
         let right = growing.map_or(right, |stretch| {
             let end = grid.x(stretch.to.min(grid.end())) - 2.0;

@@ -6,7 +6,6 @@ use crate::scene::Scene;
 use crate::scene::spacetime::Sources;
 use crate::scene::spacetime::aligned::{Sheet, Strip};
 use crate::state::State;
-use crate::text::ms;
 use crate::view::View;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::base::time::{Span, Time};
@@ -14,6 +13,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::trace::event_log::{EventLog, RequestRecord};
+use quorumscope_explain::narrator::ms;
 use std::iter::once;
 
 /// The message delays across the picture, unless responses decide that.

@@ -2,13 +2,13 @@
 //!
 //! A file belongs to its build, so its format is no promise.
 
-use crate::run::conflict::Callouts;
 use crate::run::spotlight::Spotlight;
 use crate::state::State;
-use crate::state::screenplay::Request;
 use crate::view::figure::{LeadStep, TellingInstant, TwinSide};
+use crate::view::telling::Request;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::MessageId;
 use serde_json::{Value, json};

@@ -4,9 +4,9 @@
 
 use super::{Figure, Found, Work};
 use crate::hooks::IS_SPLIT;
-use crate::state::screenplay::Request;
 use crate::state::{Controller, State};
 use crate::view::slider::Moved;
+use crate::view::telling::Request;
 use quorumscope_explain::outcome::slices::Sliced;
 use std::rc::Rc;
 

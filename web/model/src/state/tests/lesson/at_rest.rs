@@ -1,13 +1,13 @@
 //! What the diagram and the caption show once the run of an answered step rests.
 
 use super::*;
-use crate::narration::narrator::Tone;
 use crate::state::Signal;
 use crate::state::features::diagram::Diagram;
 use crate::state::lesson::grading::answer;
 use crate::state::tests::captions::file;
 use crate::ui::BottomPanel;
 use quorumscope_course::lesson::{Goal, Task};
+use quorumscope_explain::narrator::Tone;
 
 /// Answers a step, or solves its goal, and lets its run come to rest.
 fn answered(course: &Shared<Curriculum>, lesson: usize, index: usize) -> Page {

@@ -1,10 +1,8 @@
 //! What a step says agrees with its stage.
 
 use super::*;
-use crate::narration::conclusion::conclusion;
 use crate::scene::layout::Layout;
 use crate::state::lesson::grading::answer;
-use quorumscope_engine::world::open;
 use quorumscope_systems::presets;
 
 fn at(chapter: &str, number: usize) -> Page {
@@ -14,11 +12,13 @@ fn at(chapter: &str, number: usize) -> Page {
 
 #[test]
 fn a_fallback_is_no_failure_and_a_failure_is_not_green() {
-    let mut world = open(&presets::find("with-a-default").unwrap().scenario());
-    world.run_until(Time::NEVER, u64::MAX);
-    let text = conclusion(&*world).text;
+    let world = crate::state::tests::experiments::finished(
+        &presets::find("with-a-default").unwrap().scenario(),
+    );
+    let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
+    let [text, _] = outcome.sentences();
     assert!(
-        text.contains("175 got a fallback") && !text.contains("failed"),
+        text.contains("got only a fallback") && !text.contains("failed"),
         "{text}"
     );
     let mut page = Page::open("?preset=with-a-default&autoplay=0");

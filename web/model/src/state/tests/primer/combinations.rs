@@ -6,7 +6,6 @@ use super::super::Page;
 use super::super::captions::file;
 use super::{Figure, opening, sections};
 use crate::edit::setup::byzantine_nodes;
-use crate::narration::account;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::broken;
@@ -86,7 +85,8 @@ fn is_true(figure: &Figure) -> bool {
 /// Whether an author has written its ending, and steps lead there.
 fn is_written(figure: &Figure) -> bool {
     let is_twin = !figure.verdicts().is_empty();
-    (is_twin || account::fitting(&*figure.finished()).is_some()) && !figure.lead().is_empty()
+    (is_twin || super::super::experiments::written(figure.finished().scenario()).is_some())
+        && !figure.lead().is_empty()
 }
 
 fn steps(figure: &Figure) -> String {

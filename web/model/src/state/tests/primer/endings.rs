@@ -3,7 +3,6 @@
 use super::super::experiments::{finished, opening};
 use super::super::link_to;
 use super::figure::Figure;
-use crate::narration::account;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
@@ -96,7 +95,7 @@ fn check_delay(world: &dyn World, says: &str) {
 
 fn check(figure: &Figure, (n, f): (u32, u32)) {
     let (world, says) = (&*figure.finished(), figure.sentence());
-    let written = account::fitting(world).expect("a written account");
+    let written = super::super::experiments::written(world.scenario()).expect("a written account");
     assert_eq!(written.point.at, figure.now());
     assert!(says.chars().count() <= MAX_LENGTH && !says.contains("null"));
     if f > 0 {

@@ -1,0 +1,82 @@
+//! The account of a run: what it means, in a few steps that end on its point.
+//!
+//! An account is a function of the scenario. It is [`written`] if an author's words fit the run.
+//! Otherwise its point is the first sentence of the outcome's reason, so the two cannot disagree
+//! (`ending`). Steps that nobody has written are inferred (`lead`): the faults, their detection and
+//! the recovery, or the phases of a run without faults.
+//!
+//! Its sentences number every node, and hide nothing. A reader applies the stage's names to them,
+//! and leaves out what an exercise or a viewpoint hides.
+
+mod causes;
+mod ending;
+mod lead;
+pub mod passages;
+mod protocol;
+mod recording;
+mod showing;
+mod written;
+
+pub use ending::result;
+pub use written::written;
+
+use crate::outcome::story;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Source, Twins};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::scenario::Scenario;
+use recording::Recording;
+
+/// What an account must get to. The default is the whole run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Focus {
+    /// The instant of its point, in place of the run's own.
+    pub moment: Option<Time>,
+    /// The index of an action that the reader has added to the script.
+    pub added: Option<usize>,
+}
+
+/// The account of a scenario's run, in [`slices`](crate::outcome::slices).
+pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account {
+    let added_at = added.map(|index| scenario.script[index].at);
+    let moment = moment.map(|at| at.min(scenario.until));
+    let whole = written(scenario).await;
+    let whole = whole.filter(|account| Some(account.point.at) >= added_at);
+    let (steps, point) = match whole {
+        Some(account) => written::until(account, moment),
+        None => (Vec::new(), None),
+    };
+    // A demo's passages are joined with the story of its faults.
+    let is_demo = demo::of(scenario).is_some() && scenario.notes().is_empty();
+    let tells_added = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
+    let has_lead = !steps.is_empty() && tells_added && !is_demo;
+    let stories = match has_lead && point.is_some() {
+        true => Vec::new(),
+        false => story::of(scenario).await,
+    };
+    let mut account = match (point, moment) {
+        (Some(account), _) => account,
+        (None, Some(moment)) => ending::at(scenario, &stories, moment).await,
+        (None, None) => ending::of(scenario, &stories, added_at).await,
+    };
+    let run = Recording::until(scenario, account.point.at).await;
+    account.lead = match has_lead {
+        true => steps,
+        false => lead::of(&run, &stories, &account, added).await,
+    };
+    let has_notes = !scenario.notes().is_empty();
+    if !(has_lead && has_notes) {
+        showing::complete_lead(&mut account, &*run.world);
+    }
+    if account.source != Source::Notes {
+        showing::complete(&mut account.point, &*run.world);
+    }
+    account
+}
+
+/// The written account of two runs that share a figure, ready to be shown.
+pub async fn twins(runs: [&Scenario; 2]) -> Option<Twins> {
+    let (mut twins, worlds) = written::of_twins(runs).await?;
+    showing::complete_twins(&mut twins.account, [&*worlds[0], &*worlds[1]]);
+    Some(twins)
+}

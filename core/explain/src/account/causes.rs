@@ -1,0 +1,207 @@
+//! The steps that an account cannot leave out: the traitors, the faults and the changes of leader.
+//! Where they are too many, the rest are counted.
+
+use super::lead::of_beat;
+use crate::outcome::explainer::fields;
+use crate::outcome::measure::leaders::Failover;
+use crate::outcome::measure::{Fault, faults};
+use crate::outcome::story::{About, Part, Story};
+use quorumscope_engine::base::sorted::sorted_by_key;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::fault::{self, FaultInjection, names};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::t;
+use quorumscope_engine::text::template::say;
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+
+/// The most steps about faults, the one that counts the rest included.
+const MAX_CAUSES: usize = 5;
+
+/// The faults or the repairs of one instant.
+struct Cause {
+    step: Step,
+    /// How many they are.
+    count: usize,
+    /// Whether the account would mislead without them.
+    is_decisive: bool,
+    is_repair: bool,
+}
+
+/// The faults of a run up to its present. `added` is the reader's own action. A demo's passages tell
+/// its random crashes themselves.
+pub(super) fn of(
+    world: &dyn World,
+    stories: &[Story],
+    added: Option<usize>,
+    tells_random: bool,
+) -> Vec<Step> {
+    let (begun, now) = (faults(world), world.now());
+    let mut all = traitors(world, &begun);
+    let mut had_quorum = true;
+    for story in stories.iter().filter(|story| story.start() <= now) {
+        let takes_quorum =
+            std::mem::replace(&mut had_quorum, !story.lacks_quorum) && story.lacks_quorum;
+        let is_told = tells_random || !story.actions.is_empty();
+        if let Some(beat) = story.cause.as_ref().filter(|_| is_told) {
+            all.push(Cause {
+                step: of_beat(beat, world),
+                count: story.actions.len().max(1),
+                is_decisive: takes_quorum
+                    || added.is_some_and(|index| story.actions.contains(&index)),
+                is_repair: story.has(Part::Return),
+            });
+        }
+    }
+    let is_in_story = |fault: &Fault| {
+        let mut told = stories.iter().flat_map(|story| &story.actions);
+        told.any(|index| *index == fault.indices[0])
+    };
+    for fault in &begun {
+        let is_added = added == Some(fault.indices[0]);
+        let is_failure = fault.action.is_failure() && fault.action.fault.name != names::WEAR;
+        if (is_added || fault.has_acted && is_failure) && !fault.is_traitor() && !is_in_story(fault)
+        {
+            all.push(Cause {
+                step: of_action(world, &fault.action),
+                count: 1,
+                is_decisive: is_added,
+                is_repair: false,
+            });
+        }
+    }
+    // A request is no fault, but the reader who has sent one must see it.
+    let own = added.map(|index| &world.scenario().script[index]);
+    if let Some(action) = own.filter(|own| all.iter().all(|cause| cause.step.at != own.at)) {
+        all.push(Cause {
+            step: of_action(world, action),
+            count: 1,
+            is_decisive: true,
+            is_repair: false,
+        });
+    }
+    let mut steps = told_or_counted(sorted_by_key(all, |cause| cause.step.at.0));
+    steps.extend(random_crashes(world).filter(|_| tells_random));
+    for step in &mut steps {
+        step.is_cause = true;
+    }
+    steps
+}
+
+/// The step of an action that has no story.
+pub(super) fn of_action(world: &dyn World, action: &FaultInjection) -> Step {
+    let mut step = Step::new(
+        action.at,
+        fault::brief(action, world.scenario(), false, None),
+    );
+    (step.nodes, step.is_cause) = (action.subjects(), true);
+    step
+}
+
+/// One step for the traitors that take up one behaviour together.
+fn traitors(world: &dyn World, begun: &[Fault]) -> Vec<Cause> {
+    let mut groups: Vec<(&Fault, Vec<NodeId>)> = Vec::new();
+    for fault in begun.iter().filter(|fault| fault.is_traitor()) {
+        let behaviour = |own: &Fault| (own.action.at, own.action.args.name("behaviour"));
+        match groups
+            .iter_mut()
+            .find(|(first, _)| behaviour(first) == behaviour(fault))
+        {
+            Some((_, others)) => others.extend(fault.action.args.fixed_node("node")),
+            None => groups.push((fault, Vec::new())),
+        }
+    }
+    let cause = |(first, others): (&Fault, Vec<NodeId>)| {
+        let mut step = of_action(world, &first.action);
+        step.sentence = fault::sentence(&first.action, world.scenario(), None, false).text;
+        step.title = Some(t(Part::Fault.title()).into());
+        if !others.is_empty() {
+            let fields = fields(world).nodes("who", &others);
+            let template = "{Who} {who:is|are} Byzantine in the same way.";
+            step.sentence = format!("{} {}", step.sentence, say(template, &fields).text);
+        }
+        step.nodes.extend(&others);
+        Cause {
+            step,
+            count: 1 + others.len(),
+            is_decisive: true,
+            is_repair: false,
+        }
+    };
+    groups.into_iter().map(cause).collect()
+}
+
+/// Keeps the decisive causes, the first and the latest, and counts the others at the last of them.
+fn told_or_counted(all: Vec<Cause>) -> Vec<Step> {
+    if all.len() <= MAX_CAUSES {
+        return all.into_iter().map(|cause| cause.step).collect();
+    }
+    let decisive = (0..all.len()).filter(|index| all[*index].is_decisive);
+    let mut kept = Vec::new();
+    // The end of a fault makes no sense without its beginning.
+    let latest = sorted_by_key((0..all.len()).rev().collect(), |index| {
+        all[*index].is_repair.into()
+    });
+    for index in decisive.rev().chain([0]).chain(latest) {
+        if kept.len() < MAX_CAUSES - 1 && !kept.contains(&index) {
+            kept.push(index);
+        }
+    }
+    let (mut steps, mut count, mut last) = (Vec::new(), 0, Time::ZERO);
+    for (index, cause) in all.into_iter().enumerate() {
+        match kept.contains(&index) {
+            true => steps.push(cause.step),
+            false => (count, last) = (count + cause.count, cause.step.at),
+        }
+    }
+    let sentence = t!("By now, {count} more faults have begun or ended.", count);
+    steps.push(Step::new(last, sentence));
+    steps
+}
+
+/// Only the first random crash has a story, so one step counts them all.
+fn random_crashes(world: &dyn World) -> Option<Step> {
+    let events = world.event_log().events.iter();
+    let mut crashes = events.filter(|event| event.kind == EventKind::RandomCrash);
+    let count = crashes.clone().count();
+    let last = crashes.next_back().filter(|_| count > 1)?;
+    let sentence = t!("By now, there have been {count} random crashes.", count);
+    Some(Step::new(last.at, sentence))
+}
+
+/// The first change of leader, and the last, which counts them if there are more.
+pub(super) fn successions(world: &dyn World, stories: &[Story], changes: &[Failover]) -> Vec<Step> {
+    let step = |change: &Failover, count: usize| {
+        let mut beats = stories.iter().flat_map(|story| &story.beats);
+        let beat = beats.find(|beat| {
+            beat.about == About::Leader(change.round)
+                && beat.nodes == [change.new]
+                && (change.at..=world.now()).contains(&beat.during.start)
+        });
+        if let Some(beat) = beat.filter(|_| count <= 2 && !change.is_idle) {
+            let mut step = of_beat(beat, world);
+            // The first of many changes has not brought the recovery.
+            step.title.take_if(|_| changes.len() > 2);
+            return step;
+        }
+        let fields = (fields(world)
+            .node("old", change.old)
+            .node("new", change.new))
+        .number("round", change.round)
+        .number("count", count as u64);
+        let template = match count {
+            ..=2 if change.is_idle => {
+                "In {term} {round}, it is the turn of {new}, which is out of service."
+            }
+            ..=2 => "{New} takes over from {old} as the {leader}, in {term} {round}.",
+            _ => "By now the {leader} has changed {count} times, last to {new} in {term} {round}.",
+        };
+        Step::naming(change.at, say(template, &fields))
+    };
+    match changes {
+        [] => Vec::new(),
+        [only] => vec![step(only, 1)],
+        [first, .., last] => vec![step(first, 1), step(last, changes.len())],
+    }
+}

@@ -1,0 +1,145 @@
+//! The point of a run that nobody has written about.
+
+use super::recording::Recording;
+use crate::narrator::caption::{fallback, most_severe, violations};
+use crate::narrator::story::NarratedLog;
+use crate::narrator::{Level, Line};
+use crate::outcome::measure::work;
+use crate::outcome::story::{self, About, Part, Story};
+use crate::outcome::trials::Trials;
+use crate::outcome::{self, Outcome, OutcomeKind};
+use quorumscope_engine::analysis::requests::Requests;
+use quorumscope_engine::analysis::situation::{Violation, trade_off};
+use quorumscope_engine::base::sorted::sorted_by_key;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::world::{World, issued_requests};
+
+/// A run with more events is told as far as it has come.
+const MAX_EVENTS: u64 = 50_000_000;
+/// So many requests are a load.
+const MANY_REQUESTS: usize = 20;
+
+/// The first sentence of the reason, where all that it says has happened. That is never before the
+/// story of an action that was `added_at` an instant.
+pub(super) async fn of(scenario: &Scenario, stories: &[Story], added_at: Option<Time>) -> Account {
+    let trials = Trials::with_budget(u64::MAX);
+    let is_long = |world: &dyn World| world.events() > MAX_EVENTS;
+    let world = trials.run_until(scenario, Time::NEVER, &is_long).await;
+    let world = &*world.expect("the budget has no limit");
+    let Some((mut at, outcome)) = outcome::conclusion(world, stories).await else {
+        return inferred(so_far(world), Callouts::Any);
+    };
+    if added_at > Some(at) {
+        let story = stories
+            .iter()
+            .rfind(|story| Some(story.start()) >= added_at);
+        at = story.map_or(world.now(), Story::end);
+    }
+    let mut account = of_outcome(&outcome, world, at.min(scenario.until));
+    // The reader's own action must stay in the picture.
+    if added_at.is_some() {
+        account.point.nodes.clear();
+    }
+    if let Some(middle) = under_load(world).filter(|_| outcome.kind() == OutcomeKind::Normal) {
+        let what = outcome::clause(&account.point.sentence);
+        account.point.sentence = t!("In the whole run, {what}", what);
+        account.point.at = middle;
+    }
+    account
+}
+
+/// The middle of the load of a service without faults. At its end, every queue is empty.
+fn under_load(world: &dyn World) -> Option<Time> {
+    let scenario = world.scenario();
+    let has_queues = matches!(
+        scenario.spec.extensions().schematic,
+        Some(Schematic::Queues(_))
+    );
+    (has_queues && !story::is_possible(scenario)).then_some(())?;
+    // Halfway to its response, a request is at a server.
+    let halfway = issued_requests(world)
+        .filter_map(|request| Some(request.at.0.midpoint(request.response?.0.0)));
+    let times = sorted_by_key(halfway.collect(), |micros| *micros);
+    (times.len() >= MANY_REQUESTS).then(|| Time(times[times.len() / 2]))
+}
+
+fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
+    let violated = (outcome.property()).filter(|_| outcome.kind() == OutcomeKind::Violated);
+    let witness = violated.and_then(|index| world.properties()[index].witnesses.first());
+    // A single witness is only where the violation was noticed.
+    let nodes = witness
+        .map(|witness| &witness.nodes)
+        .filter(|nodes| nodes.len() > 1);
+    let mut point = Step::new(at, outcome.sentences()[0]);
+    point.title = Some(outcome.heading(world.scenario().spec));
+    point.nodes = nodes.cloned().unwrap_or_default();
+    let mut account = inferred(point, violated.map_or(Callouts::Off, Callouts::First));
+    account.concludes = true;
+    account
+}
+
+/// What happens at a moment: a violation, a beat, or else the latest event.
+pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> Account {
+    let run = Recording::until(scenario, moment).await;
+    let world = &*run.world;
+    if world.ended()
+        && let Some(outcome) = outcome::explain(world).await
+    {
+        return of_outcome(&outcome, world, moment);
+    }
+    let narrator = run.narrator();
+    let violated = violations(&narrator);
+    let violation = most_severe(&violated).filter(|violation| violation.line.at == moment);
+    let beat = stories.iter().find_map(|story| {
+        let beat = story
+            .beats
+            .iter()
+            .find(|beat| beat.during.contains(&moment))?;
+        // The phases of an attack go on while nodes wait.
+        let is_aside = story.is_attack && matches!(beat.part, Part::Fault | Part::Wait);
+        (!is_aside && beat.about != About::WholeRun).then(|| beat.after_title())
+    });
+    let latest = || {
+        let events = world.events() as usize;
+        let newest = NarratedLog::new(narrator, Level::Summary, &|_| true).newest(events, 8);
+        let newest = newest.last();
+        let fresh = fallback(narrator, Level::Summary, &|_| true, events, newest);
+        fresh.or(newest.cloned()).map(|line: Line| line.text)
+    };
+    let sentence = violation
+        .map(|violation| violation.line.text.clone())
+        .or(beat);
+    let sentence = sentence.or_else(|| latest().filter(|_| run.is_whole));
+    let point = Step::new(moment, sentence.unwrap_or_else(|| so_far(world).sentence));
+    inferred(point, Callouts::Any)
+}
+
+const fn inferred(point: Step, callouts: Callouts) -> Account {
+    let mut account = Account::new(Vec::new(), point, Source::Inferred);
+    account.callouts = callouts;
+    account
+}
+
+fn so_far(world: &dyn World) -> Step {
+    let what = outcome::clause(&result(world));
+    Step::new(world.now(), t!("So far, {what}", what))
+}
+
+/// What a reason says of a run before any replay: its gravest violation, or else its result. It
+/// stands in where the run has not ended, or may not be replayed.
+#[must_use]
+pub fn result(world: &dyn World) -> String {
+    // What a service gives up by design must not hide its failed requests.
+    let is_incidental = |violation: &Violation<'_>| {
+        trade_off(world.scenario()) == Some(violation.property.name)
+            && Requests::of(world).failed > 0
+    };
+    match Violation::leading(world).filter(|violation| !is_incidental(violation)) {
+        Some(violation) => outcome::witness(world, violation.witness),
+        None => work::conclusion(world),
+    }
+}

@@ -1,0 +1,278 @@
+//! Chooses the inferred steps that lead to a point.
+//!
+//! The causes are always told. The beats of their stories and the protocol's own steps compete for
+//! the remaining room, by rank. After a fault, the protocol's usual steps only fill a short account:
+//! the first that the fault meets, and those just before the point.
+
+use super::recording::Recording;
+use super::{causes, passages, protocol};
+use crate::outcome::measure::faults;
+use crate::outcome::story::{About, Beat, Part, Story};
+use crate::outcome::{self, slices::pause};
+use quorumscope_engine::base::sorted::sorted_by_key;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::fault::ActionKind;
+use quorumscope_engine::registry::deferred::overview;
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// The most steps before the point, unless the causes leave no room for these many reactions.
+const MAX_STEPS: usize = 6;
+const MIN_REACTIONS: usize = 2;
+/// The protocol's usual steps fill the account of a fault up to this many, and single events any
+/// account up to one fewer.
+const MIN_STEPS: usize = 4;
+/// The most steps of the ranks `Deviation` and `Unusual`.
+const MAX_DEVIATIONS: usize = 3;
+const MAX_UNUSUAL: usize = 2;
+
+/// What a step tells, the most telling first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    /// The first detection, recovery or stall.
+    Reaction,
+    /// What traitors do, or a phase that goes another way than usual.
+    Deviation,
+    /// A load spike, a forced timeout or the like.
+    Stress,
+    /// A rule or a loss that the system's default run does not have.
+    Unusual,
+    /// The first wait.
+    Wait,
+    /// A later beat.
+    Beat,
+    /// A declared phase, or a passage of a demo.
+    Phase,
+    /// An event with a declared caption.
+    Brief,
+    /// A rule that a node applies, or a stage that it reaches.
+    Rule,
+    Event,
+}
+
+pub(super) type Candidate = (Rank, Step);
+
+/// The steps of a recorded run before the point of its account.
+pub(super) async fn of(
+    run: &Recording,
+    stories: &[Story],
+    Account { point, source, .. }: &Account,
+    added: Option<usize>,
+) -> Vec<Step> {
+    let world = &*run.world;
+    let demo = demo::of(world.scenario());
+    // A fault without any effect says nothing, unless an author or the reader has chosen it.
+    let begun = faults(world);
+    let has_effect = |story: &&Story| {
+        let is_idle = |index: &usize| {
+            let fault = begun.iter().find(|fault| fault.indices.contains(index));
+            fault.is_some_and(|fault| !fault.has_acted) && added != Some(*index)
+        };
+        let is_chosen = *source != Source::Inferred || story.actions.is_empty();
+        is_chosen || story.is_attack || !story.actions.iter().all(is_idle)
+    };
+    let stories = &Vec::from_iter(stories.iter().filter(has_effect).cloned());
+    let mut chosen = causes::of(world, stories, added, demo.is_none());
+    let first_cause = chosen.iter().map(|step| step.at).min();
+    let changes = outcome::changes_of_leader(world).await;
+    chosen.extend(causes::successions(world, stories, &changes));
+    let most = MAX_STEPS.max(chosen.len() + MIN_REACTIONS);
+    if let Some(demo) = demo {
+        let all = passages::candidates(demo.account.steps, world, stories, added).await;
+        choose(&mut chosen, all, point, most);
+        return in_order(chosen);
+    }
+    pause().await;
+    let mut all = protocol::candidates(run, stories, first_cause.unwrap_or_default());
+    // Without requests, an inferred point is the result of the last story.
+    let tells_results = world.scenario().clients() == 0 && *source != Source::Inferred;
+    all.extend(beats(world, stories, !changes.is_empty(), tells_results));
+    all.extend(stresses(world, first_cause.unwrap_or_default()));
+    let events = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank == Rank::Event));
+    let usual = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
+    choose(&mut chosen, all, point, most);
+    let has_phases = !overview(world.scenario().spec.name).phases.is_empty();
+    match first_cause {
+        Some(since) => fill(&mut chosen, usual, protocol::latest(run, since), point),
+        None => {
+            let phases = usual
+                .iter()
+                .filter(|(rank, _)| *rank == Rank::Phase)
+                .count();
+            // A lesser step must not stand between the phases of a whole request or job.
+            let lowest = if phases >= MIN_STEPS {
+                Rank::Phase
+            } else {
+                Rank::Rule
+            };
+            let told = usual.into_iter().filter(|(rank, _)| *rank <= lowest);
+            choose(&mut chosen, told.collect(), point, most);
+        }
+    }
+    // Single events tell a story only where nothing else goes on.
+    let is_simple = first_cause.is_none() && world.scenario().clients() <= 1 && !has_phases;
+    let most = if is_simple { most } else { MIN_STEPS - 1 };
+    choose(&mut chosen, events, point, most);
+    in_order(chosen)
+}
+
+/// Fills a short account of a fault: with the first of the `usual` steps, with those of the `latest`
+/// that follow all others, and then with rules.
+fn fill(chosen: &mut Vec<Step>, usual: Vec<Candidate>, latest: Vec<Step>, point: &Step) {
+    let (rules, declared): (Vec<_>, Vec<_>) =
+        usual.into_iter().partition(|(rank, _)| *rank == Rank::Rule);
+    let has_phases = declared.iter().any(|(rank, _)| *rank == Rank::Phase);
+    let first = declared.into_iter().min_by_key(|(_, step)| step.at);
+    // Across a later fault or repair, the latest phases would seem to continue it.
+    let is_stale = |(_, first): &Candidate| {
+        has_phases
+            && latest.len() >= MIN_STEPS - 1
+            && chosen
+                .iter()
+                .any(|step| step.is_cause && step.at > first.at)
+    };
+    let first = first.filter(|first| !is_stale(first));
+    choose(chosen, Vec::from_iter(first), point, MIN_STEPS);
+    let told = chosen.iter().filter(|step| !step.is_cause);
+    let last = told.clone().map(|step| step.at).max();
+    // A single late step would seem to continue the first.
+    let most = (chosen.len() - told.count() + MIN_STEPS - 1).clamp(MIN_STEPS, MAX_STEPS - 1);
+    let later = latest.into_iter().filter(|step| Some(step.at) > last);
+    for step in later {
+        choose(chosen, vec![(Rank::Brief, step)], point, most);
+    }
+    if !has_phases {
+        choose(chosen, rules, point, MIN_STEPS);
+    }
+}
+
+/// Of the steps of one instant, the causes come first.
+fn in_order(steps: Vec<Step>) -> Vec<Step> {
+    sorted_by_key(steps, |step| 2 * step.at.0 + u64::from(!step.is_cause))
+}
+
+/// A beat as a step. Its messages are under way a little after its start.
+pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> Step {
+    let (start, end) = (beat.during.start, beat.during.end);
+    let delay = world.scenario().latency.sampled_mean();
+    let mut step = Step::new(start, beat.after_title());
+    step.nodes.clone_from(&beat.nodes);
+    step.title = Some(t(beat.part.title()).into());
+    step.clearest = Some(start + Span(end.since(start).min(delay).0 / 2));
+    step.end = Some(end);
+    step
+}
+
+/// The beats after the faults. Those of new leaders are causes, if the run `has_changes` of leader.
+fn beats(
+    world: &dyn World,
+    stories: &[Story],
+    has_changes: bool,
+    tells_results: bool,
+) -> Vec<Candidate> {
+    let (mut all, mut seen) = (Vec::new(), Vec::new());
+    let (mut faults, delay) = (0, world.scenario().latency.sampled_mean());
+    for story in stories {
+        faults += usize::from(story.has(Part::Fault));
+        for beat in story.beats.iter().skip(1) {
+            let is_told = match beat.about {
+                About::WholeRun => false,
+                // Beside a later fault, it may be the cost of an earlier one.
+                About::Cost => faults == 1,
+                About::Leader(_) => !has_changes,
+                // That a request passes says nothing about a traitor, who may act later.
+                About::Work => !story.is_attack && (beat.part != Part::Result || tells_results),
+                // The point tells a violation that has just happened.
+                About::Event if beat.part == Part::Violation => {
+                    beat.during.start + delay <= world.now()
+                }
+                About::Event => true,
+            };
+            if is_told && beat.during.start <= world.now() {
+                let rank = match (beat.part, seen.contains(&beat.part)) {
+                    (Part::Wait, true) => continue,
+                    (Part::Wait, false) => Rank::Wait,
+                    (Part::Result, _) | (_, true) => Rank::Beat,
+                    (_, false) => Rank::Reaction,
+                };
+                seen.push(beat.part);
+                let mut step = of_beat(beat, world);
+                let is_last = |last: &Story| last.start() <= story.start();
+                if beat.part == Part::NoRecovery && !stories.last().is_some_and(is_last) {
+                    step.title = None;
+                }
+                all.push((rank, step));
+            }
+        }
+    }
+    all
+}
+
+/// The first action of each kind that strains the system from an instant on, and is no failure. One
+/// of several at once, such as the drift of one clock among all, would seem to stand out.
+fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
+    let (mut all, mut seen, begun) = (Vec::new(), Vec::new(), faults(world));
+    for fault in begun
+        .iter()
+        .filter(|fault| fault.has_acted && fault.action.at >= since)
+    {
+        let (name, at) = (fault.action.fault.name, fault.action.at);
+        let alike = begun
+            .iter()
+            .filter(|other| (other.action.fault.name, other.action.at) == (name, at));
+        if fault.action.kind() == ActionKind::Stress && !seen.contains(&name) && alike.count() == 1
+        {
+            seen.push(name);
+            all.push((Rank::Stress, causes::of_action(world, &fault.action)));
+        }
+    }
+    all
+}
+
+/// Adds the most telling candidates before the point, until there are `most`.
+fn choose(chosen: &mut Vec<Step>, mut all: Vec<Candidate>, point: &Step, most: usize) {
+    let is_in_time = |at: Time, rank: Rank| at < point.at || at == point.at && rank == Rank::Stress;
+    all.retain(|(rank, step)| is_in_time(step.at, *rank) && step.sentence != point.sentence);
+    let all = sorted_by_key(all, |(rank, _)| *rank as u64);
+    for rivals in all.chunk_by(|one, other| one.0 == other.0) {
+        let rank = rivals[0].0;
+        // One instant gets one step, unless two declared captions or two beats follow each other.
+        let earlier = if rank == Rank::Brief {
+            chosen.len()
+        } else {
+            usize::MAX
+        };
+        let is_beat = matches!(
+            rank,
+            Rank::Reaction | Rank::Wait | Rank::Beat | Rank::Stress
+        );
+        let is_new = |step: &Step, chosen: &[Step]| {
+            let mut rivals = chosen.iter().take(earlier).filter(|other| !other.is_cause);
+            chosen.iter().all(|other| other.sentence != step.sentence)
+                && (is_beat || rivals.all(|other| other.at != step.at))
+        };
+        let fresh = rivals.iter().map(|(_, step)| step);
+        let fresh = Vec::from_iter(fresh.filter(|step| is_new(step, chosen)));
+        let room = most.saturating_sub(chosen.len());
+        let (count, room) = match rank {
+            Rank::Deviation => (fresh.len(), room.min(MAX_DEVIATIONS)),
+            Rank::Unusual => (fresh.len(), room.min(MAX_UNUSUAL)),
+            // The point shows the end of the last phase, so that one gives way first.
+            Rank::Phase if fresh.len() > room => (fresh.len() - 1, room),
+            _ => (fresh.len(), room),
+        };
+        for index in spread(count, room) {
+            if is_new(fresh[index], chosen) {
+                chosen.push(fresh[index].clone());
+            }
+        }
+    }
+}
+
+/// At most `room` of `count` indices, evenly apart from the first to the last.
+fn spread(count: usize, room: usize) -> impl Iterator<Item = usize> {
+    let taken = count.min(room);
+    (0..taken).map(move |index| index * (count - 1) / (taken - 1).max(1))
+}

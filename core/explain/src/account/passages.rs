@@ -1,0 +1,235 @@
+//! The passages of a demo's account. They follow one request and then state the problem. They go on
+//! after a fault, joined with the key beats of its story.
+
+use super::lead::{Candidate, Rank, of_beat};
+use super::recording::Recording;
+use crate::outcome::story::{self, Beat, Ending, Story};
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Step, WrittenStep};
+use quorumscope_engine::trace::Event;
+use quorumscope_engine::world::World;
+
+/// The least time of one passage at its speed, in milliseconds.
+pub const MIN_MS: f64 = 2_400.0;
+
+/// A step of a demo's account, with the event at which it begins.
+#[derive(Clone)]
+pub struct Passage {
+    /// The step.
+    pub step: &'static WrittenStep,
+    /// The event.
+    pub event: Event,
+}
+
+/// What a part of the run tells.
+pub enum Told {
+    /// A passage of the demo.
+    Passage(Passage),
+    /// A beat of a fault's story.
+    Beat(Beat),
+}
+
+/// A part of the run, which lasts until the next.
+pub struct Part {
+    /// When it begins.
+    pub from: Time,
+    /// What it tells.
+    pub told: Told,
+}
+
+/// The passages that a run has, in order.
+pub struct Passages {
+    /// The passages and the beats between them.
+    pub parts: Vec<Part>,
+    /// The speed of the beats, in simulated milliseconds per second.
+    pub speed: u32,
+    /// When the work is done.
+    pub done: Time,
+}
+
+/// The beats of a story that join the passages: the fault, and if it `is_new`, the first wait,
+/// detection and repair. The conclusion tells what became of the requests.
+fn key_beats<'a>(story: &'a Story, is_new: bool, world: &dyn World) -> Vec<&'a Beat> {
+    let is_repair = story.has(story::Part::Return);
+    let membership = &world.scenario().membership;
+    let mut chosen = Vec::from_iter(story.beats.first());
+    for beat in story.beats.iter().filter(|_| is_new) {
+        let is_key = match beat.part {
+            story::Part::Wait | story::Part::Detection => !is_repair,
+            story::Part::Recovery => beat.nodes.iter().any(|node| !membership.is_client(*node)),
+            _ => false,
+        };
+        if is_key && chosen.iter().all(|other| other.part != beat.part) {
+            chosen.push(beat);
+        }
+    }
+    chosen
+}
+
+/// Whether the passage that a beat has interrupted is still true after it.
+fn resumes(story: &Story, beat: &Beat) -> bool {
+    match beat.part {
+        story::Part::Fault | story::Part::Return => story.ending != Some(Ending::Blocked),
+        story::Part::Detection => !story.has(story::Part::NoRecovery),
+        _ => false,
+    }
+}
+
+/// When the passages begin: at the start, and again with a job that only a fault has brought.
+fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
+    let jobs = || world.event_log().requests.iter().flatten();
+    let later = stories.iter().filter_map(|story| {
+        let is_idle = !jobs().any(|job| job.is_open_at(story.start()));
+        let next = jobs().map(|job| job.at).filter(|at| *at >= story.start());
+        next.min()
+            .filter(|_| is_idle && world.scenario().spec.extensions().jobs)
+    });
+    Vec::from_iter(std::iter::once(Time::ZERO).chain(later))
+}
+
+impl Passages {
+    /// Those of a run that was simulated to its end. `added` is the script action that the visitor
+    /// has just added.
+    pub fn of(
+        declared: &'static [WrittenStep],
+        world: &dyn World,
+        stories: &[Story],
+        added: Option<usize>,
+    ) -> Self {
+        let log = world.event_log();
+        // Only health checks may follow the last request, so that time passes quickly.
+        let requests = log.requests.iter().flatten();
+        let ends = requests.map(|request| request.end().unwrap_or(Time::NEVER));
+        let mut all = Self {
+            parts: Vec::new(),
+            speed: declared
+                .iter()
+                .filter_map(WrittenStep::speed)
+                .max()
+                .unwrap_or(1),
+            done: ends.max().unwrap_or(Time::NEVER),
+        };
+        // Steps that lead nowhere would suggest that the work goes on.
+        let blocked = stories
+            .last()
+            .filter(|story| story.ending == Some(Ending::Blocked));
+        let until = blocked.map_or(Time::NEVER, Story::start);
+        for start in beginnings(world, stories) {
+            let events = &log.events[log.events.partition_point(|event| event.at < start)..];
+            for step in declared {
+                let first = step.event(events, world).filter(|event| {
+                    event.at <= until && step.says(world, event, world.now()).is_some()
+                });
+                if let Some(event) = first.cloned() {
+                    all.insert(event.at, Told::Passage(Passage { step, event }));
+                }
+            }
+        }
+        all.join(world, stories, added);
+        if all.parts.last().is_some_and(|last| last.from >= all.done) {
+            all.done = Time::NEVER;
+        }
+        all
+    }
+
+    /// Adds a part, in place of one that begins at the same instant.
+    fn insert(&mut self, from: Time, told: Told) {
+        self.parts.retain(|other| other.from != from);
+        let place = self.parts.partition_point(|other| other.from < from);
+        self.parts.insert(place, Part { from, told });
+    }
+
+    /// Adds the key beats, and after them the passages that they interrupt.
+    fn join(&mut self, world: &dyn World, stories: &[Story], added: Option<usize>) {
+        // A fault that was just ended has two stories, and that of its repair is the news.
+        let newest = stories
+            .iter()
+            .rposition(|story| added.is_some_and(|index| story.actions.contains(&index)));
+        let mut gaps = Vec::new();
+        let scripted = stories.iter().enumerate();
+        for (index, story) in scripted.filter(|(_, story)| !story.actions.is_empty()) {
+            for beat in key_beats(story, newest == Some(index), world) {
+                if resumes(story, beat) {
+                    gaps.extend(self.passage_at(beat.during.end).zip(Some(beat.during.end)));
+                }
+                // A passage that begins with the beat follows it.
+                let hidden = self
+                    .parts
+                    .iter()
+                    .find(|part| part.from == beat.during.start);
+                if let Some(Told::Passage(passage)) = hidden.map(|part| &part.told) {
+                    let following = Told::Passage(passage.clone());
+                    self.insert(Time(beat.during.start.0 + 1), following);
+                }
+                self.insert(beat.during.start, Told::Beat(beat.clone()));
+            }
+        }
+        for (passage, from) in gaps {
+            let place = self.parts.partition_point(|part| part.from < from);
+            let to = self.parts.get(place).map_or(self.done, |next| next.from);
+            let is_interrupted = self.parts[..place]
+                .last()
+                .is_some_and(|part| matches!(part.told, Told::Beat(_)));
+            if is_interrupted && to.since(from).0 as f64 >= MIN_MS * f64::from(self.speed) {
+                self.insert(from, Told::Passage(passage));
+            }
+        }
+    }
+
+    /// The passage that has begun last at an instant.
+    fn passage_at(&self, at: Time) -> Option<Passage> {
+        let mut begun = self.parts.iter().rev().filter(|part| part.from <= at);
+        begun.find_map(|part| match &part.told {
+            Told::Passage(passage) => Some(passage.clone()),
+            Told::Beat(_) => None,
+        })
+    }
+}
+
+/// The passages of a run and the beats between them, apart from the faults themselves.
+pub(super) async fn candidates(
+    declared: &'static [WrittenStep],
+    world: &dyn World,
+    stories: &[Story],
+    added: Option<usize>,
+) -> Vec<Candidate> {
+    let parts = Passages::of(declared, world, stories, added).parts;
+    let mut all = Vec::new();
+    for (index, part) in parts.iter().enumerate() {
+        let Passage { step, event } = match &part.told {
+            Told::Passage(passage) => passage,
+            Told::Beat(beat) => {
+                let is_cause = matches!(beat.part, story::Part::Fault | story::Part::Return);
+                all.extend((!is_cause).then(|| (Rank::Reaction, of_beat(beat, world))));
+                continue;
+            }
+        };
+        let mut sentence = step.says(world, event, part.from);
+        // A claim about the state of the nodes holds only at the present of its run.
+        if sentence.is_none() {
+            let past = Recording::until(world.scenario(), part.from).await.world;
+            sentence = step.says(&*past, event, part.from);
+        }
+        let Some(mut told) = sentence.map(|sentence| Step::new(part.from, sentence)) else {
+            continue;
+        };
+        let next = parts.get(index + 1).map_or(world.now(), |next| next.from);
+        told.speed = step.speed();
+        told.clearest = (part.from == Time::ZERO).then(|| under_way(next, world));
+        all.push((Rank::Beat, told));
+    }
+    all
+}
+
+/// The instant that shows a demo's first passage, which follows a request until it is `over`. That
+/// is its middle, unless no message travels then: in that case, halfway along the last one before.
+fn under_way(over: Time, world: &dyn World) -> Time {
+    let middle = Time(over.0 / 2);
+    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let last = arrows.rfind(|arrow| arrow.transit.sent < middle);
+    match last {
+        Some(arrow) if arrow.ended <= middle => Time(arrow.transit.sent.0.midpoint(arrow.ended.0)),
+        _ => middle,
+    }
+}

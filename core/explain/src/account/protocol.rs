@@ -1,0 +1,322 @@
+//! The steps that the protocol itself offers an account: its phases, its declared events, and what
+//! sets this run apart from the system's default one.
+
+use super::lead::{Candidate, Rank};
+use super::recording::Recording;
+use super::showing::about_events;
+use crate::narrator::{LIE, Level, Narrator, Topic, Viewer};
+use crate::outcome::story::{self, Part, Story};
+use crate::phases::Stretch;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::declarations::overview::Brief;
+use quorumscope_engine::registry::deferred::overview;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::{Event, EventKind, event_index};
+use quorumscope_engine::world::{World, open};
+
+/// The steps of a system's default run in which its usual events are looked for.
+const USUAL_STEPS: u64 = 3_000;
+/// How many stretches of phases are read from the first fault on.
+const MAX_STRETCHES: usize = 40;
+/// How many steps just before the point are offered.
+const MAX_LATEST: usize = 4;
+
+/// An account hides nothing.
+struct Observer;
+
+impl Viewer for Observer {
+    fn sees(&self, _: &Event) -> bool {
+        true
+    }
+
+    fn knows_traitors(&self) -> bool {
+        true
+    }
+
+    fn knows_future(&self) -> bool {
+        true
+    }
+}
+
+/// The first step of each kind from an instant on.
+pub(super) fn candidates(run: &Recording, stories: &[Story], since: Time) -> Vec<Candidate> {
+    let mut events = unusual_events(run, stories);
+    let narrator = run.narrator();
+    let later = narrator.events().iter().filter(|event| event.at >= since);
+    events.extend(briefs(run, later));
+    // A beat has told what its nodes do.
+    let delay = narrator.scenario.latency.sampled_mean();
+    let beats = stories.iter().flat_map(|story| &story.beats);
+    let beats = beats.filter(|beat| beat.during.start < run.world.now());
+    let reactions = beats.filter(|beat| matches!(beat.part, Part::Detection | Part::Recovery));
+    events.retain(|(rank, step)| {
+        let is_told = reactions.clone().any(|beat| {
+            let is_its_first = step.nodes.iter().any(|node| beat.nodes.contains(node))
+                && (step.at..step.at + delay).contains(&beat.during.start);
+            is_its_first || beat.during.contains(&step.at)
+        });
+        step.at >= since && (!is_told || *rank == Rank::Deviation)
+    });
+    [phases(run, since), events].concat()
+}
+
+/// The phases, or else the declared events, from an instant to the end of the run, the latest first.
+pub(super) fn latest(run: &Recording, since: Time) -> Vec<Step> {
+    if !run.is_whole {
+        return Vec::new();
+    }
+    let (phases, now) = (run.phases(), run.world.now());
+    let stretches = phases.stretches.iter().rev();
+    let stretches =
+        stretches.filter(|stretch| (since..now).contains(&stretch.from) && !is_request(stretch));
+    let steps = Vec::from_iter(
+        stretches
+            .take(MAX_LATEST)
+            .map(|stretch| of_stretch(run, stretch).1),
+    );
+    if !steps.is_empty() {
+        return steps;
+    }
+    let events = run.narrator().events().iter().rev();
+    let all = briefs(run, events.filter(|event| (since..now).contains(&event.at))).into_iter();
+    let declared = all.filter(|(rank, _)| *rank <= Rank::Brief);
+    declared.map(|(_, step)| step).take(MAX_LATEST).collect()
+}
+
+fn is_request(stretch: &Stretch) -> bool {
+    stretch.brief.says == Brief::REQUEST.says
+}
+
+/// The caption of a phase, about its messages.
+fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, Step) {
+    let (world, narrator) = (&*run.world, run.narrator());
+    let (topic, sentence) = narrator.phase_caption(world, stretch, &Observer);
+    let (scenario, events) = (world.scenario(), narrator.events());
+    // The narration of a request names it, which the caption of all clients' requests cannot.
+    let log = world.event_log();
+    let request = log
+        .event(stretch.event)
+        .and_then(|sent| log.event(sent.cause));
+    let request = request
+        .filter(|event| is_request(stretch) && matches!(event.kind, EventKind::Requested { .. }));
+    let named = request.and_then(|event| narrator.narrate(event, Level::Summary));
+    let sentence = named.map_or(sentence, |line| line.text);
+    let kinds = scenario.spec.mask_of(stretch.brief.names);
+    let during = events[event_index(events, stretch.event)..].iter();
+    let during = during.take_while(|event| event.at < stretch.to);
+    let sent = during.filter(|event| stretch.shares_slot(event, kinds));
+    let mut step = about_events(Step::new(stretch.from, sentence), sent, scenario);
+    let length = stretch
+        .to
+        .since(stretch.from)
+        .min(scenario.latency.sampled_mean());
+    step.clearest = Some(stretch.from + Span(length.0 / 2));
+    step.end = Some(stretch.to.min(world.now()));
+    (topic, step)
+}
+
+/// One phase of one request or round, whose caption names a round or a value.
+#[derive(Clone, Copy)]
+struct Pass {
+    phase: usize,
+    round: u32,
+    /// It is 0 in a phase that serves all slots.
+    slot: u64,
+}
+
+impl Pass {
+    fn of(stretch: &Stretch, (_, template, _): Topic) -> Option<Self> {
+        let names = ["{round", "{value", "{first"]
+            .iter()
+            .any(|field| template.contains(field));
+        names.then_some(Self {
+            phase: stretch.phase,
+            round: stretch.label.view,
+            slot: stretch.label.sequence,
+        })
+    }
+
+    /// Whether a `later` one seems to continue this, as "accept B" after "proposes A" would.
+    fn jumps_to(self, later: Self) -> bool {
+        let is_other_slot = self.slot != later.slot && self.slot.min(later.slot) > 0;
+        self.phase < later.phase && (self.round != later.round || is_other_slot)
+    }
+}
+
+/// The first caption of each phase, and of each way in which one deviates.
+fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
+    let briefs = overview(run.world.scenario().spec.name).briefs;
+    let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
+    let (phases, mut has_rival, mut attacked) = (run.phases(), false, None);
+    let has_faults = story::is_possible(run.world.scenario());
+    let stretches = phases
+        .stretches
+        .iter()
+        .filter(|stretch| stretch.from >= since);
+    for stretch in stretches.take(MAX_STRETCHES) {
+        let (topic, step) = of_stretch(run, stretch);
+        let pass = Pass::of(stretch, topic);
+        let mut passes = told
+            .iter()
+            .filter_map(|(topic, pass, (_, step))| Some((*topic, (*pass)?, step)));
+        // Later steps may speak of a second proposal for the first slot, so that is told too.
+        let proposal = passes.clone().find(|(_, first, _)| first.slot > 0);
+        let is_rival = proposal
+            .zip(pass)
+            .is_some_and(|((kind, first, said), own)| {
+                (kind, first.slot) == (topic, own.slot)
+                    && own.round > first.round
+                    && said.sentence != step.sentence
+            });
+        let is_jump = pass.is_some_and(|own| passes.any(|(_, other, _)| other.jumps_to(own)));
+        let rank = match briefs.iter().any(|brief| brief.says == topic.1) {
+            _ if is_rival && !std::mem::replace(&mut has_rival, true) => Rank::Deviation,
+            _ if told.iter().any(|(other, ..)| *other == topic) => continue,
+            true if is_jump => continue,
+            // Other slots only repeat an attack, or show its traitors alone.
+            false if *attacked.get_or_insert(stretch.label.sequence) != stretch.label.sequence => {
+                continue;
+            }
+            false => Rank::Deviation,
+            // That a client asks says nothing about a fault, but it may be all that there is to tell.
+            true if is_request(stretch) && has_faults => Rank::Event,
+            true => Rank::Phase,
+        };
+        told.push((topic, pass, (rank, step)));
+    }
+    told.into_iter().map(|(.., candidate)| candidate).collect()
+}
+
+/// The caption of the first of these events for each topic that no phase and no cause tells.
+fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<Candidate> {
+    let (narrator, scenario) = (run.narrator(), run.world.scenario());
+    let overview = overview(scenario.spec.name);
+    let (mut all, mut seen, mut begins_phase) = (Vec::new(), Vec::new(), false);
+    for event in events {
+        let Some(topic) = narrator
+            .topic(event, &Observer)
+            .filter(|topic| !seen.contains(topic))
+        else {
+            continue;
+        };
+        seen.push(topic);
+        let is_message = matches!(event.kind, EventKind::Sent { .. });
+        // A phase of work is told by the first caption from the rule that begins it on.
+        let mut phases = overview.phases.iter();
+        begins_phase |= topic.0 == "rule:" && phases.any(|phase| phase.rule() == Some(topic.1));
+        let rank = match narrator.template(topic) {
+            _ if matches!(
+                topic.0,
+                "action:" | "lifted:" | "violation:" | "lost:" | "timer:"
+            ) =>
+            {
+                continue;
+            }
+            Some("") => continue,
+            Some(_) if topic == LIE => Rank::Deviation,
+            Some(_) if std::mem::take(&mut begins_phase) => Rank::Phase,
+            Some(_) => Rank::Brief,
+            None if is_message && overview.has_message_phases() => continue,
+            None if !narrator.is_narrated(event, Level::Summary) => continue,
+            None if matches!(topic.0, "rule:" | "stage:") => Rank::Rule,
+            None => Rank::Event,
+        };
+        all.extend(brief(narrator, event).map(|step| (rank, step)));
+    }
+    all
+}
+
+/// The caption of an event, and of the similar ones of its instant.
+fn brief(narrator: Narrator<'_>, event: &Event) -> Option<Step> {
+    let (events, topic) = (narrator.events(), narrator.topic(event, &Observer));
+    let moment = events[events.partition_point(|other| other.at < event.at)..].iter();
+    let moment = moment.take_while(|other| other.at == event.at);
+    let mut similar = moment.filter(|other| narrator.topic(other, &Observer) == topic);
+    // A lie is what one traitor sends at once.
+    let first = match topic == Some(LIE) {
+        true => event,
+        false => similar.clone().next()?,
+    };
+    let (_, line) = narrator.brief(first.id, &Observer)?;
+    let told = similar
+        .by_ref()
+        .filter(|other| topic != Some(LIE) || other.node == event.node);
+    Some(about_events(
+        Step::new(event.at, line.text),
+        told,
+        narrator.scenario,
+    ))
+}
+
+/// The class and the name of an event that may set a run apart.
+fn feature(event: &Event, world: &dyn World) -> Option<(u8, &'static str)> {
+    let is_traitor = world
+        .scenario()
+        .behaviour_of(event.node, event.at)
+        .is_some();
+    match event.kind {
+        // A traitor's rules describe the correct program that it pretends to run.
+        EventKind::RuleApplied(rule, _) if !is_traitor => Some((0, rule.name)),
+        EventKind::Dropped(_, reason) => Some((1, reason.name())),
+        EventKind::Sent { kind, .. } => Some((2, world.kinds().get(usize::from(kind))?.name)),
+        _ => None,
+    }
+}
+
+/// The first use of each rule, and the first loss, that the system's default run does not have. So
+/// is the first message of a kind, if a traitor sends it.
+fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
+    let (world, narrator) = (&*run.world, run.narrator());
+    let scenario = world.scenario();
+    // A story with a detection tells its own mechanism, so it needs only the declared rules.
+    let beats = stories.iter().flat_map(|story| &story.beats);
+    let mut past = beats.filter(|beat| beat.during.start < world.now());
+    let only_declared = past.any(|beat| beat.part == Part::Detection);
+    let is_declared = |rule| {
+        let mut names = overview(scenario.spec.name)
+            .briefs
+            .iter()
+            .flat_map(|brief| brief.names);
+        names.any(|name| name.strip_prefix("rule:") == Some(rule))
+    };
+    let mut seen = usual_features(scenario);
+    let mut all = Vec::new();
+    for event in narrator.events() {
+        let Some(own) = feature(event, world).filter(|own| !seen.contains(own)) else {
+            continue;
+        };
+        seen.push(own);
+        let step = match event.kind {
+            EventKind::Sent { .. } if narrator.topic(event, &Observer) == Some(LIE) => {
+                let step = brief(narrator, event).filter(|_| narrator.template(LIE).is_none());
+                all.extend(step.map(|step| (Rank::Deviation, step)));
+                continue;
+            }
+            EventKind::Sent { .. } => continue,
+            EventKind::RuleApplied(rule, _) if is_declared(rule.name) => {
+                narrator.narrate(event, Level::Paper)
+            }
+            _ => narrator
+                .narrate(event, Level::Paper)
+                .filter(|_| !only_declared),
+        };
+        let step = step.map(|line| about_events(Step::new(event.at, line.text), [event], scenario));
+        all.extend(step.map(|step| (Rank::Unusual, step)));
+    }
+    all
+}
+
+/// Those of the system's default run. A user's program has none.
+fn usual_features(scenario: &Scenario) -> Vec<(u8, &'static str)> {
+    let mut seen = Vec::new();
+    if !scenario.spec.is_programmable() {
+        let mut usual = open(&Scenario::of(scenario.spec));
+        usual.record(true);
+        usual.run_until(Time::NEVER, USUAL_STEPS);
+        for event in &usual.event_log().events {
+            seen.extend(feature(event, &*usual).filter(|own| !seen.contains(own)));
+        }
+    }
+    seen
+}

@@ -1,0 +1,157 @@
+//! What a picture needs of a step: the nodes and the messages that it is about, and the instant
+//! that shows it best.
+
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Step};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::text::times::with_rounded_times;
+use quorumscope_engine::trace::{Event, EventKind, Recipients};
+use quorumscope_engine::world::World;
+
+/// A sentence about more messages is about the whole system.
+const MAX_MESSAGES: usize = 200;
+
+/// Completes the steps before the point. A passage lasts until the next step.
+pub(super) fn complete_lead(account: &mut Account, world: &dyn World) {
+    let mut next = account.point.at;
+    for step in account.lead.iter_mut().rev() {
+        if step.speed.is_some() {
+            step.clearest
+                .get_or_insert(Time(step.at.0.midpoint(next.0)));
+            step.end.get_or_insert(next);
+        } else if step.clearest.is_none() {
+            step.clearest = Some(clearest(step, world));
+        }
+        complete(step, world);
+        next = step.at;
+    }
+}
+
+/// A step of twins names nodes alone, since the messages of the two runs differ.
+pub(super) fn complete_twins(account: &mut Account, worlds: [&dyn World; 2]) {
+    for step in &mut account.lead {
+        step.clearest = worlds.into_iter().map(|world| clearest(step, world)).max();
+    }
+    for step in account.lead.iter_mut().chain([&mut account.point]) {
+        step.sentence = with_rounded_times(&step.sentence);
+        step.messages.clear();
+    }
+}
+
+/// Gives a step its words for readers, and the recipients of its messages.
+pub(super) fn complete(step: &mut Step, world: &dyn World) {
+    step.sentence = with_rounded_times(&Operations::of(world).resolve(&step.sentence));
+    add_recipients(step, &world.event_log().events, world.scenario());
+}
+
+fn add(step: &mut Step, nodes: impl IntoIterator<Item = NodeId>) {
+    for node in nodes {
+        if !step.nodes.contains(&node) {
+            step.nodes.push(node);
+        }
+    }
+}
+
+/// The step about the nodes of some events, and their messages with both ends.
+pub(super) fn about_events<'a>(
+    mut step: Step,
+    events: impl IntoIterator<Item = &'a Event>,
+    scenario: &Scenario,
+) -> Step {
+    for event in events {
+        let own = Step::about(event, scenario, String::new());
+        add(&mut step, own.nodes);
+        add(&mut step, recipients(event, scenario));
+        step.messages.extend(own.messages);
+        if step.messages.len() > MAX_MESSAGES {
+            (step.nodes, step.messages) = Default::default();
+            break;
+        }
+    }
+    step
+}
+
+/// The nodes to which an event sends a message.
+fn recipients(event: &Event, scenario: &Scenario) -> Vec<NodeId> {
+    let EventKind::Sent { to, .. } = &event.kind else {
+        return Vec::new();
+    };
+    match to {
+        Recipients::One(node) => vec![*node],
+        Recipients::These(nodes) => nodes.to_vec(),
+        Recipients::Role { role, .. } => {
+            Vec::from_iter(scenario.membership.nodes_of(usize::from(*role)).map(NodeId))
+        }
+    }
+}
+
+/// A step about one sending is about all of its copies. So is one that names only the senders of a
+/// message; one that names some of its recipients is about their copies.
+fn add_recipients(step: &mut Step, events: &[Event], scenario: &Scenario) {
+    if step.messages.is_empty() || step.nodes.is_empty() {
+        return;
+    }
+    let sent = Vec::from_iter(events.iter().filter_map(|event| match event.kind {
+        EventKind::Sent { message, kind, .. } if step.messages.contains(&message) => {
+            Some((event, kind))
+        }
+        _ => None,
+    }));
+    if let ([_], [(first, _)]) = (&step.nodes[..], &sent[..]) {
+        let sending = |event: &Event| match event.kind {
+            EventKind::Sent { kind, label, .. } => Some((event.at, event.node, kind, label)),
+            _ => None,
+        };
+        let copies = events
+            .iter()
+            .filter(|event| sending(event) == sending(first));
+        let all = about_events(Step::new(step.at, ""), copies, scenario);
+        (step.nodes, step.messages) = (all.nodes, all.messages);
+        return;
+    }
+    let named = step.nodes.clone();
+    for (event, kind) in &sent {
+        let only_receives = |node: &NodeId| {
+            let mut all = sent.iter();
+            named.contains(node) && all.all(|(other, own)| (other.node, own) != (*node, kind))
+        };
+        let all = recipients(event, scenario);
+        if !all.iter().any(only_receives) {
+            add(step, all);
+        }
+    }
+}
+
+/// The instant that shows a step best. A message cannot be seen as it is sent, so a step
+/// that sends any rests where the first to arrive is halfway.
+fn clearest(step: &Step, world: &dyn World) -> Time {
+    let events = &world.event_log().events;
+    let since = &events[events.partition_point(|event| event.at < step.at)..];
+    let mut sent = Vec::new();
+    let mut arrival = step.at + world.scenario().latency.sampled_mean();
+    for event in since {
+        match event.kind {
+            _ if event.at > step.at && sent.is_empty() => break,
+            EventKind::Sent { message, .. } if event.at == step.at => {
+                let is_told = match step.messages.is_empty() {
+                    true => step.nodes.is_empty() || step.nodes.contains(&event.node),
+                    false => step.messages.contains(&message),
+                };
+                sent.extend(is_told.then_some(message));
+            }
+            EventKind::Delivered(transit) | EventKind::Dropped(transit, _)
+                if event.at > step.at && sent.contains(&transit.message) =>
+            {
+                arrival = event.at;
+                break;
+            }
+            _ => {}
+        }
+    }
+    match sent.is_empty() {
+        true => step.at,
+        false => Time(step.at.0.midpoint(arrival.0)),
+    }
+}

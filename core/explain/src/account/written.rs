@@ -1,0 +1,133 @@
+//! Chooses what an author has written about a run, and proves it. None of this links a replay of
+//! another scenario.
+
+use super::recording::{Recording, whole_run};
+use crate::outcome::trials::{LONGEST_RUN, Trials};
+use crate::repeats::Repeats;
+use quorumscope_engine::analysis::situation::Violation;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step, Twins, Written};
+use quorumscope_engine::declarations::demo;
+use quorumscope_engine::registry::{deferred, presets};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::{World, open};
+
+/// The most events of a run whose claims are checked. A demo has no other words, so it gets more.
+const MAX_EVENTS: u64 = 50_000;
+
+/// The scenario's notes, else the point of an unchanged preset, else the first account of its demo
+/// or system whose claims hold. It works in [`slices`](crate::outcome::slices).
+pub async fn written(scenario: &Scenario) -> Option<Account> {
+    let notes = scenario.reached_notes().into_iter();
+    let mut notes = Vec::from_iter(notes.map(|note| Step::new(note.at, &*note.text)));
+    if let Some(last) = notes.pop() {
+        return Some(Account::new(notes, last, Source::Notes));
+    }
+    let proved = of_system(scenario).await;
+    let Some((point, callouts)) = of_preset(scenario).await else {
+        return proved;
+    };
+    let mut account = proved.unwrap_or(Account::new(Vec::new(), point.clone(), Source::Preset));
+    account.lead.retain(|step| step.at <= point.at);
+    (account.point, account.callouts) = (point, callouts);
+    (account.source, account.concludes) = (Source::Preset, false);
+    Some(account)
+}
+
+async fn of_preset(scenario: &Scenario) -> Option<(Step, Callouts)> {
+    let preset = presets::of(scenario)?;
+    let point = deferred::point_of(scenario.spec.name, preset.name)?;
+    // Its sentence has the preset's own names for nodes and requests.
+    let statement =
+        (point.statement).filter(|_| preset.scenario().membership == scenario.membership)?;
+    let trials = Trials::default();
+    let world = trials.run_until(scenario, statement.at, &|_| false).await?;
+    let callouts = match statement.tells_violation {
+        true => Callouts::Any,
+        false => Callouts::Off,
+    };
+    Some((point.step(&*world)?, callouts))
+}
+
+async fn of_system(scenario: &Scenario) -> Option<Account> {
+    let demo = demo::of(scenario);
+    let (all, max_events) = match demo {
+        Some(demo) => (std::slice::from_ref(&demo.account), LONGEST_RUN),
+        None => (deferred::accounts(scenario.spec.name), MAX_EVENTS),
+    };
+    let mut alone = all.iter().filter(|written| !written.endings.is_empty());
+    alone.clone().next()?;
+    // A premise reads only the scenario, so it can save the run.
+    let start = open(scenario);
+    let may_fit = |written: &&Written| (written.premise)(&*start);
+    alone.clone().find(may_fit)?;
+    let mut world = whole_run(scenario, max_events).await?;
+    if let Some(at) = demo.and_then(|_| violation_by_script(&*world)) {
+        world = Recording::until(scenario, at).await.world;
+    }
+    let mut account = alone.find_map(|written| written.prove(&*world))?;
+    if demo.is_some() {
+        account.point.at = account.point.at.min(last_news(&*world));
+    }
+    Some(account)
+}
+
+/// When a property is first violated, if that follows a last action that is no failure, such as a
+/// write. A demo ends there, while it counts the cost of a failure to the end.
+fn violation_by_script(world: &dyn World) -> Option<Time> {
+    let last = world
+        .scenario()
+        .script
+        .iter()
+        .max_by_key(|action| action.at)?;
+    let first = Violation::leading(world)?.witness.at;
+    (first >= last.at && !last.is_failure()).then_some(first)
+}
+
+/// From when a run has no events, or only repeats them. That may be long before its time limit.
+fn last_news(world: &dyn World) -> Time {
+    let events = &world.event_log().events;
+    let last = events.last().map_or(Time::NEVER, |event| event.at);
+    Repeats::of(events).steady_from().unwrap_or(last)
+}
+
+/// The first account that fits two runs, in either order, and those runs.
+pub(super) async fn of_twins(runs: [&Scenario; 2]) -> Option<(Twins, [Box<dyn World>; 2])> {
+    let all = deferred::accounts(runs[0].spec.name).iter();
+    let mut proofs = all.filter_map(|written| Some(written.twins?.1));
+    (proofs.clone().next()).filter(|_| runs[0].spec == runs[1].spec)?;
+    let first = whole_run(runs[0], MAX_EVENTS).await?;
+    let second = whole_run(runs[1], MAX_EVENTS).await?;
+    let twins = proofs.find_map(|proof| {
+        proof([&*first, &*second]).or_else(|| {
+            let mut swapped = proof([&*second, &*first])?;
+            swapped.sides.reverse();
+            Some(swapped)
+        })
+    })?;
+    Some((twins, [first, second]))
+}
+
+/// The steps of an account before a moment, and the rest of it, if it has words for that moment.
+pub(super) fn until(mut account: Account, moment: Option<Time>) -> (Vec<Step>, Option<Account>) {
+    let mut steps = std::mem::take(&mut account.lead);
+    let Some(moment) = moment else {
+        return (steps, Some(account));
+    };
+    let is_of_notes = account.source == Source::Notes;
+    if moment > account.point.at && !account.concludes && !is_of_notes {
+        return (Vec::new(), None);
+    }
+    if moment < account.point.at {
+        (account.concludes, account.callouts) = (false, Callouts::Any);
+    }
+    steps.push(account.point.clone());
+    steps.retain(|step| step.at <= moment);
+    // A note is about its own instant, while a step lasts until the next.
+    let Some(last) = steps.pop_if(|step| step.at == moment || !is_of_notes) else {
+        return (steps, None);
+    };
+    account.point = last;
+    account.point.at = moment;
+    (steps, Some(account))
+}

@@ -1,0 +1,383 @@
+//! Groups messages into waves, and follows the wave that the bulk of the correct nodes is in.
+//!
+//! Following the newest message would make the phase flicker, because fast nodes begin a step while
+//! slow ones finish the last. So a wave takes the lead only if it comes later in the protocol
+//! (`Wave::follows`) and carries enough of the traffic (`Wave::overtakes`). While an ordinary wave
+//! is in flight, a leader change needs most of the correct servers, so that one early timeout does
+//! not move the bar. If the leading wave ends without a successor, the oldest that is still mostly
+//! in flight takes over. No wave leads twice.
+//!
+//! The lead passes only after all events of an instant, which the user sees at once. Repeated
+//! messages and those between traitors join no wave, since they are no progress.
+
+use super::{Phases, Stretch};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase};
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
+use quorumscope_engine::registry::deferred;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::trace::{Event, EventId, EventKind, MessageId, Recipients, event_index};
+use quorumscope_engine::world::World;
+
+/// Under load, the oldest of this many waves is forgotten, unless it leads.
+const MAX_WAVES: usize = 48;
+/// Bounds the index, because a run may be endless.
+const MAX_STRETCHES: usize = 100_000;
+
+/// The messages of one step of one slot and round, while any is in flight.
+struct Wave {
+    stretch: Stretch,
+    /// Its place in the protocol: the indices of its phase and of its caption.
+    rank: (usize, usize),
+    /// The round and the slot, where its messages have them.
+    round: Option<u32>,
+    slot: Option<u64>,
+    is_leader_change: bool,
+    /// In ascending order.
+    messages: Vec<MessageId>,
+    correct_senders: Vec<NodeId>,
+    copies: u64,
+    in_flight: u64,
+    /// Whether it has led, or was overtaken.
+    is_past: bool,
+}
+
+impl Wave {
+    /// Whether it is a later step of the same slot, or of a later round.
+    fn follows(&self, other: &Self) -> bool {
+        let is_same_slot = self.slot.zip(other.slot).is_none_or(|(a, b)| a == b);
+        let is_later_round = self.round.zip(other.round).is_some_and(|(a, b)| a > b);
+        let resumes = other.is_leader_change && !self.is_leader_change && self.rank.0 > 0;
+        self.stretch.from >= other.stretch.from
+            && (is_same_slot && self.rank > other.rank || is_later_round || resumes)
+    }
+
+    /// Whether most of the `correct` servers have sent it, or it outnumbers what is left of `other`.
+    /// Only the first ends an exchange among all, or begins a leader change.
+    fn overtakes(&self, other: &Self, correct: usize) -> bool {
+        let senders = other.correct_senders.len() as u64;
+        let is_among_all = other.round.is_some() && senders > 1 && other.copies >= 2 * senders;
+        let needs_most = (self.is_leader_change || is_among_all) && !other.is_leader_change;
+        other.in_flight == 0
+            || 2 * self.correct_senders.len() > correct
+            || !needs_most
+                && 2 * other.in_flight <= other.copies
+                && self.in_flight >= other.in_flight
+    }
+}
+
+/// The messages in flight at the end of the indexed events.
+#[derive(Default)]
+pub(super) struct Traffic {
+    /// The first event that is not indexed, and the time of the last that is.
+    after: EventId,
+    now: Time,
+    /// Oldest first.
+    waves: Vec<Wave>,
+    leading: Option<Wave>,
+    /// The number of correct servers.
+    correct: usize,
+    /// In ascending order.
+    traitors: Vec<NodeId>,
+    /// How many requests are open, in a system with clients.
+    open: Option<usize>,
+    /// Whether they wait for a leader change, which their retransmissions do not end.
+    awaits_leader: bool,
+    /// When the latest message of a leader change was sent.
+    last_leader_change: Time,
+    /// The kinds that several phases list, and those that were sent, as bit masks.
+    pipelined: u64,
+    sent: u64,
+    /// The undecided slots of a pipeline that hold requests.
+    pipeline: Vec<u64>,
+}
+
+impl Traffic {
+    /// Those of a phase's kinds that belong to the other variant, of a system with a pipelined one.
+    pub(super) const fn unused(&self, kinds: u64) -> u64 {
+        match self.sent & self.pipelined & kinds {
+            0 => kinds & self.pipelined,
+            used => kinds & !used,
+        }
+    }
+
+    fn all(&mut self) -> impl Iterator<Item = &mut Wave> {
+        self.leading.iter_mut().chain(&mut self.waves)
+    }
+
+    /// In a pipeline, each proposal after the oldest request's own begins its next phase. The one
+    /// that is sent when the request is decided begins the last.
+    fn depth(
+        &mut self,
+        log: &EventLog,
+        label: Label,
+        last: usize,
+        is_correct: bool,
+    ) -> Option<usize> {
+        let (now, decided) = (self.now, |slot: &u64| {
+            log.decided.get(slot).map_or(Time::NEVER, |it| it.at)
+        });
+        if log.value(label.digest).is_some_and(|ops| !ops.is_empty())
+            && !self.pipeline.contains(&label.sequence)
+        {
+            self.pipeline.push(label.sequence);
+        }
+        self.pipeline
+            .retain(|it| *it <= label.sequence && now <= decided(it));
+        let slot = self.pipeline.first()?;
+        // The log holds no decision of a Byzantine leader.
+        let later = ((label.sequence - slot) as usize).min(last - usize::from(is_correct));
+        Some(if decided(slot) == now { last } else { later })
+    }
+
+    /// The indices of a message's phase and caption.
+    fn rank(
+        &mut self,
+        (world, overview): (&dyn World, &Overview),
+        (kind, label): (u8, Label),
+        is_correct: bool,
+    ) -> Option<(usize, usize)> {
+        let name = world.kinds()[usize::from(kind)].name;
+        let brief = overview
+            .briefs
+            .iter()
+            .position(|brief| brief.names.contains(&name))?;
+        let lists = |phase: &Phase| phase.kinds.contains(&name);
+        let Some(first) = overview.phases.iter().position(lists) else {
+            // A vote that no phase lists belongs to the proposal that it answers.
+            let proposal = self
+                .all()
+                .filter(|it| it.round == Some(label.view) && !it.is_leader_change)
+                .max_by_key(|it| it.rank)?;
+            return (proposal.rank.0 + 1 < last_phase(overview))
+                .then_some((proposal.rank.0, brief));
+        };
+        let depth = match overview.phases.iter().rposition(lists)? - first {
+            0 => 0,
+            last => self.depth(world.event_log(), label, last, is_correct)?,
+        };
+        Some((first + depth, brief + depth))
+    }
+
+    fn send(&mut self, world: &dyn World, overview: &Overview, event: &Event) -> Option<()> {
+        let &EventKind::Sent {
+            message,
+            kind,
+            label,
+            ref to,
+        } = &event.kind
+        else {
+            return None;
+        };
+        let (scenario, about) = (world.scenario(), world.kinds()[usize::from(kind)].about);
+        let is_correct = |node| self.traitors.binary_search(&node).is_err();
+        let is_sender_correct = is_correct(event.node);
+        let colludes = !is_sender_correct && matches!(to, Recipients::One(to) if !is_correct(*to));
+        if colludes {
+            return None;
+        }
+        self.sent |= 1 << kind;
+        let rank = self.rank((world, overview), (kind, label), is_sender_correct)?;
+        let is_leader_change = overview.phases[rank.0].occurs == Occurs::LeaderChange;
+        if is_leader_change {
+            self.last_leader_change = event.at;
+        } else if label.sequence == 0 && !scenario.spec.workload.is_empty() {
+            return None;
+        }
+        let round = (about != About::Request).then_some(label.view);
+        let slot = Some(label.sequence)
+            .filter(|it| about == About::Number && *it > 0 && !is_leader_change);
+        let is_own = |it: &&mut Wave| {
+            let is_same_request = round.is_some() || it.stretch.label.sequence == label.sequence;
+            (it.rank, it.round, it.slot) == (rank, round, slot) && is_same_request
+        };
+        if !self.all().any(|it| is_own(&it)) {
+            if self.waves.len() == MAX_WAVES {
+                self.waves.remove(0);
+            }
+            let stretch = Stretch {
+                phase: rank.0,
+                brief: &overview.briefs[rank.1],
+                event: event.id,
+                kind,
+                label,
+                from: event.at,
+                to: Time::NEVER,
+                is_final: !is_leader_change && rank.0 >= last_phase(overview),
+            };
+            self.waves.push(Wave {
+                stretch,
+                rank,
+                round,
+                slot,
+                is_leader_change,
+                messages: Vec::new(),
+                correct_senders: Vec::new(),
+                copies: 0,
+                in_flight: 0,
+                is_past: rank.0 == 0 && self.awaits_leader
+                    || slot.is_some() && self.is_settled(world.event_log(), label),
+            });
+        }
+        let wave = self.all().find(is_own)?;
+        wave.messages.push(message);
+        wave.copies += to.copies();
+        wave.in_flight += to.copies();
+        if is_sender_correct && !wave.correct_senders.contains(&event.node) {
+            wave.correct_senders.push(event.node);
+        }
+        Some(())
+    }
+
+    /// Whether a message is about requests that have their responses, while another request waits.
+    /// A new leader proposes those again, which is not what the viewer waits for.
+    fn is_settled(&self, log: &EventLog, label: Label) -> bool {
+        let is_answered = |op: &Op| {
+            let requests = log.requests.get(op.client.index());
+            let request = requests.and_then(|all| all.get((op.number as usize).checked_sub(1)?));
+            request
+                .and_then(|request| request.response)
+                .is_some_and(|(at, _)| at < self.last_leader_change)
+        };
+        self.open > Some(0)
+            && log
+                .value(label.digest)
+                .is_some_and(|ops| !ops.is_empty() && ops.iter().all(is_answered))
+    }
+
+    /// The index of the wave that takes the lead now, if one does.
+    fn next(&self) -> Option<usize> {
+        let waves = self.waves.iter().enumerate().filter(|(_, it)| !it.is_past);
+        let fresh = || {
+            waves
+                .clone()
+                .find(|(_, it)| 2 * it.in_flight > it.copies)
+                .map(|wave| wave.0)
+        };
+        let Some(leading) = &self.leading else {
+            return fresh();
+        };
+        let next = waves
+            .clone()
+            .filter(|(_, it)| it.follows(leading) && it.overtakes(leading, self.correct));
+        let next = next
+            .min_by_key(|(_, it)| (it.rank.0 != leading.rank.0, it.rank))
+            .map(|it| it.0);
+        next.or_else(|| (leading.in_flight == 0).then(fresh)?)
+    }
+}
+
+/// The last phase of the normal case.
+fn last_phase(overview: &Overview) -> usize {
+    overview
+        .phases
+        .iter()
+        .rposition(|phase| phase.occurs == Occurs::Always)
+        .unwrap_or(0)
+}
+
+impl Phases {
+    /// Indexes the new events. A server's `repeats`, such as replies to heartbeats, begin no phase.
+    pub fn update(&mut self, world: &dyn World, repeats: &[(EventId, u32)]) {
+        let (scenario, events) = (world.scenario(), &world.event_log().events);
+        let overview = deferred::overview(scenario.spec.name);
+        if !overview.has_message_phases() {
+            return self.work.update(overview.phases, events);
+        }
+        let events = &events[event_index(events, self.traffic.after)..];
+        if events.is_empty() {
+            return;
+        }
+        self.traffic.open = self
+            .traffic
+            .open
+            .or((!scenario.spec.workload.is_empty()).then_some(0));
+        let mut listed = 0;
+        for kinds in overview
+            .phases
+            .iter()
+            .map(|it| scenario.spec.mask_of(it.kinds))
+        {
+            self.traffic.pipelined |= listed & kinds;
+            listed |= kinds;
+        }
+        for event in events {
+            if event.at > self.traffic.now {
+                self.end_instant();
+            }
+            let traffic = &mut self.traffic;
+            let corrupts =
+                |index: u32| scenario.script[index as usize].fault.name == names::CORRUPT;
+            if traffic.after == 0
+                || matches!(event.kind, EventKind::ActionStarted(it) if corrupts(it) && event.at > Time::ZERO)
+            {
+                traffic.traitors = Vec::from_iter(scenario.byzantine_by(event.at));
+                traffic.correct =
+                    usize::from(scenario.servers()).saturating_sub(traffic.traitors.len());
+            }
+            (traffic.after, traffic.now) = (event.id + 1, event.at);
+            match &event.kind {
+                EventKind::Sent { .. }
+                    if scenario.membership.is_client(event.node)
+                        || repeats.binary_search_by_key(&event.id, |it| it.0).is_err() =>
+                {
+                    traffic.send(world, &overview, event);
+                }
+                EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
+                    let is_own =
+                        |it: &&mut Wave| it.messages.binary_search(&transit.message).is_ok();
+                    if let Some(wave) = traffic.all().find(is_own) {
+                        wave.in_flight = wave.in_flight.saturating_sub(1);
+                    }
+                }
+                EventKind::Requested { .. } => {
+                    (traffic.open, traffic.awaits_leader) = (traffic.open.map(|it| it + 1), false);
+                }
+                EventKind::Claimed(Claim::Answered { .. } | Claim::Failed { .. }) => {
+                    traffic.open = traffic.open.map(|it| it.saturating_sub(1));
+                    // The client needs no further reply.
+                    let replies = traffic
+                        .leading
+                        .take_if(|it| it.stretch.is_final && it.round.is_none());
+                    traffic.waves.extend(replies);
+                }
+                _ => {}
+            }
+        }
+        self.end_instant();
+    }
+
+    /// Passes the lead on, after all events of an instant.
+    fn end_instant(&mut self) {
+        let (now, traffic) = (self.traffic.now, &mut self.traffic);
+        traffic.waves.retain(|wave| wave.in_flight > 0);
+        let next = traffic.next().map(|it| traffic.waves.remove(it));
+        let over = traffic
+            .leading
+            .take_if(|it| it.in_flight == 0 || next.is_some());
+        traffic.waves.extend(over.filter(|it| it.in_flight > 0));
+        if let Some(last) = self
+            .stretches
+            .last_mut()
+            .filter(|_| traffic.leading.is_none())
+        {
+            last.is_final |= now <= last.to && next.is_none() && traffic.open == Some(0);
+            last.to = last.to.min(now);
+        }
+        let Some(mut next) = next else { return };
+        for wave in &mut traffic.waves {
+            wave.is_past |= next.follows(wave) && !wave.is_leader_change && wave.rank < next.rank;
+        }
+        (next.is_past, traffic.awaits_leader) = (true, next.is_leader_change);
+        self.stretches.pop_if(|it| it.from == now);
+        if self.stretches.len() == MAX_STRETCHES {
+            self.stretches.drain(..MAX_STRETCHES / 2);
+        }
+        self.stretches.push(Stretch {
+            from: now,
+            ..next.stretch
+        });
+        traffic.leading = Some(next);
+    }
+}

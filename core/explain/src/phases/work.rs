@@ -1,0 +1,68 @@
+//! Phases that consist of work. The current one is that whose rule a node applied last, so a job
+//! whose map task is repeated is in that phase again.
+
+use super::{PhaseState, Position, Progress};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::Phase;
+use quorumscope_engine::trace::{Event, EventId, EventKind, event_index};
+
+struct Start {
+    event: EventId,
+    at: Time,
+    phase: usize,
+}
+
+/// Each change of the phase, in order.
+#[derive(Default)]
+pub(super) struct Starts {
+    all: Vec<Start>,
+    /// The first event that is not indexed.
+    after: EventId,
+}
+
+impl Starts {
+    pub(super) fn update(&mut self, phases: &[Phase], events: &[Event]) {
+        for event in events[event_index(events, self.after)..]
+            .iter()
+            .take_while(|_| !phases.is_empty())
+        {
+            self.after = event.id + 1;
+            if let EventKind::RuleApplied(rule, _) = event.kind
+                && let Some(phase) = phases
+                    .iter()
+                    .position(|phase| phase.rule() == Some(rule.name))
+                && self.all.last().is_none_or(|last| last.phase != phase)
+            {
+                self.all.push(Start {
+                    event: event.id,
+                    at: event.at,
+                    phase,
+                });
+            }
+        }
+    }
+
+    /// Enters the progress and the start of each phase of the present job.
+    pub(super) fn mark(&self, states: &mut [PhaseState], present: Position) {
+        let begun = &self.all[..self
+            .all
+            .partition_point(|start| start.event < present.events)];
+        let first = begun
+            .iter()
+            .rposition(|start| start.phase == 0)
+            .unwrap_or(0);
+        for start in self.all[first..]
+            .chunk_by(|_, next| next.phase > 0)
+            .next()
+            .unwrap_or_default()
+        {
+            states[start.phase].start.get_or_insert(start.at);
+        }
+        if let Some(current) = begun.last() {
+            states[..current.phase]
+                .iter_mut()
+                .for_each(|state| state.progress = Progress::Done);
+            states[current.phase].progress = Progress::Current;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! Names and orders the values of a count of votes.
+
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
+use quorumscope_engine::declarations::overview::{Vote, VoteCount, Voting};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
+
+/// The nodes that have stated one value.
+pub struct Ballots {
+    rank: u64,
+    /// The name of the value.
+    pub name: String,
+    /// The nodes.
+    pub voters: Vec<NodeId>,
+}
+
+/// The values of a count, in the order of their ranks.
+pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
+    let values = world.scenario().spec.extensions().values;
+    let mut all = Vec::from_iter(count.0.into_iter().filter_map(|(value, voters)| {
+        let (rank, name) = (values?.name)(world, value);
+        Some(Ballots {
+            rank,
+            name: name.full,
+            voters,
+        })
+    }));
+    insertion_sort_by_key(&mut all, |it| it.rank);
+    all
+}
+
+/// The value that a caption tells a vote as, unless it is for none. Invented digests are one value.
+fn value_of(world: &dyn World, voting: &Voting, vote: Vote) -> Option<u64> {
+    let spec = world.scenario().spec;
+    let kind = spec.mask_of(&voting.votes[..1]).trailing_zeros() as u8;
+    (spec.extensions().values?.stated)(world.event_log(), kind, vote.label)
+}
+
+/// The votes for a value that these events cast in one slot.
+pub fn cast<'a>(
+    world: &dyn World,
+    voting: &Voting,
+    slot: (u32, u64),
+    events: impl Iterator<Item = &'a Event>,
+) -> Vec<Ballots> {
+    let mut count = VoteCount::default();
+    for vote in events.filter_map(|event| voting.cast(world, event)) {
+        if voting.slot(vote.label) == slot
+            && let Some(value) = value_of(world, voting, vote)
+        {
+            count.add(vote.voter, value);
+        }
+    }
+    named(world, count)
+}
+
+/// The values that these events send, in proposals or in votes.
+pub fn stated<'a>(world: &dyn World, events: impl Iterator<Item = &'a Event>) -> Vec<Ballots> {
+    let mut count = VoteCount::default();
+    for event in events {
+        if let Some(values) = world.scenario().spec.extensions().values
+            && let EventKind::Sent { kind, label, .. } = event.kind
+            && let Some(value) = (values.stated)(world.event_log(), kind, label)
+        {
+            count.add(event.node, value);
+        }
+    }
+    named(world, count)
+}

@@ -1,0 +1,163 @@
+//! The frames of an animation. A page without a browser plays the run up to the point of its
+//! account, so the pace and what an exercise hides have no second definition here.
+
+use super::features::captions::Captions;
+use super::features::outcome::Explaining;
+use super::features::stories::{self, Telling};
+use super::follow::{self, Cue};
+use super::{State, still, update};
+use crate::action::{External, Navigation};
+use crate::address::link_view::LinkView;
+use crate::view::telling::{WORD_MS, on_stage};
+use crate::visibility::Fact;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::account::Focus;
+use quorumscope_explain::narrator::Line;
+use quorumscope_explain::outcome::slices::pause;
+use std::rc::Rc;
+
+/// The wall time of one frame, in milliseconds.
+const FRAME_MS: u32 = 50;
+/// A run that plays for longer is cut to its point after this many milliseconds.
+const MAX_MS: u32 = 45_000;
+/// The least and the most wall time of the point and of an author's note, in milliseconds.
+const READING_MS: (u32, u32) = (2_000, 9_000);
+
+/// One instant of the run, for as long as it stays on the stage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Frame {
+    /// The instant.
+    pub at: Time,
+    /// Its wall time, in milliseconds.
+    pub ms: u32,
+    /// The caption.
+    pub caption: Rc<str>,
+}
+
+/// Plays a run with the speed and the viewpoint of `shown`, in
+/// [slices](quorumscope_explain::outcome::slices). `normal_speed` is that of the page's 1×.
+pub async fn frames(
+    scenario: &Scenario,
+    shown: &LinkView,
+    normal_speed: Option<f64>,
+    hides_faults: bool,
+) -> Vec<Frame> {
+    let mut state = still::page(scenario, shown, normal_speed, hides_faults);
+    state.install(0, &Telling);
+    state.install(1, &Captions);
+    state.install(2, &Explaining);
+    let point = match state.ui.allows(Fact::Outcome) {
+        true => Some(on_stage(scenario, Focus::default()).await.point),
+        false => None,
+    };
+    let mut camera = Camera {
+        frames: Vec::new(),
+        state,
+        wall: 0.0,
+    };
+    camera
+        .record(point.as_ref().map_or(Time::NEVER, |point| point.at))
+        .await;
+    match point {
+        Some(point) => {
+            let caption = super::strip::titled(&point);
+            let (at, ms) = (point.at, reading_ms(&caption));
+            let caption = caption.into();
+            camera.frames.push(Frame { at, ms, caption });
+        }
+        None => camera.add(READING_MS.0),
+    }
+    camera.frames
+}
+
+struct Camera {
+    frames: Vec<Frame>,
+    state: State,
+    wall: f64,
+}
+
+impl Camera {
+    fn advance(&mut self, ms: u32) {
+        self.wall += f64::from(ms);
+        drop(update(&mut self.state, External::Frame(self.wall).into()));
+        self.state.refresh();
+    }
+
+    /// Lets the replays and any seek finish, while no wall time passes.
+    async fn settle(&mut self) {
+        loop {
+            self.advance(0);
+            pause().await;
+            let (features, session) = (&self.state.track.features, &self.state.track.session);
+            let is_replaying = features.outcomes.is_working()
+                || features.stories.is_working()
+                || features.account.is_working();
+            if !(is_replaying || session.busy() || session.is_precomputing()) {
+                return self.advance(0);
+            }
+        }
+    }
+
+    /// Plays until an instant, or to the last rest before it.
+    async fn record(&mut self, end: Time) {
+        self.settle().await;
+        follow::follow(&mut self.state, Cue::Run);
+        self.settle().await;
+        let mut played = 0;
+        while played < MAX_MS && self.state.view.present.now < end {
+            let is_resting = follow::is_resting(&self.state);
+            if self.state.playback.is_playing() {
+                self.add(FRAME_MS);
+                played += FRAME_MS;
+            } else if let Some(action) = self.next_action().filter(|_| is_resting) {
+                follow::follow(&mut self.state, Cue::Action(action));
+                self.settle().await;
+                played += FRAME_MS;
+            } else {
+                // The page waits for a press at an author's note, and where a traitor is to choose.
+                let (view, last) = (&self.state.view, self.frames.last());
+                let is_stuck =
+                    last.is_some_and(|last| last.at == view.present.now && last.ms >= READING_MS.0);
+                if is_resting || self.state.has_reached(Time::NEVER) || is_stuck {
+                    return;
+                }
+                let notes = view.notes.iter().filter(|note| note.at == view.present.now);
+                let ms: u32 = notes.map(|note| reading_ms(&note.text)).sum();
+                self.add(ms.max(READING_MS.0));
+                played += ms.max(READING_MS.0);
+                self.state.navigate(&Navigation::Toggle);
+            }
+            self.advance(FRAME_MS);
+            pause().await;
+        }
+    }
+
+    /// The next fault or repair.
+    fn next_action(&self) -> Option<usize> {
+        let (all, now) = (stories::told(&self.state), self.state.track.session.now());
+        let later = all.iter().filter(|story| story.start() > now);
+        later.flat_map(|story| &story.actions).next().copied()
+    }
+
+    /// Shows the present instant, with its caption.
+    fn add(&mut self, ms: u32) {
+        let view = &self.state.view;
+        let text = view
+            .caption
+            .as_deref()
+            .map_or_else(String::new, Line::titled);
+        let (at, caption) = (view.present.now, view.with_operations(&text).into());
+        match self.frames.last_mut() {
+            Some(last) if (last.at, &last.caption) == (at, &caption) => last.ms += ms,
+            _ => self.frames.push(Frame { at, ms, caption }),
+        }
+    }
+}
+
+fn reading_ms(text: &str) -> u32 {
+    let words = text.split_whitespace().count() as u32;
+    WORD_MS
+        .saturating_mul(words)
+        .clamp(READING_MS.0, READING_MS.1)
+}

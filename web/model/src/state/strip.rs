@@ -1,0 +1,337 @@
+//! Draws the account of a run as a strip of captioned stills.
+
+use super::features::captions::Captions;
+use super::{State, still};
+use crate::address::link_view::LinkView;
+use crate::geometry::{Rect, at};
+use crate::hooks;
+use crate::run::spotlight::Spotlight;
+use crate::run::staging::Staging;
+use crate::scene::layout::Layout;
+use crate::scene::measure::{abridged, wrap};
+use crate::scene::stage::draw_stage;
+use crate::scene::stage_view::StageView;
+use crate::scene::{Align, Ink, Mark, Scene, figure};
+use crate::view::telling::{on_stage, paced};
+use crate::visibility::Fact;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::Callouts;
+use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::stage::{Flow, duration};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_explain::account::Focus;
+use quorumscope_export::Size;
+use quorumscope_systems::Presentation;
+
+/// The width of a page of notes in the units of a scene, and in pixels.
+const NOTES: (f32, f32) = (680.0, 720.0);
+/// The greatest height of a stage on such a page.
+const NOTES_STAGE: f32 = 280.0;
+/// The room between two stills, and around a caption.
+const GAP: f32 = 6.0;
+/// The height of the title.
+const TITLE: f32 = 24.0;
+/// The size of a caption's text, and the height of its lines.
+const TEXT: f32 = 12.0;
+const LINE: f32 = 15.0;
+/// A longer caption is cut short.
+const MAX_LINES: usize = 5;
+/// The most stills of a job in a given size. More would leave no room for its data flow.
+const JOB_STILLS: usize = 4;
+/// The most stills of a job on a page of notes. The last shows the end of its last phase.
+const JOB_STILLS_IN_NOTES: usize = 5;
+/// The stills of a run whose account is hidden.
+const PLAIN_STILLS: u64 = 4;
+
+/// One instant of a strip.
+#[derive(Clone, Debug)]
+pub(crate) struct Still {
+    /// The instant that it shows.
+    pub(crate) at: Time,
+    /// The time of what it tells.
+    pub(crate) told: Time,
+    pub(crate) caption: String,
+    spotlight: Spotlight,
+}
+
+/// The stills of a strip, and how they share its room.
+struct Sheet {
+    stills: Vec<Still>,
+    columns: usize,
+    has_headlines: bool,
+}
+
+/// A run, and what its stills may tell.
+pub struct Strip {
+    account: Account,
+    state: State,
+}
+
+/// A step's sentence, after its title if it has one.
+pub(super) fn titled(step: &Step) -> String {
+    match &step.title {
+        Some(title) => format!("{title}: {}", step.sentence),
+        None => step.sentence.clone(),
+    }
+}
+
+impl Strip {
+    /// That of a run with the viewpoint of `shown`, in [slices](quorumscope_explain::outcome::slices).
+    pub async fn of(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Self {
+        let mut strip = Self {
+            account: on_stage(scenario, Focus::default()).await,
+            state: still::page(scenario, shown, None, hides_faults),
+        };
+        if !strip.state.ui.allows(Fact::Outcome) && strip.account.source != Source::Notes {
+            strip.conceal().await;
+        }
+        strip
+    }
+
+    /// Replaces the account by what the page may tell at even intervals. Even the instants of its
+    /// steps would give its faults away.
+    async fn conceal(&mut self) {
+        self.state.install(0, &Captions);
+        let (end, mut steps) = (self.account.point.at, Vec::new());
+        for part in 1..=PLAIN_STILLS {
+            let at = Time(end.0 * part / PLAIN_STILLS);
+            still::seek(&mut self.state, at).await;
+            let view = &self.state.view;
+            let sentence = view.caption.as_deref().map_or("", |line| &line.text);
+            steps.push(Step::new(at, view.with_operations(sentence)));
+        }
+        let point = steps.remove(steps.len() - 1);
+        self.account = Account::new(steps, point, Source::Inferred);
+    }
+
+    fn is_job(&self) -> bool {
+        let schematic = self.state.view.scenario.spec.extensions().schematic;
+        matches!(schematic, Some(Schematic::Job(_)))
+    }
+
+    /// One still for each step. Where there is room for only `most`, the further steps of a
+    /// phase give way, and then the last phases.
+    pub(crate) fn stills(&self, most: usize) -> Vec<Still> {
+        let Account {
+            lead,
+            point,
+            source,
+            ..
+        } = &self.account;
+        let delay = self.state.view.scenario.latency.sampled_mean();
+        let is_phase =
+            |step: &Step| step.title.is_none() && !step.is_cause && *source != Source::Notes;
+        let mut stills = Vec::new();
+        for (index, (step, shown)) in lead.iter().zip(paced(lead, point.at, delay)).enumerate() {
+            // A job's data flow shows what a phase has produced, and other stages its messages.
+            let next = lead.get(index + 1).unwrap_or(point);
+            let is_product = self.is_job() && is_phase(step) && !next.is_cause;
+            let (at, told) = if is_product {
+                (next.at, next.at)
+            } else {
+                (shown.at, step.at)
+            };
+            let (caption, spotlight) = (titled(step), shown.spotlight);
+            stills.push((
+                is_phase(step),
+                Still {
+                    at,
+                    told,
+                    caption,
+                    spotlight,
+                },
+            ));
+        }
+        while stills.len() >= most {
+            let mut phases = (0..stills.len()).filter(|index| stills[*index].0);
+            let phase = |index: usize| stills[index].1.caption.split(':').next();
+            let repeats = |index: &usize| *index > 0 && phase(*index) == phase(index - 1);
+            let spare = phases.clone().find(repeats).or_else(|| phases.next_back());
+            let Some(spare) = spare else { break };
+            stills.remove(spare);
+        }
+        let last = Still {
+            at: point.at,
+            told: point.at,
+            caption: titled(point),
+            spotlight: Spotlight::of(point),
+        };
+        Vec::from_iter(stills.into_iter().map(|(_, still)| still).chain([last]))
+    }
+
+    /// The strip as an SVG image: for a page of notes, unless it has a size.
+    pub async fn svg(mut self, title: &str, size: Option<Size>) -> String {
+        hooks::install_figures();
+        let Sheet {
+            stills,
+            columns,
+            has_headlines,
+        } = self.sheet(size);
+        let (width, pixels) =
+            size.map_or(NOTES, |size| (figure::room(size).0, size.pixels().0 as f32));
+        let each = (width - GAP) / columns as f32 - GAP;
+        // A demo's conclusion is about the whole run, and has times of its own.
+        let is_demo = Presentation::of(&self.state.view.scenario).plays_whole();
+        let captions = Vec::from_iter((1..).zip(&stills).map(|(number, still)| {
+            let is_dated = !is_demo || number < stills.len();
+            lines(&caption(number, still, is_dated), each)
+        }));
+        let heights = captions
+            .chunks(columns)
+            .map(|row| LINE * row.iter().map(Vec::len).max().unwrap_or(0) as f32 + 2.0 * GAP);
+        let heights = Vec::from_iter(heights);
+        let used = TITLE + heights.iter().map(|height| height + GAP).sum::<f32>();
+        let most = size.map_or(NOTES_STAGE, |size| {
+            (figure::room(size).1 - used) / heights.len() as f32
+        });
+        let stage = (each, (each * 0.8).min(most).floor());
+
+        let is_cramped = is_cramped(&Layout::of(stage, &self.state.view.present));
+        if is_cramped {
+            self.state.track.session.set_staging(Staging::Small);
+            // In so little room, they would cover the messages.
+            self.state.track.session.set_callouts(Callouts::Off);
+        }
+        let mut heading = Scene::default();
+        let short = abridged(title, (13.0, true), width - 2.0 * GAP).unwrap_or_default();
+        write(&mut heading, (GAP, TITLE / 2.0), short, (13.0, true));
+        let (mut scenes, mut y) = (vec![(heading, (0.0, 0.0))], TITLE);
+        for (index, (still, caption)) in stills.iter().zip(captions).enumerate() {
+            let (column, below) = (index % columns, heights[index / columns]);
+            if index + 1 == stills.len() && !is_cramped {
+                self.state.track.session.set_callouts(self.account.callouts);
+            }
+            still::seek(&mut self.state, still.at).await;
+            let layout = match has_headlines {
+                true => Layout::of(stage, &self.state.view.present),
+                false => Layout::without_headline(stage, &self.state.view.present),
+            };
+            scenes.push((
+                self.draw((still, &layout), stage, caption, below),
+                (GAP + column as f32 * (each + GAP), y),
+            ));
+            if column + 1 == columns || index + 1 == stills.len() {
+                y += stage.1 + below + GAP;
+            }
+        }
+        figure::image_of_width(&scenes, (width, y), pixels, title)
+    }
+
+    fn sheet(&self, size: Option<Size>) -> Sheet {
+        let is_slide = size == Some(Size::Slide);
+        if !self.is_job() {
+            let stills = self.stills(usize::MAX);
+            return Sheet {
+                columns: match stills.len() {
+                    7.. if is_slide => 4,
+                    4 => 2,
+                    _ if is_slide => 3,
+                    _ => 2,
+                },
+                stills,
+                has_headlines: true,
+            };
+        }
+        // The words of a job need the width of a page. Where the height is given, each needs the
+        // room for its row more than the counters of the headline do.
+        Sheet {
+            stills: match size {
+                None => self.stills(JOB_STILLS_IN_NOTES),
+                Some(size) if is_slide || self.has_lanes_in(size) => self.stills(JOB_STILLS),
+                Some(_) => self.stills(JOB_STILLS - 1),
+            },
+            columns: if is_slide { 2 } else { 1 },
+            has_headlines: size.is_none(),
+        }
+    }
+
+    /// Whether each DataNode has room for its lane, in a single column of all the stills of a job.
+    fn has_lanes_in(&self, size: Size) -> bool {
+        let (w, h) = figure::room(size);
+        let each = (h - TITLE) / JOB_STILLS as f32 - LINE - 3.0 * GAP;
+        let layout = Layout::without_headline((w - 2.0 * GAP, each), &self.state.view.present);
+        layout.schematic.is_some()
+    }
+
+    /// The present instant in a frame, above a caption of this height.
+    fn draw(
+        &self,
+        (still, layout): (&Still, &Layout),
+        (w, h): (f32, f32),
+        caption: Vec<String>,
+        below: f32,
+    ) -> Scene {
+        let view = &self.state.view;
+        let shown = StageView {
+            is_resting: true,
+            spotlight: Some(&still.spotlight),
+            viewpoint: view
+                .ui
+                .visibility()
+                .viewpoint()
+                .zip(view.last_received.as_deref()),
+            ..StageView::still(view.present.now)
+        };
+        let mut scene = draw_stage(&view.present, layout, &shown);
+        let frame = Rect {
+            x: 0.0,
+            y: 0.0,
+            w,
+            h: h + below,
+        };
+        scene.rounded_rect(frame, 6.0, None, Some((Ink::Edge, 1.0)));
+        scene.line(at(0.0, h), at(w, h), Ink::Line, 1.0);
+        for (row, line) in caption.into_iter().enumerate() {
+            write(
+                &mut scene,
+                (GAP, h + GAP + LINE * (row as f32 + 0.5)),
+                line,
+                (TEXT, false),
+            );
+        }
+        scene
+    }
+}
+
+/// Whether a ring of cards leaves no room for the messages between two of them.
+fn is_cramped(layout: &Layout) -> bool {
+    const MIN_LANE: f32 = 20.0;
+    let cards = &layout.cards;
+    let is_tight = |(index, card): (usize, &Rect)| {
+        (cards[..index].iter()).any(|other| other.gap(*card) < MIN_LANE)
+    };
+    let is_ring = layout.flow == Flow::Ring && layout.schematic.is_none();
+    let is_mesh = (layout.nodes.iter()).all(|node| node.card.is_some_and(|card| card.single_tier));
+    is_ring && is_mesh && cards.iter().enumerate().any(is_tight)
+}
+
+/// A still's number and caption, and perhaps its time.
+fn caption(number: usize, still: &Still, is_dated: bool) -> String {
+    let time = duration(Span(still.told.0)).replace(' ', "\u{a0}");
+    match is_dated {
+        true => format!("{number}. {} ({time})", still.caption),
+        false => format!("{number}. {}", still.caption),
+    }
+}
+
+fn lines(caption: &str, width: f32) -> Vec<String> {
+    let mut lines = wrap(caption, (TEXT, false), width - 2.0 * GAP);
+    if lines.len() > MAX_LINES {
+        lines.truncate(MAX_LINES);
+        lines[MAX_LINES - 1].push('…');
+    }
+    lines
+}
+
+fn write(scene: &mut Scene, (x, y): (f32, f32), text: String, (size, bold): (f32, bool)) {
+    scene.marks.push(Mark::Text {
+        at: at(x, y),
+        text,
+        size,
+        ink: Ink::Ink,
+        bold,
+        align: Align::Start,
+        halo: false,
+    });
+}

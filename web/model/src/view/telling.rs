@@ -1,0 +1,210 @@
+//! A run's account as a figure tells it: with the stage's names, the author's title, moment and
+//! sentence, and the time that each step needs to be read.
+
+mod twins;
+
+use super::figure::{LeadStep, TellingInstant};
+use crate::edit::twin::TwinRun;
+use crate::run::names::Names;
+use crate::run::session;
+use crate::run::spotlight::Spotlight;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::account::{Account, Source, Step};
+use quorumscope_engine::fault::names;
+use quorumscope_engine::registry::presets;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_explain::account::{self, Focus};
+use quorumscope_systems::Presentation;
+use quorumscope_systems::comparison::title_alone;
+use std::rc::Rc;
+
+/// The most characters of a sentence with its run's title. Beyond that, it stands alone.
+const MAX_LENGTH: usize = 190;
+/// The part of a replay that comes before its first step is one in this many.
+const LEAD: u64 = 8;
+/// A step without an end of its own shows the messages of this many delays: two round trips.
+const DELAYS: u64 = 4;
+/// The wall time in which the eye finds a step in the picture, and that of each word, in
+/// milliseconds.
+const GLANCE_MS: u32 = 700;
+pub(crate) const WORD_MS: u32 = 240;
+/// The least wall time of a step, and of one that tells a longer passage, in milliseconds.
+const STEP_MS: u32 = 2_200;
+const PASSAGE_MS: u32 = 3_500;
+
+/// All that decides the steps of a figure.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Request {
+    /// The run on the stage.
+    pub run: Rc<Scenario>,
+    /// The author's run, if the reader has changed it. What the author wrote may no longer be true.
+    pub original: Option<Rc<Scenario>>,
+    /// The author's instant.
+    pub moment: Option<Time>,
+    /// The author's sentence.
+    pub caption: Option<String>,
+    /// The second run, if the figure has one.
+    pub twin: Option<Rc<TwinRun>>,
+}
+
+impl Request {
+    /// That of an author's run, without an instant or a sentence of theirs.
+    #[must_use]
+    pub const fn of(run: Rc<Scenario>) -> Self {
+        Self {
+            run,
+            original: None,
+            moment: None,
+            caption: None,
+            twin: None,
+        }
+    }
+
+    /// The index of the last action that the reader has added, by hand or by a button.
+    pub(crate) fn added(&self) -> Option<usize> {
+        let original = self.original.as_ref()?;
+        let count = |run: &Scenario, name| {
+            let actions = run.script.iter();
+            actions.filter(|action| action.fault.name == name).count()
+        };
+        self.run.script.iter().rposition(|action| {
+            let name = action.fault.name;
+            // Traitors are a setting.
+            name != names::CORRUPT && count(&self.run, name) > count(original, name)
+        })
+    }
+
+    /// Finds the steps, in [slices](quorumscope_explain::outcome::slices).
+    pub async fn tell(&self) -> TellingInstant {
+        let mut instant = match &self.twin {
+            Some(twin) => twins::tell(self, twin).await,
+            None => {
+                let mut account = self.account().await;
+                if account.source == Source::Inferred && self.original.is_none() {
+                    add_title(&mut account.point, &self.run);
+                }
+                TellingInstant::of_account(&account, &self.run)
+            }
+        };
+        if let Some(caption) = self.caption.as_deref().filter(|_| self.original.is_none()) {
+            instant.sentence = caption.into();
+        }
+        instant
+    }
+
+    /// The account of its first run.
+    async fn account(&self) -> Account {
+        match self.original {
+            Some(_) => {
+                let (moment, added) = (None, self.added());
+                on_stage(&self.run.without_commentary(), Focus { moment, added }).await
+            }
+            None => on_stage(&self.run, at_moment(self.moment)).await,
+        }
+    }
+}
+
+const fn at_moment(moment: Option<Time>) -> Focus {
+    Focus {
+        moment,
+        added: None,
+    }
+}
+
+/// The account of a run, with the stage's names. An author's notes stay as they are.
+pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
+    let mut account = account::of(run, focus).await;
+    let arrangement = session::arrangement(run);
+    let (names, notes) = (Names::of(run, &arrangement), run.notes());
+    for step in account.lead.iter_mut().chain([&mut account.point]) {
+        if notes.iter().all(|note| *note.text != step.sentence) {
+            step.sentence = names.sentence(&step.sentence);
+        }
+    }
+    account
+}
+
+/// An inferred sentence may be all that a reader sees, so the run's title gives it its subject.
+fn add_title(point: &mut Step, run: &Scenario) {
+    let own = Some(run.title()).filter(|title| !title.is_empty());
+    let Some(title) = own.or_else(|| Some(t(title_alone(presets::of(run)?)?).into())) else {
+        return;
+    };
+    let stop = if title.ends_with(['.', '?', '!']) {
+        ""
+    } else {
+        "."
+    };
+    let whole = format!("{title}{stop} {}", point.sentence);
+    if whole.chars().count() <= MAX_LENGTH {
+        point.sentence = whole;
+    }
+}
+
+impl TellingInstant {
+    /// That of an author's run.
+    pub async fn of(scenario: &Scenario, moment: Option<Time>, caption: Option<&str>) -> Self {
+        let request = Request {
+            moment,
+            caption: caption.map(String::from),
+            ..Request::of(Rc::new(scenario.clone()))
+        };
+        request.tell().await
+    }
+
+    /// That of a run whose settings the reader has changed.
+    #[cfg(test)]
+    pub(crate) async fn of_changed(scenario: &Scenario) -> Self {
+        let mut request = Request::of(Rc::new(scenario.clone()));
+        request.original = Some(Rc::clone(&request.run));
+        request.tell().await
+    }
+
+    fn of_account(account: &Account, run: &Scenario) -> Self {
+        let (at, delay) = (account.point.at, run.latency.sampled_mean());
+        let first = account.lead.first().map_or(Time::ZERO, |step| step.at);
+        Self {
+            start: Time(
+                first
+                    .0
+                    .saturating_sub((at.since(first).0 / LEAD).max(delay.0)),
+            ),
+            at,
+            sentence: account.point.sentence.as_str().into(),
+            callouts: account.callouts,
+            // A demo's sliders declare what to compare.
+            stands_alone: account.source != Source::Inferred
+                && Presentation::of(run).sliders.is_empty(),
+            spotlight: Spotlight::of(&account.point),
+            lead: paced(&account.lead, at, delay),
+            sides: None,
+        }
+    }
+}
+
+/// The steps before an `end`, none of which reaches into the next.
+pub(crate) fn paced(steps: &[Step], end: Time, delay: Span) -> Vec<LeadStep> {
+    let step = |(index, step): (usize, &Step)| {
+        let next = steps.get(index + 1).map_or(end, |next| next.at).min(end);
+        let from = step.at.min(next);
+        // At its own instant, the next step's events have happened.
+        let last = Time(next.0.saturating_sub(1)).max(from);
+        let at = step.clearest.unwrap_or(from).clamp(from, last);
+        let words = step.sentence.split_whitespace().count() as u32;
+        let over = match steps {
+            [_] => last,
+            _ => step.end.unwrap_or(from + delay.times(DELAYS)),
+        };
+        LeadStep {
+            from,
+            at,
+            end: over.clamp(at, last),
+            ms: (GLANCE_MS + WORD_MS * words).max(step.speed.map_or(STEP_MS, |_| PASSAGE_MS)),
+            sentence: step.sentence.as_str().into(),
+            spotlight: Spotlight::of(step),
+        }
+    };
+    Vec::from_iter(steps.iter().enumerate().map(step))
+}

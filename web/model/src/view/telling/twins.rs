@@ -1,0 +1,170 @@
+//! The steps of a figure with two runs: a written account of both, or else each run's own steps.
+
+use super::{Request, at_moment, on_stage, paced};
+use crate::edit::twin::TwinRun;
+use crate::run::spotlight::Spotlight;
+use crate::view::figure::{LeadStep, TellingInstant, TwinSide};
+use quorumscope_engine::base::sorted::sorted_by_key;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Account, Callouts, Side, Step, Twins};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::text::times::with_rounded_times;
+use quorumscope_explain::account;
+
+/// What tells the runs apart in an inferred sentence.
+const LETTERS: [&str; 2] = ["A", "B"];
+/// The most characters of a sentence about both runs. Beyond that, the earlier point is a step.
+const MAX_LENGTH: usize = 230;
+/// The most steps that each run adds before its point.
+const MAX_STEPS: usize = 3;
+
+/// The steps of the run of a request and of its twin.
+pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
+    let is_authors = request.original.is_none();
+    let has_notes = is_authors && !request.run.notes().is_empty();
+    let moment = request.moment.filter(|_| is_authors);
+    if !has_notes
+        && moment.is_none()
+        && let Some(twins) = account::twins([&request.run, &twin.scenario]).await
+    {
+        return of_written(twins, &request.run);
+    }
+    let first = TellingInstant::of_account(&request.account().await, &request.run);
+    if has_notes {
+        return of_notes(first, twin);
+    }
+    // The twin of an annotated run has its notes, which were not written for it.
+    let second = on_stage(&twin.scenario.without_commentary(), at_moment(moment)).await;
+    let second = TellingInstant::of_account(&second, &twin.scenario);
+    merged(&[first, second], &twin.titles, &request.run)
+}
+
+fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
+    let Account { lead, point, .. } = twins.account;
+    let spotlights = Vec::from_iter(lead.iter().chain([&point]).map(Spotlight::of));
+    let side = |side: Side| TwinSide {
+        title: side.title,
+        verdict: Some((side.holds, with_rounded_times(&side.verdict))),
+        callouts: Callouts::Off,
+        spotlights: spotlights.clone(),
+    };
+    let steps = paced(&lead, point.at, run.latency.sampled_mean());
+    instant(steps, (point.at, &point.sentence), twins.sides.map(side))
+}
+
+/// An author's notes tell both runs.
+fn of_notes(first: TellingInstant, twin: &TwinRun) -> TellingInstant {
+    let side = |index: usize, callouts| TwinSide {
+        title: twin.titles[index].clone(),
+        verdict: None,
+        callouts,
+        spotlights: Vec::new(),
+    };
+    let sides = [side(0, first.callouts), side(1, Callouts::Any)];
+    instant(first.lead, (first.at, &first.sentence), sides)
+}
+
+fn instant(
+    lead: Vec<LeadStep>,
+    (at, sentence): (Time, &str),
+    sides: [TwinSide; 2],
+) -> TellingInstant {
+    TellingInstant {
+        start: lead.first().map_or(Time::ZERO, |step| step.from),
+        at,
+        sentence: sentence.into(),
+        callouts: sides[0].callouts,
+        // The twin is the comparison.
+        stands_alone: true,
+        spotlight: Spotlight::default(),
+        lead,
+        sides: Some(Box::new(sides)),
+    }
+}
+
+/// A step, with what it is about in each run that it tells.
+type Told = (LeadStep, [Option<Spotlight>; 2]);
+
+/// A sentence with the letters of the runs that it tells.
+fn marked(sentence: &str, tells: [bool; 2]) -> String {
+    match tells {
+        [true, true] => t!("In both: {sentence}", sentence),
+        [is_first, _] => format!("{}:\u{a0}{sentence}", LETTERS[usize::from(!is_first)]),
+    }
+}
+
+/// The steps of both runs in the order of time. The figure rests at the later point.
+fn merged(told: &[TellingInstant; 2], titles: &[String; 2], run: &Scenario) -> TellingInstant {
+    let at = told[0].at.max(told[1].at);
+    let points = [0, 1].map(|side| &*told[side].sentence);
+    let own = [
+        marked(points[0], [true, false]),
+        marked(points[1], [false, true]),
+    ];
+    let mut sentence = match points[0] == points[1] {
+        true => marked(points[0], [true; 2]),
+        false => own.join(" "),
+    };
+    let mut steps = Vec::new();
+    for (side, own) in told.iter().enumerate() {
+        // The first step is the cause, and the last lead to the point.
+        let skipped = own.lead.len().saturating_sub(MAX_STEPS);
+        let latest = own.lead.iter().skip(1 + skipped);
+        for step in own.lead.first().into_iter().chain(latest) {
+            add(&mut steps, side, step.clone());
+        }
+    }
+    if sentence.chars().count() > MAX_LENGTH {
+        let earlier = usize::from(told[1].at < told[0].at);
+        let point = [Step::new(told[earlier].at, points[earlier])];
+        for mut step in paced(&point, at, run.latency.sampled_mean()) {
+            step.spotlight = told[earlier].spotlight.clone();
+            add(&mut steps, earlier, step);
+        }
+        sentence.clone_from(&own[1 - earlier]);
+    }
+    let steps = sorted_by_key(steps, |(step, _)| step.from.0);
+    let sides = [0, 1].map(|side| {
+        let of_steps = steps
+            .iter()
+            .map(|(_, about)| about[side].clone().unwrap_or_default());
+        let of_point = (told[side].at == at).then(|| told[side].spotlight.clone());
+        TwinSide {
+            title: format!("{}: {}", LETTERS[side], titles[side]),
+            verdict: None,
+            callouts: told[side].callouts,
+            spotlights: of_steps.chain([of_point.unwrap_or_default()]).collect(),
+        }
+    });
+    instant(in_turn(steps, at), (at, &sentence), sides)
+}
+
+/// Adds a step of one run. What both runs do at once is told once.
+fn add(steps: &mut Vec<Told>, side: usize, mut step: LeadStep) {
+    let spotlight = Some(std::mem::take(&mut step.spotlight));
+    let is_same =
+        |(other, _): &&mut Told| (other.from, &other.sentence) == (step.from, &step.sentence);
+    match steps.iter_mut().find(is_same) {
+        Some((_, about)) => about[side] = spotlight,
+        None => {
+            let mut about = [None, None];
+            about[side] = spotlight;
+            steps.push((step, about));
+        }
+    }
+}
+
+/// The steps with their letters, none of which reaches into the next.
+fn in_turn(steps: Vec<Told>, end: Time) -> Vec<LeadStep> {
+    let beginnings = Vec::from_iter(steps.iter().map(|(step, _)| step.from.min(end)));
+    let step = |(index, (mut step, about)): (usize, Told)| {
+        let next = beginnings.get(index + 1).copied().unwrap_or(end);
+        step.from = beginnings[index];
+        let last = Time(next.0.saturating_sub(1)).max(step.from);
+        (step.at, step.end) = (step.at.min(last), step.end.min(last));
+        step.sentence = marked(&step.sentence, about.map(|own| own.is_some())).into();
+        step
+    };
+    Vec::from_iter(steps.into_iter().enumerate().map(step))
+}
