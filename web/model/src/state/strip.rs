@@ -14,6 +14,7 @@ use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
 use crate::view::telling::{on_stage, paced};
 use crate::visibility::Fact;
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::declarations::account::{Account, Source, Step};
@@ -83,15 +84,15 @@ impl Strip {
             account: on_stage(scenario, Focus::default()).await,
             state: still::page(scenario, shown, None, hides_faults),
         };
-        if !strip.state.ui.allows(Fact::Outcome) && strip.account.source != Source::Notes {
-            strip.conceal().await;
+        if !strip.state.ui.allows(Fact::Outcome) {
+            strip.conceal(scenario).await;
         }
         strip
     }
 
     /// Replaces the account by what the page may tell at even intervals. Even the instants of its
-    /// steps would give its faults away.
-    async fn conceal(&mut self) {
+    /// steps would give its faults away. An author's notes stay.
+    async fn conceal(&mut self, scenario: &Scenario) {
         self.state.install(0, &Captions);
         let (end, mut steps) = (self.account.point.at, Vec::new());
         for part in 1..=PLAIN_STILLS {
@@ -101,8 +102,12 @@ impl Strip {
             let sentence = view.caption.as_deref().map_or("", |line| &line.text);
             steps.push(Step::new(at, view.with_operations(sentence)));
         }
+        let notes = scenario.reached_notes();
+        steps.retain(|step| notes.iter().all(|note| note.at != step.at));
+        steps.extend(notes.iter().map(|note| Step::new(note.at, &*note.text)));
+        insertion_sort_by_key(&mut steps, |step| step.at);
         let point = steps.remove(steps.len() - 1);
-        self.account = Account::new(steps, point, Source::Inferred);
+        self.account = Account::new(steps, point, self.account.source);
     }
 
     fn is_job(&self) -> bool {

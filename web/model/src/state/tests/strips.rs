@@ -100,6 +100,23 @@ fn the_strip_of_an_exercise_shows_neither_the_traitors_nor_the_violation() {
     }
 }
 
+#[test]
+fn the_notes_of_an_exercise_stay_and_give_no_traitor_away() {
+    let run = Scenario::parse(
+        r#"{ "script": [{ "do": "corrupt", "node": 0, "behaviour": "equivocate" }],
+            "notes": [{ "at_ms": 900, "text": "Look" }] }"#,
+    )
+    .unwrap();
+    for is_exercise in [false, true] {
+        let stills = played(&run, is_exercise).stills(usize::MAX);
+        assert_eq!(stills.last().unwrap().caption, "Look");
+        let told = String::from_iter(stills.into_iter().map(|still| still.caption));
+        for secret in ["Byzantine", "traitor"] {
+            assert_eq!(told.contains(secret), !is_exercise, "{told}");
+        }
+    }
+}
+
 fn strip_of(document: &str) -> Vec<String> {
     titles(&played(&Scenario::parse(document).unwrap(), false))
 }
