@@ -243,7 +243,8 @@ impl FaultInjection {
             .groups("groups")
             .iter()
             .filter(|_| self.is_resolved());
-        match groups.min_by_key(|group| group.len()) {
+        // Of two halves, that with node 0 has the first leader or the clients' entry.
+        match groups.min_by_key(|group| (group.len(), group.contains(&NodeId(0)))) {
             Some(group) => group.clone(),
             None => Vec::from_iter(
                 self.args

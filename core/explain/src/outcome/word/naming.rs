@@ -94,14 +94,8 @@ fn fault(
     }: &Fault,
     nodes: &[NodeId],
 ) -> String {
-    let groups = action.args.groups("groups").iter();
-    let count = groups.len();
-    let smallest = if action.is_resolved() {
-        // Of two halves, that with node 0 has the first leader or the clients' entry.
-        groups.min_by_key(|group| (group.len(), group.contains(&NodeId(0))))
-    } else {
-        None
-    };
+    let count = action.args.groups("groups").len();
+    let smallest = Some(action.subjects()).filter(|side| count > 0 && !side.is_empty());
     let receives = action.args.name("direction") == Some("receive");
     let far_end = if receives { "from" } else { "to" };
     let node = |end| {
@@ -127,7 +121,7 @@ fn fault(
         )
         .number("groups", count as u64)
         .nodes("who", nodes)
-        .nodes("others", smallest.map_or(&[], |it| it))
+        .nodes("others", smallest.as_deref().unwrap_or_default())
         .nodes("from", &node("from"))
         .nodes("to", &node("to"))
         .maybe("how", behaviour.map(|behaviour| behaviour.title));
