@@ -8,6 +8,7 @@ use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step, Twins, Written};
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::registry::{deferred, presets};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
@@ -62,7 +63,7 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     let may_fit = |written: &&Written| (written.premise)(&*start);
     alone.clone().find(may_fit)?;
     let mut world = whole_run(scenario, max_events).await?;
-    if let Some(at) = demo.and_then(|_| violation_by_script(&*world)) {
+    if let Some(at) = demo.and_then(|_| first_violation(&*world)) {
         world = Recording::until(scenario, at).await.world;
     }
     let mut account = alone.find_map(|written| written.prove(&*world))?;
@@ -72,16 +73,14 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     Some(account)
 }
 
-/// When a property is first violated, if that follows a last action that is no failure, such as a
-/// write. A demo ends there, while it counts the cost of a failure to the end.
-fn violation_by_script(world: &dyn World) -> Option<Time> {
-    let last = world
-        .scenario()
-        .script
-        .iter()
-        .max_by_key(|action| action.at)?;
+/// When a property is first violated, unless the last action is a failure or comes later. A demo
+/// ends there, where playback rests, while it counts the cost of a failure to the end.
+fn first_violation(world: &dyn World) -> Option<Time> {
+    let script = &world.scenario().script;
+    let last = script.iter().max_by_key(|action| action.at);
     let first = Violation::leading(world)?.witness.at;
-    (first >= last.at && !last.is_failure()).then_some(first)
+    let is_pending = |action: &FaultInjection| action.at > first || action.is_failure();
+    (!last.is_some_and(is_pending)).then_some(first)
 }
 
 /// From when a run has no events, or only repeats them. That may be long before its time limit.
