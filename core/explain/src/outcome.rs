@@ -37,7 +37,7 @@ use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 use trials::Trials;
 use word::Dated;
-pub(crate) use word::clause;
+pub(crate) use word::{clause, in_whole_run};
 
 /// What became of a run. The kinds are in order of severity, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

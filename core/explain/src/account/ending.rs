@@ -45,8 +45,7 @@ pub(super) async fn of(scenario: &Scenario, stories: &[Story], added_at: Option<
         account.point.nodes.clear();
     }
     if let Some(middle) = under_load(world).filter(|_| outcome.kind() == OutcomeKind::Normal) {
-        let what = outcome::clause(&account.point.sentence);
-        account.point.sentence = t!("In the whole run, {what}", what);
+        account.point.sentence = outcome::in_whole_run(&account.point.sentence);
         account.point.at = middle;
     }
     account

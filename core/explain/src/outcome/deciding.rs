@@ -203,7 +203,7 @@ fn outcome_at(
     if has_future {
         evidence.run.achieved = t!("Without the later faults and repairs, {what}", what);
     } else if evidence.seen.is_ahead {
-        evidence.run.achieved = t!("In the whole run, {what}", what);
+        evidence.run.achieved = super::in_whole_run(&evidence.run.achieved);
     }
     evidence.seen.old_violation = old.map(|old| old.property);
     let mut outcome = word::outcome(&evidence);

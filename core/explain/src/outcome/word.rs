@@ -21,7 +21,7 @@ pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
 use super::measure::{Fault, Record};
 use super::{Grade, Outcome, OutcomeKind};
-pub(crate) use contrasts::clause;
+pub(crate) use contrasts::{clause, in_whole_run};
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;

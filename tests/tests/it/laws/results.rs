@@ -53,12 +53,14 @@ pub(super) const LAWS: &[Law] = &[
         let state = said.run.state(said.end());
         let is_out = |node: NodeId| {
             let status = &state.nodes[node.index()];
-            let mut servers = said.run.nodes().take(said.run.scenario().servers().into());
-            let is_cut_off = said.run.scenario().membership.is_client(node)
-                && !servers.any(|server| state.joins(node, server));
-            !status.up || status.silent || state.paused[node.index()] || is_cut_off
+            !status.up || status.silent || state.paused[node.index()]
         };
         said.each("who", is_out) && said.ends_truly(said.run)
+    }),
+    law(&["is cut off at the end"], |said| {
+        let (state, client) = (said.run.state(said.end()), said.node("who"));
+        let mut servers = said.run.nodes().take(said.run.scenario().servers().into());
+        !servers.any(|server| state.joins(client, server)) && said.ends_truly(said.run)
     }),
     law(&["The time limit came first"], |said| {
         said.run.world.now() == said.run.scenario().until && said.ends_truly(said.run)

@@ -1,9 +1,10 @@
 //! An outcome is about the subject of its run, and its sentences read the run's own settings.
 
 use super::evidence::{at, check};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::outcome;
 use quorumscope_export::link;
-use quorumscope_testkit::run;
+use quorumscope_testkit::{read, run};
 use serde_json::json;
 
 #[test]
@@ -174,4 +175,27 @@ fn a_steady_load_goes_on_while_a_client_is_up() {
     );
     check(link, &crashes[..1], "tolerated", "client 4", &[]);
     check(link, &crashes, "stuck", "down", &[]);
+}
+
+#[test]
+fn a_client_that_is_cut_off_is_not_out_of_service() {
+    let isolated = [at(0, "isolate", 4)];
+    let (said, unsaid) = ("is cut off at the end", &["out of service"]);
+    check("?protocol=pbft", &isolated, "stuck", said, unsaid);
+}
+
+#[test]
+fn a_result_that_names_node_12_has_not_named_node_1() {
+    let (query, crash) = ("?protocol=election&n=13", [at(0, "crash", 1)]);
+    check(query, &crash, "tolerated", "Node 1 is out of service", &[]);
+}
+
+#[test]
+fn the_steps_and_the_reason_name_the_same_half() {
+    for groups in [json!([[0, 1], [2, 3]]), json!([[2, 3], [0, 1]])] {
+        let scenario = read(&json!({ "script": [{ "do": "partition", "groups": groups }] }));
+        assert_eq!(scenario.script[0].subjects(), [NodeId(2), NodeId(3)]);
+        let outcome = outcome::of(&*run(&scenario)).unwrap();
+        assert!(outcome.says().contains("cuts off replicas 2 and 3"));
+    }
 }

@@ -376,7 +376,11 @@ impl Watcher<'_> {
                 {
                     // A node that goes ahead of all has decided by itself, as a new leader does.
                     let has_followed = past.summary(node).done <= foremost_other(past, node);
-                    onset.laggard = has_followed.then_some((node, Some(event.at)));
+                    // A node that is still cut off has only read what waited for it.
+                    let mut servers = (0..past.scenario().servers()).map(NodeId);
+                    let is_back =
+                        servers.any(|other| other != node && !past.is_link_down(other, node));
+                    onset.laggard = (has_followed && is_back).then_some((node, Some(event.at)));
                 }
             }
             _ => {}

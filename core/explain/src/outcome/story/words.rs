@@ -3,7 +3,6 @@
 use super::Ending;
 use super::watch::{Change, Mark};
 use crate::outcome::measure::work;
-use crate::outcome::word::clause;
 use crate::outcome::word::{fields, joined};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::voters::{Presence, Roll};
@@ -142,7 +141,7 @@ pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
 pub(super) fn whole_run(world: &dyn World) -> String {
     let answered = work::answered(world).filter(|_| !world.scenario().spec.extensions().jobs);
     let result = answered.unwrap_or_else(|| work::conclusion(world));
-    t!("In the whole run, {what}", what = clause(&result))
+    crate::outcome::in_whole_run(&result)
 }
 
 /// [`whole_run`], against the run without faults if requests fail there too.

@@ -194,6 +194,11 @@ fn result(evidence: &Evidence, contrast: &Contrast) -> String {
     })
 }
 
+/// A result that is told before all of it has happened.
+pub(crate) fn in_whole_run(result: &str) -> String {
+    t!("In the whole run, {what}", what = clause(result))
+}
+
 /// A sentence as the end of another. A name such as "A" keeps its capital.
 pub(crate) fn clause(sentence: &str) -> String {
     match sentence.split_at_checked(1) {

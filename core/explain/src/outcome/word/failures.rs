@@ -357,7 +357,7 @@ fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let why = why.or(shortage).or(awaited);
     // The others' work has not stalled.
     if let Some(client) = run.broken_client.filter(|_| sequel.is_stuck()) {
-        fact = super::results::without(run, &[client.node]);
+        fact = super::results::without_client(run, client);
     }
     let more_time = Some(more_time(run, sequel));
     let offers = match (sequel.is_stuck(), why) {

@@ -1,10 +1,11 @@
 //! The first sentence of a run that has done its work, where it would otherwise only count.
 
-use super::{clause, fields, limit, naming};
+use super::{clause, fields, in_whole_run, limit, naming};
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::bottleneck::Limit;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::measure::Record;
+use crate::outcome::measure::voters::BrokenClient;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
@@ -51,7 +52,7 @@ fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
         .text("time", duration(slowest));
     let sentence = say(template, &fields).text;
     Some(match seen.is_ahead {
-        true => t!("In the whole run, {what}", what = clause(&sentence)),
+        true => in_whole_run(&sentence),
         false => sentence,
     })
 }
@@ -60,13 +61,25 @@ fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
 fn without_absent(run: &Record) -> Option<String> {
     // A detector's result is about those nodes.
     let achieved = run.achieved.to_lowercase();
-    let is_named =
-        |node: &NodeId| achieved.contains(&run.setup.membership.name(*node).to_lowercase());
+    let is_named = |node: &NodeId| {
+        let name = run.setup.membership.name(*node).to_lowercase();
+        let mut sequels = achieved.split(&name).skip(1);
+        sequels.any(|sequel| !sequel.starts_with(|next: char| next.is_ascii_digit()))
+    };
     (run.requests.asked == 0 && !run.absent.iter().all(is_named)).then(|| without(run, &run.absent))
 }
 
+/// The result of a run whose last client that waits is down, paused or cut off.
+pub(super) fn without_client(run: &Record, client: BrokenClient) -> String {
+    if client.is_down || client.is_paused {
+        return without(run, &[client.node]);
+    }
+    let fields = (fields(&run.setup).node("who", client.node)).text("what", achievement(run));
+    say("{Who} is cut off at the end; overall, {what}", &fields).text
+}
+
 /// The result of a run at whose end some nodes take no part. They may have had a part before.
-pub(super) fn without(run: &Record, absent: &[NodeId]) -> String {
+fn without(run: &Record, absent: &[NodeId]) -> String {
     let fields = (fields(&run.setup).nodes("who", absent)).text("what", achievement(run));
     say(
         "{Who} {who:is|are} out of service at the end; overall, {what}",

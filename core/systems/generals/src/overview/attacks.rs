@@ -21,7 +21,9 @@ pub(crate) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-const UNSIGNED: &str = text!("He cannot change an order that a loyal general has signed.");
+const UNSIGNED: &str = text!(
+    "He must send an order that he can change. With signed messages, he cannot change a loyal general's."
+);
 const OTHER_ORDER: &str =
     text!("He must receive another order, without a loyal general's signature.");
 
