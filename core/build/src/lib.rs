@@ -1,0 +1,82 @@
+//! What the build scripts of the core call: it turns the files of presets and of the glossary into
+//! Rust constants, so that no program needs their parsers. It depends on no system.
+//!
+//! This crate is internal: programs use `quorumscope_core`.
+
+#![expect(
+    clippy::disallowed_methods,
+    reason = "a build script reads files, and Cargo passes its folders in the environment"
+)]
+
+pub mod glossary;
+pub mod presets;
+mod yaml;
+
+use std::path::{Path, PathBuf};
+use std::{env, fmt, fs};
+
+/// A mistake in a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mistake {
+    /// The file.
+    pub file: PathBuf,
+    /// Its line, from 1.
+    pub line: usize,
+    /// What is wrong.
+    pub message: String,
+}
+
+impl Mistake {
+    fn new(file: &Path, line: usize, message: impl fmt::Display) -> Self {
+        Self {
+            file: file.into(),
+            line,
+            message: message.to_string(),
+        }
+    }
+}
+
+impl fmt::Display for Mistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}: {}", self.file.display(), self.line, self.message)
+    }
+}
+
+impl std::error::Error for Mistake {}
+
+/// The path and the text of each file in a folder, by name. All must have this extension, since a
+/// file that was silently left out would be hard to find.
+fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mistake> {
+    let unreadable = |error| Mistake::new(folder, 1, error);
+    let mut all = Vec::new();
+    for entry in fs::read_dir(folder).map_err(unreadable)? {
+        let entry = entry.map_err(unreadable)?;
+        let (name, path) = (entry.file_name(), entry.path());
+        let name = name.to_string_lossy();
+        // File managers and editors leave such files.
+        if name.starts_with(['.', '#']) || name.ends_with('~') {
+            continue;
+        }
+        if path.extension().is_none_or(|own| own != extension) {
+            let message = format!("the name must end in .{extension}");
+            return Err(Mistake::new(&path, 1, message));
+        }
+        let text = fs::read_to_string(&path).map_err(|error| Mistake::new(&path, 1, error))?;
+        all.push((path, text.trim_start_matches('\u{feff}').to_owned()));
+    }
+    all.sort();
+    Ok(all)
+}
+
+/// Writes `FOLDER.rs` for the package that is being built, or fails its build.
+fn generate(folder: &str, code: fn(&Path) -> Result<String, Mistake>) {
+    println!("cargo::rerun-if-changed={folder}");
+    let variable = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
+    match code(&variable("CARGO_MANIFEST_DIR").join(folder)) {
+        Ok(code) => {
+            let output = variable("OUT_DIR").join(format!("{folder}.rs"));
+            fs::write(output, code).expect("Cargo has made the folder");
+        }
+        Err(mistake) => println!("cargo::error={mistake}"),
+    }
+}
