@@ -1,5 +1,5 @@
 //! Lists the Markdown files of the built-in course for `library`, in the order of their
-//! identifiers, and tells the search where the primer is.
+//! identifiers, tells the search where the primer is, and compiles the glossary.
 
 #![expect(
     clippy::disallowed_methods,
@@ -20,6 +20,7 @@ fn linked(package: &Path, link: &str, name: &str) -> Result<String, String> {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
+    quorumscope_build::glossary::build();
     let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
     let primer = linked(&package, "primer", "primer")?;
     println!("cargo::rustc-env=PRIMER_PATH=/{primer}/index.md");

@@ -32,7 +32,12 @@ pub(crate) fn run(system: &str) -> Result<()> {
     shell.set_var("SYSTEMS", system);
     let libraries = unit_tests::selection(&["quorumscope-model".to_owned()]);
     for (targets, filters) in [
-        ("--test it --test cli", &INTEGRATION_TESTS[..]),
+        // With a mistake in a preset, all others fail without naming its line.
+        (
+            "--test it",
+            &["presets::every_file_opens_as_its_preset"][..],
+        ),
+        ("--test it --test cli", &INTEGRATION_TESTS),
         (&libraries, &UNIT_TESTS),
     ] {
         let targets = targets.split(' ');

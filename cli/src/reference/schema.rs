@@ -55,7 +55,11 @@ pub fn of(specs: &[&'static Spec]) -> Value {
     let case = |spec: &&'static Spec| {
         let mut case = when("protocol", spec.name, system(spec, &mut definitions));
         // Without `protocol`, a preset decides the system, and without either it is the default.
-        let by_preset = types::properties([("preset", link_words::presets(spec))]);
+        let by_preset = match is_default(spec) {
+            true => link_words::or_description(link_words::presets(spec)),
+            false => link_words::presets(spec),
+        };
+        let by_preset = types::properties([("preset", by_preset)]);
         let by_preset = open(by_preset, if is_default(spec) { &[] } else { &["preset"] });
         case["if"]["anyOf"] = json!([case["if"], by_preset]);
         case["if"]["required"] = json!([]);
@@ -67,8 +71,10 @@ pub fn of(specs: &[&'static Spec]) -> Value {
     let mut schema = open(common::top_level(specs), required.as_slice());
     let presets =
         json!({ "anyOf": Value::from_iter(specs.iter().map(|it| link_words::presets(it))) });
-    schema["properties"]["preset"] =
-        types::described(presets, "The scenario that the other fields change.");
+    schema["properties"]["preset"] = types::described(
+        link_words::or_description(presets),
+        "The scenario that the other fields change, or else the entry of this one in the gallery.",
+    );
     schema["$schema"] = "http://json-schema.org/draft-07/schema#".into();
     schema["title"] = "Quorumscope scenario".into();
     schema["description"] = "The input that determines one run of a simulated system.".into();

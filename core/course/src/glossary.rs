@@ -1,27 +1,9 @@
 //! The glossary: the field's terms, each with a definition, a source, and where to see it here.
 //!
-//! `docs/reference/glossary.md` is generated from it.
+//! The build makes it of `core/course/glossary/`, and `docs/reference/glossary.md` is generated from it.
 
-mod accountability;
-mod caching;
-mod chord;
-mod consensus;
-mod election;
-mod experiments;
-mod failures;
-mod foundations;
-mod gossip;
-mod hadoop;
-mod hotstuff;
 mod mentions;
-mod mutex;
-mod nakamoto;
 pub mod questions;
-mod replication;
-mod scaling;
-mod tendermint;
-mod time;
-mod views;
 
 use crate::search::primer::{self, Section};
 pub use mentions::Mentions;
@@ -44,24 +26,17 @@ pub struct Term {
     pub preset: Option<&'static str>,
     /// The chapter of the course that teaches it, if one does.
     pub chapter: Option<&'static str>,
+    /// The view that shows it in its preset: `spacetime`, `ledger` (the table) or a chart's name.
+    /// `None` stands for the usual view of the system.
+    pub view: Option<&'static str>,
+    /// The chapter and the number of a step that shows it better than its preset does. Such a
+    /// preset does not draw the term, or ends on the violation of an unrelated property.
+    pub step: Option<(&'static str, usize)>,
+    /// The anchor of its [section](Self::section).
+    anchor: Option<&'static str>,
 }
 
 impl Term {
-    /// The view that shows it in its preset: `spacetime`, `ledger` (the table) or a chart's name.
-    /// `None` stands for the usual view of the system.
-    #[must_use]
-    pub fn view(&self) -> Option<&'static str> {
-        let found = views::VIEWS.iter().find(|(_, ids)| ids.contains(&self.id));
-        found.map(|(view, _)| *view)
-    }
-
-    /// The chapter and the number of a step that shows it better than its preset does.
-    #[must_use]
-    pub fn step(&self) -> Option<(&'static str, usize)> {
-        let found = views::STEPS.iter().find(|it| it.0 == self.id);
-        found.map(|&(_, chapter, number)| (chapter, number))
-    }
-
     /// The section of the primer whose figure is its example.
     #[must_use]
     pub fn section(&self) -> Option<Section> {
@@ -69,8 +44,7 @@ impl Term {
     }
 
     pub(crate) fn is_shown_in(&self, section: Section) -> bool {
-        let mut all = views::SECTIONS.iter();
-        all.any(|(anchor, ids)| *anchor == section.anchor && ids.contains(&self.id))
+        self.anchor == Some(section.anchor)
     }
 
     /// Its name and its synonyms, in English and in the current language.
@@ -83,25 +57,7 @@ impl Term {
 }
 
 /// The terms by topic, with each topic's title.
-pub const TOPICS: &[(&str, &[Term])] = &[
-    ("Foundations", foundations::TERMS),
-    ("Failures and their detection", failures::TERMS),
-    ("Time and order", time::TERMS),
-    ("Mutual exclusion", mutex::TERMS),
-    ("Election algorithms", election::TERMS),
-    ("Consensus", consensus::TERMS),
-    ("Accountability", accountability::TERMS),
-    ("Tendermint", tendermint::TERMS),
-    ("HotStuff", hotstuff::TERMS),
-    ("Nakamoto consensus", nakamoto::TERMS),
-    ("Replication and consistency", replication::TERMS),
-    ("Gossip and CRDTs", gossip::TERMS),
-    ("Scaling and availability", scaling::TERMS),
-    ("Distributed hash tables", chord::TERMS),
-    ("Caching", caching::TERMS),
-    ("Hadoop and MapReduce", hadoop::TERMS),
-    ("Testing and experiments", experiments::TERMS),
-];
+pub const TOPICS: &[(&str, &[Term])] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
 
 /// All terms, topic by topic.
 pub fn terms() -> impl Iterator<Item = &'static Term> {
@@ -112,4 +68,28 @@ pub fn terms() -> impl Iterator<Item = &'static Term> {
 #[must_use]
 pub fn find(id: &str) -> Option<&'static Term> {
     terms().find(|term| term.id == id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::terms;
+
+    #[test]
+    fn the_step_of_an_example_has_a_run_and_defines_its_term() {
+        let steps = Vec::from_iter(terms().filter_map(|term| Some((term.id, term.step?))));
+        assert!(!steps.is_empty());
+        for (id, (chapter, number)) in steps {
+            let step = &crate::library::chapter(chapter).unwrap().steps[number - 1];
+            assert!(step.terms.contains(&id) && !step.runs.is_empty(), "{id}");
+        }
+    }
+
+    #[test]
+    fn a_term_of_the_primer_has_its_section_and_no_other_example() {
+        assert!(terms().any(|term| term.anchor.is_some()));
+        for term in terms().filter(|term| term.anchor.is_some()) {
+            assert!(term.section().is_some(), "{}", term.id);
+            assert_eq!((term.view, term.step), (None, None), "{}", term.id);
+        }
+    }
 }

@@ -247,6 +247,7 @@ pub(super) fn as_recorded(scenario: Scenario, recording: &Value) -> Scenario {
 }
 
 fn validated(root: &mut Node) -> Result<Scenario, SourceError> {
+    overlay::drop_description(root);
     let has_preset = root
         .entries()
         .iter()

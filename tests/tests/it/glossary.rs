@@ -58,7 +58,7 @@ fn examples_are_small() {
 
 #[test]
 fn an_example_has_the_view_that_its_term_names() {
-    for (term, view) in terms().filter_map(|term| Some((term, term.view()?))) {
+    for (term, view) in terms().filter_map(|term| Some((term, term.view?))) {
         let spec = term.preset.and_then(presets::find).unwrap().scenario().spec;
         let exists = match view {
             "spacetime" => true,

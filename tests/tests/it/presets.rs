@@ -7,9 +7,9 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::world::World;
+use quorumscope_export::source;
 use quorumscope_systems::presets;
-use quorumscope_tests::sample;
-use quorumscope_tests::{broken, run};
+use quorumscope_tests::{broken, files, run, sample};
 
 fn answered(world: &dyn World) -> usize {
     let asked = world.event_log().requests.iter().flatten();
@@ -52,6 +52,38 @@ fn unmet_expectation(preset: &Preset) -> Option<String> {
         .iter()
         .find(|reason| lost(world, **reason) == 0);
     unseen.map(|reason| format!("loses nothing to {}", reason.name()))
+}
+
+/// The build cannot judge a scenario, so this is where its mistakes get their line.
+#[test]
+fn every_file_opens_as_its_preset() {
+    let mut mistakes = Vec::new();
+    for system in quorumscope_systems::ALL {
+        let folder = files::root().join(format!("core/systems/{}/presets", system.spec.name));
+        let all = quorumscope_build::presets::read(&folder).unwrap();
+        assert_eq!(all.len(), system.presets.len());
+        for (file, preset) in all.iter().zip(system.presets) {
+            let text = std::fs::read_to_string(&file.path).unwrap();
+            mistakes.push(
+                match (source::scenario(&text), Scenario::parse(preset.document)) {
+                    (Err(error), _) => file.mistake(&error.problem.path, &error.problem.message),
+                    (_, Err(problem)) => {
+                        let message = format!("{}: a preset has no shorthands", problem.message);
+                        file.mistake(&problem.path, &message)
+                    }
+                    (Ok(opened), _) if opened.spec != system.spec => {
+                        file.mistake("protocol", "must be the system of this folder")
+                    }
+                    (Ok(opened), Ok(built)) if opened.to_value() != built.to_value() => {
+                        file.mistake("preset", "is not the scenario that `run` opens")
+                    }
+                    _ => continue,
+                },
+            );
+        }
+    }
+    let mistakes = Vec::from_iter(mistakes.iter().map(ToString::to_string));
+    assert!(mistakes.is_empty(), "{}", mistakes.join("\n"));
 }
 
 #[test]

@@ -8,6 +8,7 @@ use super::segments;
 use crate::{primer, project};
 use anyhow::{Result, anyhow};
 use proc_macro2::{TokenStream, TokenTree};
+use quorumscope_build::{glossary, presets};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs;
@@ -27,6 +28,7 @@ const FOLDERS: [&str; 10] = [
     "core/systems",
     "course",
 ];
+const GLOSSARY: &str = "core/course/glossary";
 /// Path prefixes whose strings are machine-readable or belong to file formats.
 const IGNORED_FILES: [&str; 12] = [
     "core/course/src/search/primer/block.rs",
@@ -47,7 +49,7 @@ pub(super) const CONTEXT_END: char = '\u{4}';
 /// The function and macros that mark a text as translatable.
 const MARKERS: [&str; 3] = ["t", "t!", "text!"];
 /// Functions and macros whose string arguments are not user-facing.
-const IGNORED_CALLS: [&str; 24] = [
+const IGNORED_CALLS: [&str; 23] = [
     "assert",
     "assert_eq",
     "concat",
@@ -63,7 +65,6 @@ const IGNORED_CALLS: [&str; 24] = [
     "json",
     "panic",
     "promises",
-    "proved_by",
     "replace",
     "split",
     "starts_with",
@@ -85,24 +86,57 @@ pub(super) struct Text {
     pub(super) part: String,
 }
 
-/// All texts, each once.
-pub(super) fn texts() -> Result<Vec<Text>> {
-    let (mut files, mut texts, mut known) = (Vec::new(), Vec::<Text>::new(), BTreeMap::new());
-    let default_system = crate::boot::default_system()?;
+/// The texts of one file, each with its catalogue.
+struct Found {
+    file: String,
+    texts: Vec<(String, String)>,
+}
+
+/// The texts of the sources, the presets and the glossary.
+fn found(default_system: &str) -> Result<Vec<Found>> {
+    let (root, mut files, mut all) = (project::root(), Vec::new(), Vec::new());
+    let mut add = |file: String, source: &str, texts: Vec<String>| {
+        let parts = texts
+            .iter()
+            .map(|english| part(&file, source, english, default_system));
+        let texts = texts.iter().cloned().zip(parts).collect();
+        all.push(Found { file, texts });
+    };
     for folder in FOLDERS {
-        list(&project::root().join(folder), &mut files)?;
+        list(&root.join(folder), &mut files)?;
     }
+    files.retain(|file| !IGNORED_FILES.iter().any(|prefix| file.starts_with(prefix)));
     for file in files {
-        if IGNORED_FILES.iter().any(|prefix| file.starts_with(prefix)) {
-            continue;
-        }
-        let source = fs::read_to_string(project::root().join(&file))?;
-        let found = match file.ends_with(".md") {
+        let source = fs::read_to_string(root.join(&file))?;
+        let texts = match file.ends_with(".md") {
             true => Ok(lesson_texts(&source)),
             false => source_texts(&source, file.starts_with("core")),
         };
-        for english in found.map_err(|error| anyhow!("{file}: {error}"))? {
-            let part = part(&file, &source, &english, &default_system);
+        let texts = texts.map_err(|error| anyhow!("{file}: {error}"))?;
+        if let Some(system) = file.strip_suffix("/build.rs") {
+            for preset in presets::read(&root.join(system).join("presets"))? {
+                add(relative(&preset.path)?, "", preset.texts);
+            }
+        }
+        add(file, &source, texts);
+    }
+    for topic in glossary::read(&root.join(GLOSSARY))? {
+        add(relative(&topic.path)?, "", topic.texts().collect());
+    }
+    Ok(all)
+}
+
+fn relative(path: &Path) -> Result<String> {
+    let path = path.strip_prefix(project::root())?;
+    Ok(path.to_string_lossy().replace('\\', "/"))
+}
+
+/// All texts, each once.
+pub(super) fn texts() -> Result<Vec<Text>> {
+    let (mut texts, mut known) = (Vec::<Text>::new(), BTreeMap::new());
+    let default_system = crate::boot::default_system()?;
+    for Found { file, texts: found } in found(&default_system)? {
+        for (english, part) in found {
             let index = *known.entry(english.clone()).or_insert(texts.len());
             match texts.get_mut(index) {
                 // A text that two catalogues share moves to the main one.
@@ -141,12 +175,14 @@ pub(super) fn texts() -> Result<Vec<Text>> {
 fn part(file: &str, source: &str, english: &str, default_system: &str) -> String {
     let system = file
         .strip_prefix("core/systems/")
-        .and_then(|file| file.split_once("/src/"));
+        .and_then(|file| file.split_once('/'));
     match system {
         Some((system, _)) if system == default_system => "",
-        Some(("all", _) | (_, "lib.rs" | "spec.rs")) => "",
+        Some(("all", _) | (_, "src/lib.rs" | "src/spec.rs")) => "",
         Some((system, _)) => system,
-        None if file.starts_with("core/course/src/glossary") => "glossary",
+        None if file.starts_with(GLOSSARY) || file.starts_with("core/course/src/glossary") => {
+            "glossary"
+        }
         None if file.starts_with("core/course/src/search") => "",
         None if file.starts_with("core/course/") => "course",
         // The search lists the chapters beside the glossary's terms.
@@ -171,10 +207,7 @@ fn list(folder: &Path, files: &mut Vec<String>) -> Result<()> {
     entries.sort_by_key(fs::DirEntry::path);
     for entry in entries {
         let path = entry.path();
-        let name = path
-            .strip_prefix(project::root())?
-            .to_string_lossy()
-            .replace('\\', "/");
+        let name = relative(&path)?;
         match () {
             () if name.contains("tests") || name.contains("/.") => {}
             () if path.is_dir() => list(&path, files)?,
@@ -242,9 +275,7 @@ fn extract(stream: TokenStream, parent: &str, implicit: bool, texts: &mut Vec<St
                     text.extend(tokens.next().map(string));
                 }
                 let named = implicit && DISPLAY_TYPES.contains(&parent) && !text.is_empty();
-                // The glossary's citations are the same in every language.
-                let cited = parent == "Term" && field == "source";
-                if marked || named || (implicit && !cited && is_prose(&text)) {
+                if marked || named || (implicit && is_prose(&text)) {
                     texts.push(text);
                 }
             }

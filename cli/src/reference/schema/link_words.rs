@@ -17,11 +17,16 @@ pub(super) fn presets(spec: &Spec) -> Value {
     }
 }
 
+/// In a preset's own file, `preset` describes the scenario. The build checks those fields.
+pub(super) fn or_description(names: Value) -> Value {
+    json!({ "anyOf": Value::from([names, json!({ "type": "object" })]) })
+}
+
 /// The parameters of a system; `fields` are the schemas of the fields that they stand for.
 pub(super) fn of(spec: &'static Spec, fields: &Value) -> Properties {
     let percentage = json!({ "type": "number", "minimum": 0, "maximum": 100 });
     let mut all = properties([
-        ("preset", presets(spec)),
+        ("preset", or_description(presets(spec))),
         (
             "loss",
             described(percentage, "The percentage of all messages that are lost."),

@@ -40,7 +40,6 @@ pub struct Statement {
 
 /// The point of one preset.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct PresetPoint {
     /// The preset's name.
     pub preset: &'static str,
@@ -58,95 +57,26 @@ pub struct PresetPoint {
     pub twin: Option<&'static str>,
 }
 
-impl PresetPoint {
-    /// The point of a preset on the stage, with a control. Its account tells it.
+impl Statement {
+    /// The statement of a preset's file.
     #[must_use]
-    pub const fn of(preset: &'static str, setting: &'static str) -> Self {
+    pub const fn new(
+        ms: u64,
+        sentence: &'static str,
+        claim: &'static str,
+        tells_violation: bool,
+    ) -> Self {
+        let is_wasm = cfg!(target_family = "wasm");
         Self {
-            preset,
-            statement: None,
-            nodes: &[],
-            messages: None,
-            picture: Picture::Stage,
-            setting,
-            twin: None,
-        }
-    }
-
-    /// Gives it a [`Statement`] of its own, which still needs [its claim](Self::proved_by).
-    #[must_use]
-    pub const fn at(self, ms: u64, sentence: &'static str) -> Self {
-        let statement = Statement {
             at: Time(Span::from_ms(ms).0),
             sentence,
-            claim: "",
-            tells_violation: false,
-        };
-        Self {
-            statement: Some(statement),
-            ..self
+            claim: if is_wasm { "" } else { claim },
+            tells_violation,
         }
     }
+}
 
-    /// Sets the claim of its statement.
-    #[must_use]
-    pub const fn proved_by(mut self, claim: &'static str) -> Self {
-        if let Some(statement) = &mut self.statement {
-            let is_wasm = cfg!(target_family = "wasm");
-            statement.claim = if is_wasm { "" } else { claim };
-        }
-        self
-    }
-
-    /// Says that its statement tells of a violation, which the stage then marks.
-    #[must_use]
-    pub const fn violating(mut self) -> Self {
-        if let Some(statement) = &mut self.statement {
-            statement.tells_violation = true;
-        }
-        self
-    }
-
-    /// Sets the nodes that it is about.
-    #[must_use]
-    pub const fn about(self, nodes: &'static [u16]) -> Self {
-        Self { nodes, ..self }
-    }
-
-    /// Sets the kind of the messages that it is about.
-    #[must_use]
-    pub const fn sending(self, kind: &'static str) -> Self {
-        Self {
-            messages: Some(kind),
-            ..self
-        }
-    }
-
-    /// Sets its picture.
-    #[must_use]
-    pub const fn on(self, picture: Picture) -> Self {
-        Self { picture, ..self }
-    }
-
-    /// Sets its twin.
-    #[must_use]
-    pub const fn beside(self, preset: &'static str) -> Self {
-        Self {
-            twin: Some(preset),
-            ..self
-        }
-    }
-
-    /// Two lists as one of length `N`, for a system whose points fill two files.
-    #[must_use]
-    pub const fn joined<const N: usize>(first: &[Self], second: &[Self]) -> [Self; N] {
-        let mut all = [first[0]; N];
-        let (front, back) = all.split_at_mut(first.len());
-        front.copy_from_slice(first);
-        back.copy_from_slice(second);
-        all
-    }
-
+impl PresetPoint {
     /// The query of its figure's link.
     #[must_use]
     pub fn link(&self) -> String {

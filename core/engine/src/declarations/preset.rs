@@ -3,6 +3,18 @@
 use crate::scenario::Scenario;
 pub use crate::trace::DropReason;
 
+/// Defines a system's module `presets`, which its build script makes of the files in `presets/`.
+/// It has a constant for each preset, `ALL` in the order of the gallery, and their `POINTS`.
+#[macro_export]
+macro_rules! include_presets {
+    () => {
+        mod presets {
+            use $crate::declarations::{point::*, preset::*};
+            include!(concat!(env!("OUT_DIR"), "/presets.rs"));
+        }
+    };
+}
+
 /// A named scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Preset {

@@ -15,6 +15,15 @@ const MERGED: [&str; 3] = ["settings", "workload", "cast"];
 /// The field of an overlay whose actions are appended to the script.
 const APPENDED: &str = "faults";
 
+/// Removes a `preset` that has fields. It describes the file's own scenario for the gallery.
+pub(super) fn drop_description(root: &mut Node) {
+    let is_description =
+        |entry: &Entry| entry.key == "preset" && matches!(entry.value.content, Content::Object(_));
+    if root.entries().iter().any(is_description) {
+        root.take("preset");
+    }
+}
+
 /// Puts the preset that a file names beneath its fields, and appends its `faults` to the script.
 /// See [`resize`] for `is_retry`.
 pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError> {

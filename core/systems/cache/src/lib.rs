@@ -23,8 +23,6 @@ mod node;
 mod object;
 mod origin;
 mod overview;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod route;
@@ -41,6 +39,8 @@ pub use object::{How, Object};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// The caching system, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -59,7 +59,7 @@ pub const EXTRAS: Extras = Extras {
     scenario_opening: stage::scenario_opening,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,

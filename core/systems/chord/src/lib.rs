@@ -17,8 +17,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -29,6 +27,8 @@ pub use node::Node;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
+
+quorumscope_engine::include_presets!();
 
 /// Chord and its presets.
 pub const SYSTEM: System = System {
@@ -46,7 +46,7 @@ pub const EXTRAS: Extras = Extras {
     scenario_opening: stage::scenario_opening,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     closed_forms: spec::metrics::CLOSED_FORMS,

@@ -20,9 +20,7 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
 mod polling;
-mod presets;
 mod reasons;
 mod removable;
 mod rules;
@@ -35,6 +33,8 @@ pub use node::Timer;
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Config, Mode, SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// Clock synchronization, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -52,7 +52,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[
         ("clock-synchronization clock-sync", ""),

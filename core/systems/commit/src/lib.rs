@@ -13,8 +13,6 @@ pub mod flaw;
 mod message;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -28,6 +26,8 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
+
+quorumscope_engine::include_presets!();
 
 /// Atomic commit and its presets.
 pub const SYSTEM: System = System {
@@ -44,7 +44,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     comparable: comparable::COMPARABLE,

@@ -28,8 +28,6 @@ pub mod order;
 mod outcome;
 mod overview;
 pub mod path;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod rules;
@@ -43,6 +41,8 @@ pub use node::{General, Timer};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
+
+quorumscope_engine::include_presets!();
 
 /// The Byzantine generals with their presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -60,7 +60,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     attacks: overview::ATTACKS,

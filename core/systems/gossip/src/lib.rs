@@ -13,8 +13,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -26,6 +24,8 @@ pub use node::Node;
 use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
+
+quorumscope_engine::include_presets!();
 
 /// Gossip and its presets.
 pub const SYSTEM: System = System {
@@ -41,7 +41,7 @@ pub const EXTRAS: Extras = Extras {
     opening: overview::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::closed_forms::ALL,
     comparable: spec::comparable::COMPARABLE,

@@ -24,8 +24,6 @@ pub mod names;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -39,6 +37,8 @@ pub use node::{Hadoop, Timer};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// Hadoop, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -55,7 +55,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     aliases: &[("mapreduce hdfs", "")],

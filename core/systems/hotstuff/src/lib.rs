@@ -20,8 +20,6 @@ mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod replica;
 mod rules;
@@ -41,6 +39,8 @@ use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
+quorumscope_engine::include_presets!();
+
 /// HotStuff and its presets.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -57,7 +57,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     attacks: overview::ATTACKS,

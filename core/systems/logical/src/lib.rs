@@ -18,8 +18,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod rules;
@@ -34,6 +32,8 @@ pub use node::Process;
 use node::{Event, EventType, Origin};
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// Logical clocks, with their presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -51,7 +51,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     aliases: &[("logical-clocks lamport-clocks vector-clocks", "")],

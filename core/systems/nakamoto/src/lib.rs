@@ -15,8 +15,6 @@ mod miner;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -29,6 +27,8 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::timeline::Timeline;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
+
+quorumscope_engine::include_presets!();
 
 /// Nakamoto consensus and its presets.
 pub const SYSTEM: System = System {
@@ -44,7 +44,7 @@ pub const EXTRAS: Extras = Extras {
     scenario_opening: overview::scenario_opening,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     comparable: spec::comparable::COMPARABLE,

@@ -16,8 +16,6 @@ mod needs;
 mod node;
 mod outbox;
 mod overview;
-mod points;
-mod presets;
 mod rates;
 mod server;
 mod service;
@@ -39,6 +37,8 @@ pub mod flaw {
     pub const REMOVABLE: &[quorumscope_engine::model::removable::RemovableRule] = &[];
 }
 
+quorumscope_engine::include_presets!();
+
 /// The system and its presets.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -53,7 +53,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     scenario_opening: stage::byzantine_opening,

@@ -17,8 +17,6 @@ mod needs;
 mod node;
 mod outcome;
 mod overview;
-mod points;
-mod presets;
 mod proposer;
 mod quorums;
 mod removable;
@@ -37,6 +35,8 @@ pub use spec::SPEC;
 pub use spec::settings::Settings;
 pub use value::Value;
 
+quorumscope_engine::include_presets!();
+
 /// Paxos and its presets.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -53,7 +53,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     comparable: comparable::COMPARABLE,

@@ -86,8 +86,6 @@ mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod replica;
@@ -103,6 +101,8 @@ use quorumscope_engine::declarations::common_charts::{COST, HISTORY};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// pBFT with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -120,7 +120,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     attacks: overview::ATTACKS,

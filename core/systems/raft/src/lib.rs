@@ -32,8 +32,6 @@ mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod rules;
@@ -49,6 +47,8 @@ pub use node::{Raft, Timer};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// Raft with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -66,7 +66,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     attacks: overview::ATTACKS,

@@ -22,8 +22,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod provider;
 mod reasons;
 mod removable;
@@ -41,6 +39,8 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
 
+quorumscope_engine::include_presets!();
+
 /// The service, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -57,7 +57,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,

@@ -13,8 +13,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -27,6 +25,8 @@ use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
+
+quorumscope_engine::include_presets!();
 
 /// Snapshots and their presets.
 pub const SYSTEM: System = System {
@@ -43,7 +43,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[
         ("snapshots", ""),

@@ -21,8 +21,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod primary;
 mod reasons;
 mod removable;
@@ -44,6 +42,8 @@ pub use spec::{SPEC, Settings, Setup};
 pub use version::{Stored, Version};
 use version::{Table, Updates};
 
+quorumscope_engine::include_presets!();
+
 /// The store, with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -61,7 +61,7 @@ pub const EXTRAS: Extras = Extras {
     scenario_opening: stage::scenario_opening,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     aliases: &[

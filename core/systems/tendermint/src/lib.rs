@@ -21,8 +21,6 @@ mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod points;
-mod presets;
 mod removable;
 mod rules;
 mod spec;
@@ -43,6 +41,8 @@ use quorumscope_engine::registry::{Extras, System};
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
+quorumscope_engine::include_presets!();
+
 /// Tendermint with its presets, metrics and charts.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
@@ -59,7 +59,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     cues: story::CUES,
     attacks: overview::ATTACKS,

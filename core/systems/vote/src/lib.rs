@@ -18,8 +18,6 @@ mod message;
 mod needs;
 mod node;
 mod overview;
-mod points;
-mod presets;
 mod reasons;
 mod removable;
 mod rules;
@@ -31,6 +29,8 @@ use node::Tally;
 pub(crate) use node::Voter;
 use quorumscope_engine::registry::{Extras, System};
 pub use spec::{SPEC, Settings};
+
+quorumscope_engine::include_presets!();
 
 /// The vote with its presets, metrics and charts.
 pub const SYSTEM: System = System {
@@ -48,7 +48,7 @@ pub const EXTRAS: Extras = Extras {
     opening: stage::OPENING,
     overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: points::ALL,
+    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[("flp", ""), ("ben-or", "coin=true")],
     rule_terms: rules::TERMS,

@@ -153,7 +153,7 @@ fn no_system_depends_on_another_or_on_a_crate_above_the_engine() {
         let internal = keys.filter_map(|key| key.strip_prefix("quorumscope-"));
         // These are libraries, not systems.
         let internal = Vec::from_iter(
-            internal.filter(|name| !["bft", "explain", "exploration"].contains(name)),
+            internal.filter(|name| !["bft", "build", "explain", "exploration"].contains(name)),
         );
         let spec = read(&format!("core/systems/{system}/src/spec.rs"));
         let allowed: &[&str] = match spec.contains(".programmable(") {

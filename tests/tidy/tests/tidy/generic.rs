@@ -248,7 +248,7 @@ fn all_systems_have_one_layout() {
         ("spec/settings.rs", "struct Settings"),
         ("spec/properties.rs", "&[&Property]"),
         ("spec/metrics.rs", "&[&Metric]"),
-        ("presets.rs", "&[&Preset]"),
+        ("lib.rs", "include_presets!()"),
         ("stage.rs", "const STAGING:"),
         ("overview.rs", "const OVERVIEW:"),
     ];

@@ -206,7 +206,7 @@ fn open_callback(props: &Props, entry: Entry) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         act.emit(UiAction::ShowDialog(None).into());
         if let Entry::Term(term) = entry
-            && let Some((chapter, number)) = term.step()
+            && let Some((chapter, number)) = term.step
         {
             return act.emit(Change::Study(CourseAction::Find(chapter.into(), number)).into());
         }
@@ -249,7 +249,7 @@ fn run(act: &Callback<Action>, name: &'static str, term: Option<&'static Term>) 
         let scenario = preset.scenario();
         let system = scenario.spec.name;
         let named = term
-            .and_then(Term::view)
+            .and_then(|term| term.view)
             .and_then(|view| BottomPanel::named(view, system));
         let panel = named.or_else(|| chart_named_in(preset.watch, system));
         let term = term.map(|term| UiAction::ShowTerm(term, None));

@@ -1,7 +1,7 @@
 //! The account of the first program: what it does, how it is checked, and where it is weak.
 
 use crate::node::Node;
-use crate::presets::SET;
+use crate::presets::OWN_SET;
 use crate::spec::COMPLETED;
 use crate::spec::metrics::operations;
 use crate::spec::workload::Workload;
@@ -43,7 +43,7 @@ fn is_first_program_without_faults(world: &dyn World) -> bool {
     let scenario = world.scenario();
     scenario.script.is_empty()
         && Workload::of(scenario) == Workload::GSet
-        && scenario.settings == SET.scenario().settings
+        && scenario.settings == OWN_SET.scenario().settings
 }
 
 const fn completes_probe(event: &Event, _: &dyn World) -> bool {

@@ -162,9 +162,8 @@ fn every_run_proves_its_point() {
 #[test]
 fn a_lazy_point_is_refused() {
     let stating = |sentence, claim| {
-        let point = PresetPoint::of("paxos-adopt", "none");
-        let statement = point.at(120, sentence).proved_by(claim).statement.unwrap();
-        let preset = presets::find(point.preset).unwrap();
+        let statement = Statement::new(120, sentence, claim, false);
+        let preset = presets::find("paxos-adopt").unwrap();
         fault_of_claim(statement, preset, &*run_to(preset, Time::NEVER))
     };
     let adopts = "rule(name = adopt, node = 4, time_ms = at_ms)";
@@ -181,11 +180,11 @@ fn a_lazy_point_is_refused() {
 fn the_run_decides_whether_a_point_is_violating() {
     for (name, is_violated) in [("all-forget", true), ("paxos-adopt", false)] {
         let world = run_to(presets::find(name).unwrap(), Time::NEVER);
-        let accepts = |point: PresetPoint| {
-            fault_of_violation(point.statement.unwrap(), name, &*world).is_none()
+        let accepts = |tells_violation| {
+            let statement = Statement::new(3000, "", "", tells_violation);
+            fault_of_violation(statement, name, &*world).is_none()
         };
-        let point = PresetPoint::of(name, "none").at(3000, "");
-        assert_eq!(accepts(point.violating()), is_violated, "{name}");
-        assert_eq!(accepts(point), !is_violated, "{name}");
+        assert_eq!(accepts(true), is_violated, "{name}");
+        assert_eq!(accepts(false), !is_violated, "{name}");
     }
 }
