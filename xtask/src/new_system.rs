@@ -1,7 +1,7 @@
 //! `cargo xtask new-system`: writes a system's crate, and registers it.
 //!
-//! The protocol is a copy of Echo, which every test build compiles. `xtask/templates/` has only what
-//! a system needs in this repository beyond that. All files are made in memory first, so a refusal
+//! The protocol is a copy of Echo, which every test build compiles. `xtask/templates/` has the
+//! declarations and presets that a system needs in this repository. All files are made in memory first, so a refusal
 //! changes nothing.
 
 mod name;

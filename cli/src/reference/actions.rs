@@ -76,7 +76,7 @@ pub(crate) fn accepted_fields(spec: &'static Spec, action: &Fault) -> Vec<Parame
     let is_accepted = |parameter: &Parameter| {
         let probe = json!({ "do": action.name, parameter.name: 0 });
         // Whether these take a value depends on the settings, which the probe leaves out.
-        let is_conditional = spec.owns(action) || spec.extensions().check_argument.is_some();
+        let is_conditional = spec.owns(action) || spec.check_argument.is_some();
         parameter.is_required()
             || !is_number_or_text(parameter)
             || is_conditional && action.uses(parameter, spec)

@@ -147,7 +147,7 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
 /// A random script action that the system supports, including Byzantine behaviours.
 fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membership) -> Value {
     let offered: Vec<&Fault> = actions::of(spec).collect();
-    let own = spec.extensions().actions;
+    let own = spec.actions;
     let fault = match !own.is_empty() && rng.random_ratio(1, 3) {
         true => pick(rng, own),
         false => pick(rng, &offered),

@@ -45,7 +45,7 @@ fn request_hue(names: Operations<'_>, op: Op) -> Hue {
     Hue::of_request(names.value(op.client, op.number) + u64::from(op.variant))
 }
 
-/// The colour of the request that a message is about, for `Extensions::value_hue`.
+/// The colour of the request that a message is about, for `Spec::value_hue`.
 #[must_use]
 pub fn message_hue(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Hue> {
     let names = Operations::new(scenario, Some(log));

@@ -26,3 +26,4 @@ pub mod overview;
 pub mod point;
 pub mod preset;
 pub mod timeline;
+pub mod wording;

@@ -2,7 +2,6 @@
 
 pub(crate) mod annotation;
 pub mod decision;
-pub mod extensions;
 pub mod illustration;
 pub mod key_value;
 pub mod membership;
@@ -14,6 +13,7 @@ pub mod protocol;
 pub mod removable;
 
 pub mod schematic;
+pub mod shape;
 pub mod sizes;
 pub mod spec;
 pub mod stage;

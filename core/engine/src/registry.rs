@@ -19,10 +19,10 @@ use crate::model::spec::Spec;
 use crate::scenario::Scenario;
 use linked::registry;
 use std::sync::{PoisonError, RwLock};
-pub use system::{Extras, System};
+pub use system::System;
 
 /// The systems registered at run time.
-static ADDED: RwLock<Vec<System>> = RwLock::new(Vec::new());
+static ADDED: RwLock<Vec<&System>> = RwLock::new(Vec::new());
 
 /// Registers a system and its presets, unless it is already loaded with at least as many presets.
 pub fn add(system: System) {
@@ -32,10 +32,10 @@ pub fn add(system: System) {
     if !registry()
         .built_in
         .iter()
-        .chain(added.iter())
+        .chain(added.iter().copied())
         .any(|known| is_complete(&known))
     {
-        added.push(system);
+        added.push(Box::leak(Box::new(system)));
     }
 }
 
@@ -108,11 +108,11 @@ fn listed() -> impl Iterator<Item = &'static str> {
 }
 
 /// The latest registration of a system, which is the most complete one.
-fn latest(name: &str) -> Option<System> {
+fn latest(name: &str) -> Option<&'static System> {
     let mut latest = None;
     each(|system| {
         if system.spec.name == name {
-            latest = Some(*system);
+            latest = Some(system);
         }
     });
     latest
@@ -127,7 +127,7 @@ pub fn presets_of(name: &str) -> &'static [&'static Preset] {
 /// The explanations of a system's phases; empty if it has none.
 #[must_use]
 pub fn reasons_of(name: &str) -> &'static [Reason] {
-    latest(name).map_or(&[], |system| system.reasons)
+    latest(name).map_or(&[], |system| system.vocabulary.reasons)
 }
 
 /// The metrics of a system, in report order.
@@ -142,12 +142,12 @@ pub fn charts_of(name: &str) -> &'static [&'static Chart] {
     latest(name).map_or(&[], |system| system.charts)
 }
 
-fn each(mut visit: impl FnMut(&System)) {
+fn each(mut visit: impl FnMut(&'static System)) {
     let added = ADDED.read().unwrap_or_else(PoisonError::into_inner);
     registry()
         .built_in
         .iter()
-        .chain(added.iter())
+        .chain(added.iter().copied())
         .for_each(&mut visit);
 }
 

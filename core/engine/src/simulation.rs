@@ -20,7 +20,6 @@ mod run;
 mod script;
 mod visuals;
 
-use crate::model::extensions::Extensions;
 use crate::model::omission::Probe;
 use crate::model::protocol::Protocol;
 use crate::scenario::Scenario;
@@ -44,7 +43,6 @@ struct Simulation {
 #[derive(Clone, Copy)]
 pub struct Start {
     open: OpenNodes,
-    pub(crate) extensions: &'static Extensions,
 }
 
 /// The factory for protocol `P`: the value of a system's
@@ -53,7 +51,6 @@ pub struct Start {
 pub const fn start<P: Protocol>() -> Start {
     Start {
         open: TypedNodes::<P>::open,
-        extensions: P::EXTENSIONS,
     }
 }
 

@@ -492,7 +492,7 @@ impl<'a> Narrator<'a> {
         });
         let title = self.scenario.spec.property_title(property.promise.name);
         // "Property violated: No stale reads" would read as its opposite.
-        let names = deferred::overview(self.scenario.spec.name).violations;
+        let names = deferred::violations(self.scenario.spec.name);
         let own = names
             .iter()
             .find(|(name, _)| *name == property.promise.name);

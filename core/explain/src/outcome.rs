@@ -183,13 +183,11 @@ impl Outcome {
     /// Its title above a picture. That names a violation as its system does, such as "Stale read".
     #[must_use]
     pub fn heading(&self, spec: &Spec) -> String {
-        let overview = deferred::overview(spec.name);
-        let is_named = self.kind == OutcomeKind::Violated && overview.topic != Topic::Consensus;
+        let is_named =
+            self.kind == OutcomeKind::Violated && Topic::of(spec.name) != Topic::Consensus;
         let violated = self.property.filter(|_| is_named);
         match violated.and_then(|index| spec.properties.get(index)) {
-            Some(property) => {
-                overview.violation(property.name, &spec.property_title(property.name))
-            }
+            Some(property) => spec.violation(property.name),
             None if self.grade == Grade::Unchecked => t(story::Part::Result.title()).into(),
             None => self.title.clone(),
         }
@@ -318,9 +316,7 @@ pub fn is_unfinished(world: &dyn World) -> bool {
 #[must_use]
 pub fn bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
-    let of_settings = deferred::lookup(registry().bounds, scenario.spec.name, |it| {
-        it.overview.bound
-    })?;
+    let of_settings = deferred::lookup(registry().bounds, scenario.spec.name, |it| it.bound)?;
     Some(of_settings(scenario)?.amid(world, backlog(world).electorates))
 }
 

@@ -100,14 +100,11 @@ impl Stretch {
     /// The step whose votes it casts or asks for, with its index. The later proposals of a pipeline
     /// are told as certificates, and so ask for none.
     pub fn voting(&self, spec: &Spec) -> Option<(usize, &'static Voting)> {
-        let (overview, name) = (
-            deferred::overview(spec.name),
-            &spec.kinds.get(usize::from(self.kind))?.name,
-        );
-        let is_first = !overview.phases[..self.phase]
+        let name = &spec.kinds.get(usize::from(self.kind))?.name;
+        let is_first = !deferred::phases(spec.name)[..self.phase]
             .iter()
             .any(|phase| phase.kinds.contains(name));
-        let mut all = overview.votings.iter().enumerate();
+        let mut all = deferred::votings(spec.name).iter().enumerate();
         all.find(|(_, it)| it.votes.contains(name) || is_first && it.calls.contains(name))
     }
 
@@ -146,14 +143,14 @@ impl Phases {
 
     /// The phases of the normal case, and any other that has begun; empty if the system has none.
     pub fn states(&self, present: Position) -> Vec<PhaseState> {
-        let phases = deferred::overview(present.spec.name).phases;
+        let phases = deferred::phases(present.spec.name);
         let mut states = Vec::from_iter(phases.iter().map(|phase| PhaseState {
             phase,
             progress: Progress::Ahead,
             start: None,
             unused: self.traffic.unused(present.spec.mask_of(phase.kinds)),
         }));
-        if phases.first().is_some_and(|phase| phase.rule().is_some()) {
+        if phases.first().is_some_and(|phase| phase.rule.is_some()) {
             self.work.mark(&mut states, present);
             return states;
         }

@@ -17,7 +17,7 @@ pub struct Ballots {
 
 /// The values of a count, in the order of their ranks.
 pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
-    let values = world.scenario().spec.extensions().values;
+    let values = world.scenario().spec.values;
     let mut all = Vec::from_iter(count.0.into_iter().filter_map(|(value, voters)| {
         let (rank, name) = (values?.name)(world, value);
         Some(Ballots {
@@ -34,7 +34,7 @@ pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
 fn value_of(world: &dyn World, voting: &Voting, vote: Vote) -> Option<u64> {
     let spec = world.scenario().spec;
     let kind = spec.mask_of(&voting.votes[..1]).trailing_zeros() as u8;
-    (spec.extensions().values?.stated)(world.event_log(), kind, vote.label)
+    (spec.values?.stated)(world.event_log(), kind, vote.label)
 }
 
 /// The votes for a value that these events cast in one slot.
@@ -59,7 +59,7 @@ pub fn cast<'a>(
 pub fn stated<'a>(world: &dyn World, events: impl Iterator<Item = &'a Event>) -> Vec<Ballots> {
     let mut count = VoteCount::default();
     for event in events {
-        if let Some(values) = world.scenario().spec.extensions().values
+        if let Some(values) = world.scenario().spec.values
             && let EventKind::Sent { kind, label, .. } = event.kind
             && let Some(value) = (values.stated)(world.event_log(), kind, label)
         {

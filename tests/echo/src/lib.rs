@@ -5,6 +5,7 @@
 
 mod message;
 mod node;
+mod rules;
 mod spec;
 mod stage;
 

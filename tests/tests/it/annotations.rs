@@ -122,7 +122,7 @@ fn request_names_replace_numbers_and_change_no_run() {
         let parse =
             |names| Scenario::from_value(&json!({ "protocol": spec.name, "request_names": names }));
         let Ok(named) = parse(json!(["pay A", "no"])) else {
-            assert!(!spec.extensions().numbers_requests, "{}", spec.name);
+            assert!(!spec.numbers_requests, "{}", spec.name);
             continue;
         };
         accepted += 1;

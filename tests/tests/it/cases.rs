@@ -39,7 +39,7 @@ macro_rules! declarations {
     ($($system:ident,)*) => {
         /// A system's statements and offences.
         fn accountability(name: &str) -> &'static audit::Accountability {
-            let all = [$(quorumscope_systems::$system::EXTRAS.accountability),*];
+            let all = [$(quorumscope_systems::$system::SYSTEM.accountability),*];
             let row = NAMES.iter().position(|it| *it == name);
             row.and_then(|row| all[row]).expect("a system with cases has the audit")
         }

@@ -82,7 +82,7 @@ fn no_name_belongs_to_two_terms() {
 
 fn page() -> Result<String, std::fmt::Error> {
     let mut page = String::from(
-        "# Glossary\n\nGenerated from `core/course/src/glossary/`. Add a link's parameters to the page's \
+        "# Glossary\n\nGenerated from `core/course/glossary/`. Add a link's parameters to the page's \
          address: `?term=ID` opens a definition, `?preset=NAME` a run, `?chapter=NAME` a chapter.\n",
     );
     for (topic, terms) in TOPICS {

@@ -159,7 +159,7 @@ impl Court {
         let candidates = self
             .templates
             .iter()
-            .filter(|template| !(is_reason && template.file.ends_with("/src/story.rs")));
+            .filter(|template| !(is_reason && template.file == templates::CUES));
         let by_template =
             templates::find(candidates, statement.sentence).is_some_and(|(template, fields)| {
                 let Some(law) = self.law(template) else {

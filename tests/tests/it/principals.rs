@@ -48,7 +48,7 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
     let mut faults = BTreeSet::new();
     for spec in systems()
         .iter()
-        .filter(|system| system.extensions().illustration.is_none())
+        .filter(|system| system.illustration.is_none())
     {
         let (frames, world) = watch(&read(&json!({ "protocol": spec.name, "nodes": 10 })), 1);
         let mut report = |fault: String| faults.insert(format!("{}: {fault}", spec.name));
@@ -88,7 +88,7 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
 fn in_every_preset_a_colour_has_a_text_and_a_level_is_a_fraction() {
     for spec in systems()
         .iter()
-        .filter(|system| system.extensions().illustration.is_none())
+        .filter(|system| system.illustration.is_none())
     {
         for preset in presets_of(spec.name) {
             for value in watch(&preset.scenario(), 59).0.iter().flatten() {

@@ -17,7 +17,7 @@ fn the_list_starts_with_the_default_and_names_all_presets() {
 }
 
 #[test]
-fn reasons_follow_the_request_path() {
+fn only_the_kinds_of_the_request_path_have_a_purpose() {
     for spec in systems() {
         let name = spec.name;
         let place = |reason: &Reason| {
@@ -26,10 +26,7 @@ fn reasons_follow_the_request_path() {
                 .position(|kind| *kind == reason.kind)
         };
         let places: Vec<_> = reasons_of(name).iter().map(place).collect();
-        assert!(
-            places.is_sorted() && !places.contains(&None),
-            "{name}: {places:?}"
-        );
+        assert!(!places.contains(&None), "{name}: {places:?}");
     }
 }
 
@@ -61,7 +58,7 @@ fn each_declared_meaning_names_something_of_the_right_type() {
                 |all: &[Parameter]| Some(all.iter().find(|it| it.name == name)?.value_type);
             let setting = type_in(spec.parameters);
             let is_numbers = matches!(setting, Some(ParameterType::Numbers { .. }));
-            let mut actions = spec.extensions().actions.iter();
+            let mut actions = spec.actions.iter();
             let exists = match meaning {
                 Meaning::PerNode(_) | Meaning::MovesBound | Meaning::Tolerance => setting.is_some(),
                 Meaning::Identifiers | Meaning::Weights => is_numbers,
@@ -107,7 +104,7 @@ fn a_listed_system_without_an_explainer_declares_each_timeout() {
 #[test]
 fn each_timeline_names_its_systems_rules_stages_and_actions() {
     for spec in systems() {
-        let (timeline, actions) = (declared::timeline(spec.name), spec.extensions().actions);
+        let (timeline, actions) = (declared::timeline(spec.name), spec.actions);
         for name in timeline.rules {
             assert!(spec.rules.iter().any(|it| it.name == *name), "{name}");
         }

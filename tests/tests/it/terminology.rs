@@ -45,6 +45,7 @@ fn texts(system: &System) -> Vec<String> {
         add(&[preset.title, preset.story, preset.watch]);
     }
     system
+        .vocabulary
         .reasons
         .iter()
         .for_each(|reason| add(&[&(reason.explanation)(&usual)]));

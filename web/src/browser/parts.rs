@@ -1,5 +1,5 @@
 //! Lazy loading of systems. Each has two parts (wasm chunks): `raft` is the protocol with its
-//! display names, and `whole_raft` adds its presets, lessons, metrics and
+//! `Spec`, and `whole_raft` adds its presets, metrics and
 //! [deferred declarations](systems::deferred). Only start-up loads the first part alone, so the player
 //! never meets a system without the second.
 //!
@@ -11,9 +11,7 @@ use crate::browser::{language, sandbox};
 use quorumscope_course::lesson::Step;
 use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::schematic::Schematic;
-use quorumscope_engine::text::display_names;
 use quorumscope_model::scene::schematic::Kind;
-use quorumscope_systems::deferred::{self, Deferred};
 use quorumscope_systems::{self as systems, Absent, System};
 
 /// Registers a system, after what it needs. The conditions are constant, so that each call is linked
@@ -21,14 +19,14 @@ use quorumscope_systems::{self as systems, Absent, System};
 macro_rules! register {
     ($system:ident, $value:expr) => {
         const SYSTEM: System = $value;
-        const PANEL: Option<NodePanel> = systems::$system::SPEC.extensions().node_panel;
+        const PANEL: Option<NodePanel> = systems::$system::SPEC.node_panel;
         if const { systems::$system::SPEC.is_programmable() } {
             quorumscope_browser_sandbox::install();
         }
-        if const { systems::$system::SPEC.extensions().illustration.is_some() } {
+        if const { systems::$system::SPEC.illustration.is_some() } {
             quorumscope_model::hooks::install_illustrations();
         }
-        const SCHEMATIC: Option<Schematic> = systems::$system::SPEC.extensions().schematic;
+        const SCHEMATIC: Option<Schematic> = systems::$system::SPEC.schematic;
         if const { SCHEMATIC.is_some() } {
             quorumscope_model::hooks::install_schematic(SCHEMATIC, const { Kind::of(SCHEMATIC) });
         }
@@ -38,18 +36,16 @@ macro_rules! register {
         if const { matches!(PANEL, Some(NodePanel::Chain(_))) } {
             quorumscope_model::hooks::install_chain();
         }
-        display_names::add(
-            SYSTEM.spec.name,
-            const { systems::$system::EXTRAS.display_names },
-        );
-        // The first part has no presets. The default system's declarations are linked.
-        if const { !SYSTEM.presets.is_empty() && !is_default(SYSTEM.spec.name) } {
-            const DECLARED: &Deferred =
-                &Deferred::of(&systems::$system::EXTRAS, systems::$system::flaw::REMOVABLE);
-            deferred::add(SYSTEM.spec.name, DECLARED);
-        }
         systems::add(SYSTEM);
     };
+}
+
+/// What a system's second part registers. The default system's declarations are linked.
+const fn second_part(system: &System) -> System {
+    match is_default(system.spec.name) {
+        true => system.gallery(),
+        false => system.deferred(),
+    }
 }
 
 /// Declares the split point that registers a system; without `split`, a plain function.
@@ -75,14 +71,14 @@ macro_rules! system_parts {
         pastey::paste! {
             $(
                 part!($system, $system, System::bare(systems::$system::SPEC));
-                part!([<whole_ $system>], $system, systems::$system::SYSTEM);
+                part!([<whole_ $system>], $system, second_part(&systems::$system::SYSTEM));
                 // The presets tell the two parts apart.
                 const _: () = assert!(!systems::$system::SYSTEM.presets.is_empty());
             )*
 
             fn register_auditor() {
                 $(
-                    if let Some(declared) = const { systems::$system::EXTRAS.accountability } {
+                    if let Some(declared) = const { systems::$system::SYSTEM.accountability } {
                         systems::add_accountability(stringify!($system), declared);
                     }
                 )*

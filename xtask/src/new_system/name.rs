@@ -85,7 +85,7 @@ impl fmt::Display for Name {
     }
 }
 
-/// The words in the `aliases` of a system's `EXTRAS`, which links accept for that system.
+/// The words in the `aliases` of a system's `SYSTEM`, which links accept for that system.
 fn aliases(source: &str) -> impl Iterator<Item = &str> {
     let list = source.split("aliases: ").skip(1);
     list.filter_map(|rest| rest.split(']').next())

@@ -7,7 +7,8 @@ use xshell::Shell;
 use xtask::project;
 
 const ECHO: &str = "tests/echo";
-/// Mirrors a system's folder. Each file ends in `.in`, and may use `{{name}}` and `{{title}}`.
+/// Mirrors a system's folder, and replaces Echo's file of the same path.
+/// Each file ends in `.in`, and may use `{{name}}` and `{{title}}`.
 const CRATE_TEMPLATES: &str = "xtask/templates/crate";
 const PAGE_TEMPLATE: &str = "xtask/templates/page.md.in";
 /// The stage of a new system, for its page in the manual.
@@ -20,19 +21,8 @@ struct Insertion {
     text: &'static str,
 }
 
-/// Connects Echo's modules with the templates. Most of it is the removable rule, which only a
-/// system of the core can have.
+/// The removable rule, which only a system of the core can have.
 const INSERTIONS: &[Insertion] = &[
-    Insertion {
-        file: "src/spec.rs",
-        before: "mod properties;",
-        text: "pub(crate) mod metrics;\n",
-    },
-    Insertion {
-        file: "src/spec/settings.rs",
-        before: "];\n\nconst TIMEOUT",
-        text: ", crate::flaw::SETTING",
-    },
     Insertion {
         file: "src/node.rs",
         before: "use crate::message",
@@ -62,8 +52,9 @@ pub(super) fn files(shell: &Shell, name: &Name) -> Result<Vec<File>> {
         files.push(File { path, text });
     };
     for path in paths_in(shell, ECHO)? {
-        // Its root registers it as a system from outside the core.
-        if path.starts_with("src/") && path != "src/lib.rs" || path.starts_with("tests/") {
+        // A system from outside the core declares no words for viewers, so those files differ.
+        let is_replaced = shell.path_exists(format!("{CRATE_TEMPLATES}/{path}.in"));
+        if !is_replaced && (path.starts_with("src/") || path.starts_with("tests/")) {
             let original = shell.read_file(format!("{ECHO}/{path}"))?;
             let copy = adapted(&path, &original, name).with_context(|| format!("{ECHO}/{path}"))?;
             add(&path, copy);
@@ -87,8 +78,6 @@ fn adapted(path: &str, original: &str, name: &Name) -> Result<String> {
     let mut text = original
         .replace("quorumscope_core::engine::", "quorumscope_engine::")
         .replace("model::knob::", "model::parameter::")
-        .replace("::<Node>(\"echo\")", &format!("::<Node>(\"{name}\")"))
-        .replace(".title(\"Echo\")", &format!(".title(\"{}\")", name.title()))
         .replace(
             "\"protocol\": \"echo\"",
             &format!("\"protocol\": \"{name}\""),

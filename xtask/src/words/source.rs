@@ -170,7 +170,7 @@ pub(super) fn texts() -> Result<Vec<Text>> {
     Ok(texts)
 }
 
-/// The catalogue for a text of a file. Each system's `lib.rs` and `spec.rs` go into the main one,
+/// The catalogue for a text of a file. Each system's title and question go into the main one,
 /// for the list of systems, and so does all of the default system, which is always loaded.
 fn part(file: &str, source: &str, english: &str, default_system: &str) -> String {
     let system = file
@@ -178,7 +178,8 @@ fn part(file: &str, source: &str, english: &str, default_system: &str) -> String
         .and_then(|file| file.split_once('/'));
     match system {
         Some((system, _)) if system == default_system => "",
-        Some(("all", _) | (_, "src/lib.rs" | "src/spec.rs")) => "",
+        Some(("all", _)) => "",
+        Some((_, "src/spec.rs")) if is_listed(source, english) => "",
         Some((system, _)) => system,
         None if file.starts_with(GLOSSARY) || file.starts_with("core/course/src/glossary") => {
             "glossary"
@@ -191,6 +192,20 @@ fn part(file: &str, source: &str, english: &str, default_system: &str) -> String
         None => "",
     }
     .into()
+}
+
+/// Whether a text is the first title or question of a `spec.rs`, which are those of its system.
+fn is_listed(spec: &str, english: &str) -> bool {
+    let tokens = Vec::from_iter(spec.parse::<TokenStream>().unwrap_or_default());
+    ["title", "question"].into_iter().any(|method| {
+        let argument = tokens.windows(2).find_map(|pair| match pair {
+            [TokenTree::Ident(name), TokenTree::Group(group)] if name == method => {
+                group.stream().into_iter().next()
+            }
+            _ => None,
+        });
+        argument.is_some_and(|argument| string(argument) == english)
+    })
 }
 
 fn is_title_or_summary(lesson: &str, english: &str) -> bool {
@@ -305,8 +320,7 @@ fn is_prose(text: &str) -> bool {
     let words = text
         .split_whitespace()
         .filter(|word| word.contains(|letter: char| letter.is_ascii_alphabetic()));
-    let is_step_name = text.starts_with("stage:");
-    !document && !is_step_name && (word || words.count() > 1)
+    !document && (word || words.count() > 1)
 }
 
 #[cfg(test)]

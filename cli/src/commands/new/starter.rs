@@ -199,7 +199,7 @@ fn story(spec: &'static Spec) -> Story {
         // Without timers, a run is over after a few message delays.
         _ if spec.uses.untimed => crash(noun, node, 50, None),
         // Timeouts let it recover from a crash, which comes just after the first message delay.
-        _ if is_brief && spec.extensions().forced_timeouts => crash(noun, node, 61, Some(500)),
+        _ if is_brief && spec.forced_timeouts => crash(noun, node, 61, Some(500)),
         _ if is_brief => slow(noun, node),
         _ => crash(noun, node, 2000, Some(5000)),
     }

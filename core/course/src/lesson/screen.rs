@@ -85,9 +85,8 @@ fn fits_cards(run: &Scenario) -> bool {
         action.fault.name == names::CRASH
             || is_traitor && action.at == Time::ZERO && action.until.is_none()
     };
-    let system = run.spec.extensions();
-    system.has_votings
-        && system.values.is_some()
+    run.spec.has_votings
+        && run.spec.values.is_some()
         && run.servers() <= MAX_SERVERS
         && run.script.iter().all(is_drawn)
 }

@@ -42,7 +42,7 @@ impl Cuts {
     #[must_use]
     pub fn of(events: &[Event], scenario: &Scenario) -> Self {
         let mut cuts = Self::default();
-        let Some(wanted) = scenario.spec.extensions().cuts else {
+        let Some(wanted) = scenario.spec.cuts else {
             return cuts;
         };
         for event in events {

@@ -110,7 +110,7 @@ impl<'a> Operations<'a> {
     /// The value of a key that was never written.
     #[must_use]
     pub fn initial_value(&self) -> &'static str {
-        t(self.spec.extensions().initial_value)
+        t(self.spec.sentences.initial_value)
     }
 
     /// What a read of a key returned, as `x = 7`; `None` for any other operation.
@@ -185,7 +185,7 @@ impl<'a> Operations<'a> {
             0 => String::new(),
             other => char::from(b'a' + other.min(25)).into(),
         };
-        if self.spec.extensions().numbers_requests {
+        if self.spec.numbers_requests {
             let value = self.value(op.client, op.number);
             let given = (self.membership.shown_request_names()).find(|(own, _)| *own == value);
             let number = match given {
@@ -209,7 +209,7 @@ impl<'a> Operations<'a> {
             self.membership.short(op.client),
             format!("{}{variant}", op.number),
         );
-        match (self.spec.extensions().jobs, form) {
+        match (self.spec.words.jobs, form) {
             (true, Form::Full) => t!("job {number} of {client}", number, client),
             (true, _) => t!("{client} job {number}", client, number),
             (false, Form::Full) => t!("request {number} of {client}", number, client),

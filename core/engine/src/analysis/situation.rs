@@ -80,5 +80,5 @@ impl<'a> Violation<'a> {
 #[must_use]
 pub fn trade_off(scenario: &Scenario) -> Option<&'static str> {
     let is_intact = crate::model::removable::removed(&scenario.settings).is_none();
-    (scenario.spec.extensions().trade_off)(scenario).filter(|_| is_intact)
+    (scenario.spec.trade_off)(scenario).filter(|_| is_intact)
 }

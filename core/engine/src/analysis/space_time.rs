@@ -261,7 +261,7 @@ pub fn stage_labels<'a>(
 pub fn stage_label(event: &Event, scenario: &Scenario) -> Option<String> {
     match &event.kind {
         EventKind::Claimed(Claim::Reached { stage, label, .. }) => {
-            (scenario.spec.extensions().mark)(*stage, *label)
+            (scenario.spec.mark)(*stage, *label)
         }
         _ => None,
     }
@@ -309,7 +309,7 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
     let kind = claimed(claim, scenario)?;
     if let (Claim::Reached { stage, label, .. }, Kind::Reached(name) | Kind::Final(name)) =
         (claim, kind)
-        && let Some(mark) = (scenario.spec.extensions().mark)(*stage, *label)
+        && let Some(mark) = (scenario.spec.mark)(*stage, *label)
     {
         let description = match mark.contains(t(name)) {
             true => mark.clone(),

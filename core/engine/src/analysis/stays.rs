@@ -23,7 +23,7 @@ pub struct Stay {
 #[must_use]
 pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
     let (mut ended, mut open) = (Vec::new(), Vec::<Stay>::new());
-    let Some(stages) = scenario.spec.extensions().stays else {
+    let Some(stages) = scenario.spec.stays else {
         return ended;
     };
     let is_crash = |index: usize| {

@@ -9,11 +9,12 @@ use crate::check::property::{
     Checker, Evaluation, EvaluationContext, Guarantee, Property, RunStatus, Witness,
 };
 use crate::model::protocol::NodeId;
-use crate::t;
+use crate::{t, text};
 use std::any::Any;
 
 /// No correct node is accused.
 pub const NO_FALSE_ACCUSATION: Property = Property::builder("no-false-accusation")
+    .title(text!("No false accusation"))
     .description("Every culprit, and every node known to be faulty, is Byzantine.")
     .source("Haeberlen, Kouznetsov & Druschel, PeerReview, SOSP 2007")
     .severity(2)
@@ -22,6 +23,7 @@ pub const NO_FALSE_ACCUSATION: Property = Property::builder("no-false-accusation
 
 /// A fork exposes the overlap of two quorums.
 pub const ACCOUNTABLE_SAFETY: Property = Property::builder("accountable-safety")
+    .title(text!("Accountable safety"))
     .description(
         "If agreement is violated, the audit proves at least as many nodes faulty as two quorums \
             share, and at least one.",

@@ -170,7 +170,7 @@ impl FaultAssumptions {
     }
 
     fn amended(mut self, world: &dyn World) -> Self {
-        (world.scenario().spec.extensions().assumptions)(world, &mut self);
+        (world.scenario().spec.assumptions)(world, &mut self);
         self
     }
 

@@ -28,6 +28,8 @@ pub use closure::checker_fn;
 pub struct Property {
     /// Its name, such as `agreement`.
     pub name: &'static str,
+    /// The standard term for it, such as `Liveness` for `progress`; empty if that is its name.
+    pub title: &'static str,
     /// Its statement, in one sentence.
     pub description: &'static str,
     /// Paper and section.
@@ -45,13 +47,20 @@ pub struct Property {
 impl Property {
     // These adapt a common property to one system. A new one begins with `Property::builder`.
     setters! {
-        name: &'static str,
+        title: &'static str,
         description: &'static str,
         source: &'static str,
         severity: u8,
         guarantee: fn(&FaultAssumptions) -> Guarantee,
         claims: &'static [ClaimFilter],
         checker: fn(&Scenario) -> Box<dyn Checker>,
+    }
+
+    /// Sets its name, and drops the title that stood for the old one.
+    #[must_use]
+    pub const fn name(mut self, name: &'static str) -> Self {
+        (self.name, self.title) = (name, "");
+        self
     }
 
     /// Whether the property is evaluated only against the current state, and subscribes to no

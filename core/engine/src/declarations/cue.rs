@@ -68,9 +68,10 @@ pub struct Cue {
 }
 
 impl Cue {
-    const fn new(role: Role, sign: Sign, says: &'static str) -> Self {
+    /// Its sign is set where it is [declared](super::wording::Declared::cue).
+    const fn new(role: Role, says: &'static str) -> Self {
         Self {
-            sign,
+            sign: Sign::Retry,
             role,
             says,
             waits: "",
@@ -84,10 +85,10 @@ impl Cue {
     /// A node notices that something is missing. `waits` tells what it waits for until then, and
     /// must not tell whether that comes.
     #[must_use]
-    pub const fn detection(sign: Sign, waits: &'static str, says: &'static str) -> Self {
+    pub const fn detection(waits: &'static str, says: &'static str) -> Self {
         Self {
             waits,
-            ..Self::new(Role::Detection, sign, says)
+            ..Self::new(Role::Detection, says)
         }
     }
 
@@ -103,39 +104,39 @@ impl Cue {
     ) -> Self {
         Self {
             missed,
-            ..Self::new(Role::Detection, Sign::Misses, says)
+            ..Self::new(Role::Detection, says)
         }
     }
 
     /// An attempt at recovery fails. It is told only if a timeout follows before any recovery.
     #[must_use]
-    pub const fn setback(sign: Sign, says: &'static str) -> Self {
-        Self::new(Role::Setback, sign, says)
+    pub const fn setback(says: &'static str) -> Self {
+        Self::new(Role::Setback, says)
     }
 
     /// A node repairs something.
     #[must_use]
-    pub const fn recovery(sign: Sign, says: &'static str) -> Self {
-        Self::new(Role::Recovery, sign, says)
+    pub const fn recovery(says: &'static str) -> Self {
+        Self::new(Role::Recovery, says)
     }
 
     /// Why nobody waits for a faulty node of a role, in a run in which nobody does.
     #[must_use]
-    pub const fn masked(role: usize, says: &'static str) -> Self {
-        Self::new(Role::Masked, Sign::Absent(role), says)
+    pub const fn masked(says: &'static str) -> Self {
+        Self::new(Role::Masked, says)
     }
 
-    /// Why a detection with this sign leaves a traitor in office, in a run in which it does. List it
+    /// Why a detection leaves a traitor in office, in a run in which it does. Give it
     /// after that detection. Its fields are the `count` of nodes that complain, and the `quorum`.
     #[must_use]
-    pub const fn outvoted(sign: Sign, says: &'static str) -> Self {
-        Self::new(Role::Masked, sign, says)
+    pub const fn outvoted(says: &'static str) -> Self {
+        Self::new(Role::Masked, says)
     }
 
     /// Why work stands still without a node of a role, in a run in which it does.
     #[must_use]
-    pub const fn blocked(role: usize, says: &'static str) -> Self {
-        Self::new(Role::Blocked, Sign::Absent(role), says)
+    pub const fn blocked(says: &'static str) -> Self {
+        Self::new(Role::Blocked, says)
     }
 
     /// Tells a second detection of this kind too, if no recovery has come in between.

@@ -103,7 +103,7 @@ pub fn applies_rule(event: &Event, name: &str) -> bool {
 /// The demos of a loaded system.
 #[must_use]
 pub fn all(system: &str) -> &'static [Demo] {
-    deferred::lookup(registry().demos, system, |it| it.overview.demos).unwrap_or_default()
+    deferred::lookup(registry().demos, system, |it| it.demos).unwrap_or_default()
 }
 
 /// The demo that a scenario names.

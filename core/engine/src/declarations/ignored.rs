@@ -5,11 +5,10 @@
 
 use crate::base::rng::mix;
 use crate::base::time::Time;
-use crate::declarations::needs::{self, Need};
+use crate::declarations::needs::{self, Input, Need};
 use crate::fault::{Family, FaultInjection, names};
 use crate::model::parameter::{Args, Value};
 use crate::registry::deferred;
-use crate::registry::linked::registry;
 use crate::scenario::Scenario;
 use crate::t;
 use crate::world::open;
@@ -31,8 +30,7 @@ pub struct Ignored {
 /// Every input of a scenario that is ignored: the settings, the workload, the sizes, the script.
 #[must_use]
 pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
-    let own = deferred::lookup(registry().needs, scenario.spec.name, |it| it.needs);
-    let own = own.unwrap_or_default();
+    let own = deferred::needs(scenario.spec.name);
     let has_subject = |need: &&Need| {
         let mut subjects = need.any.iter().filter_map(|it| it.subject());
         subjects.all(|name| needs::lookup(scenario, name).is_some())
@@ -95,10 +93,12 @@ pub fn has_effect(scenario: &Scenario, setting: &str) -> bool {
     let Some(value) = scenario.settings.0.get(setting) else {
         return true;
     };
-    let needs = deferred::lookup(registry().needs, scenario.spec.name, |system| system.needs);
+    let needs = deferred::needs(scenario.spec.name);
     let holds = |condition: &needs::Condition| condition.holds(scenario, value);
-    let is_met = |need: &Need| !need.inputs.contains(&setting) || need.any.iter().any(holds);
-    needs.unwrap_or_default().iter().all(is_met)
+    let is_met = |need: &Need| {
+        !matches!(need.input, Input::Setting(own) if own == setting) || need.any.iter().any(holds)
+    };
+    needs.iter().all(is_met)
 }
 
 /// The arguments whose needs are not met, each with the first reason.
@@ -110,20 +110,10 @@ fn unmet(
 ) -> Vec<(&'static str, String)> {
     let mut found = Vec::new();
     for (name, value) in &args.0 {
-        let is_meant = |input: &&str| {
-            let rest = input
-                .strip_prefix(prefix)
-                .and_then(|rest| rest.strip_prefix(name));
-            match (rest, value) {
-                // An argument that is a flag states nothing when it is off.
-                (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),
-                (Some(rest), Value::Name(chosen)) => rest.strip_prefix('=') == Some(chosen),
-                _ => false,
-            }
-        };
         let mut own = needs.into_iter().flatten();
         let failed = own.find(|need| {
-            need.inputs.iter().any(is_meant) && !need.any.iter().any(|it| it.holds(scenario, value))
+            need.input.is(prefix, name, value)
+                && !need.any.iter().any(|it| it.holds(scenario, value))
         });
         found.extend(failed.map(|need| (*name, need.reason(scenario))));
     }

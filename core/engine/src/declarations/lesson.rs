@@ -12,14 +12,6 @@ pub struct Reason {
     pub explanation: fn(&Scenario) -> String,
 }
 
-impl Reason {
-    /// The explanation for the message kind with this name.
-    #[must_use]
-    pub const fn new(kind: &'static str, explanation: fn(&Scenario) -> String) -> Self {
-        Self { kind, explanation }
-    }
-}
-
 impl fmt::Debug for Reason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Reason({})", self.kind)

@@ -1,7 +1,6 @@
 //! What a system's parameters, properties and metrics mean to code that names no system.
 
-/// The meaning of a name in [`Extras::meanings`](crate::registry::Extras::meanings). A name can
-/// have several.
+/// What a declaration [means](super::wording::Declared::means). It can have several meanings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meaning {
     /// A setting that lists an entry for each node. From this length on, it sets the number of nodes

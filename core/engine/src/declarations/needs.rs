@@ -1,28 +1,81 @@
 //! What a setting, an action's argument or a removable rule needs in order to have an effect.
 
 use crate::fault::Family;
-use crate::model::parameter::Value;
+use crate::model::parameter::{Parameter, Value};
+use crate::model::removable;
 use crate::scenario::Scenario;
 use crate::{t, text};
 
-/// Inputs that have an effect only if one of some conditions holds.
-///
-/// An input is a setting or a workload parameter (`lease_ms`), or an argument of a script action
-/// (`acquire.timestamp`). With `=value` appended, only that value is meant (`broken=no-fencing`).
-/// The size of a role is an input too (`cast.edges`).
-/// An input that is in several needs has to meet them all.
+/// An input that has an effect only if one of some conditions holds. One with several needs has to
+/// meet them all.
 #[derive(Clone, Copy, Debug)]
 pub struct Need {
-    /// The inputs.
-    pub inputs: &'static [&'static str],
+    /// The input.
+    pub input: Input,
     /// The conditions, of which one is enough.
     pub any: &'static [Condition],
 }
 
-/// A [`Need`] of these inputs for any of these conditions.
-#[must_use]
-pub const fn need(inputs: &'static [&'static str], any: &'static [Condition]) -> Need {
-    Need { inputs, any }
+/// What has a [`Need`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Input {
+    /// The setting with this name.
+    Setting(&'static str),
+    /// The rule with this name, as the value of `broken`.
+    RemovedRule(&'static str),
+    /// Workload parameters (`keys`), arguments of script actions (`request.key`) and sizes of roles
+    /// (`cast.edges`). With `=value` appended, only that value is meant (`restart.keeps=stale`).
+    Paths(&'static [&'static str]),
+}
+
+impl Input {
+    /// Whether it is this field with this value. The `prefix` is that of an action or of `cast`.
+    pub(super) fn is(self, prefix: &str, name: &str, value: &Value) -> bool {
+        let is_meant = |path: &&str| {
+            let rest = path.strip_prefix(prefix);
+            match (rest.and_then(|rest| rest.strip_prefix(name)), value) {
+                // An argument that is a flag states nothing when it is off.
+                (Some(""), _) => prefix.is_empty() || *value != Value::Flag(false),
+                (Some(rest), Value::Name(chosen)) => rest.strip_prefix('=') == Some(chosen),
+                _ => false,
+            }
+        };
+        match self {
+            Self::Setting(setting) => (prefix, name) == ("", setting),
+            Self::RemovedRule(rule) => name == removable::SETTING && *value == Value::Name(rule),
+            Self::Paths(paths) => paths.iter().any(is_meant),
+        }
+    }
+}
+
+const fn need(paths: &'static [&'static str], any: &'static [Condition]) -> Need {
+    let input = Input::Paths(paths);
+    Need { input, any }
+}
+
+impl Parameter {
+    /// The condition that this choice has one of these values.
+    #[must_use]
+    pub const fn is(&self, values: &'static [&'static str]) -> Condition {
+        let mut unchecked = values;
+        while let [value, others @ ..] = unchecked {
+            self.assert_choice(value);
+            unchecked = others;
+        }
+        Condition::Is(self.name, values)
+    }
+
+    /// See [`Condition::On`].
+    #[must_use]
+    pub const fn is_on(&self) -> Condition {
+        Condition::On(self.name)
+    }
+
+    /// See [`Condition::AtLeast`].
+    #[must_use]
+    pub const fn at_least(&self, least: i64) -> Condition {
+        Condition::AtLeast(self.name, least)
+    }
 }
 
 /// A condition on a setting, a workload parameter, or the node count of a role by its plural.

@@ -1,4 +1,4 @@
-//! What the page's first screen says about a system: its topic, phases, bound and violations.
+//! What the page's first screen says about a system: its topic, phases, captions and bound.
 
 mod voting;
 
@@ -6,76 +6,20 @@ pub use voting::{Subject, Vote, VoteCount, Voting};
 
 use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};
 use crate::base::quorum::Quorums;
+use crate::base::table::lookup;
 use crate::base::time::Time;
 use crate::check::assumptions::{FaultAssumptions, LivenessExpectation};
-use crate::declarations::demo::Demo;
 use crate::fault::FaultInjection;
 use crate::fault::behaviours::SILENT;
-use crate::model::protocol::NodeId;
+use crate::model::protocol::{NodeId, Rule};
+use crate::model::spec::Spec;
+use crate::registry::deferred;
+use crate::registry::linked::registry;
 use crate::scenario::Scenario;
 use crate::trace::Event;
 use crate::trace::event_log::EventLog;
 use crate::world::World;
 use crate::{t, text};
-
-/// The first screen of a system.
-#[derive(Clone, Copy, Debug)]
-pub struct Overview {
-    /// Its group in the list of systems.
-    pub topic: Topic,
-    /// The phases of its protocol, in order. Without any, the page shows a plain legend.
-    pub phases: &'static [Phase],
-    /// The captions during playback. Those of the phases are in the order of the protocol, with one
-    /// for each phase that lists a kind.
-    pub briefs: &'static [Brief],
-    /// The steps in which votes are counted, in order. A vote without a single threshold, as in joint
-    /// consensus, is not listed, and so has no tally.
-    pub votings: &'static [Voting],
-    /// The condition on the settings that its algorithm needs.
-    pub bound: fn(&Scenario) -> Option<Bound>,
-    /// The two metrics that report a move of a main setting: its gain and its price. `messages` needs
-    /// no metric. Without them, the page compares the runs at the instant of the rest.
-    pub figures: Option<[&'static str; 2]>,
-    /// Its demos. The first is its opening run.
-    pub demos: &'static [Demo],
-    /// For a property, the name of a violation: "Stale read" for "No stale reads".
-    pub violations: &'static [(&'static str, &'static str)],
-}
-
-impl Overview {
-    /// Whether it has phases, and they consist of messages.
-    #[must_use]
-    pub fn has_message_phases(&self) -> bool {
-        self.phases
-            .first()
-            .is_some_and(|phase| phase.rule().is_none())
-    }
-
-    /// An overview with only a topic; a base for struct updates.
-    #[must_use]
-    pub const fn of(topic: Topic) -> Self {
-        Self {
-            topic,
-            phases: &[],
-            briefs: &[],
-            votings: &[],
-            bound: |_| None,
-            figures: None,
-            demos: &[],
-            violations: &[],
-        }
-    }
-
-    /// The name of a violation of a property, given that property's identifier and title.
-    #[must_use]
-    pub fn violation(&self, name: &str, title: &str) -> String {
-        let own = self.violations.iter().find(|(known, _)| *known == name);
-        own.map_or_else(
-            || t!("{title} violated", title),
-            |(_, description)| t(description).into(),
-        )
-    }
-}
 
 /// A group of systems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,57 +45,62 @@ impl Topic {
         (Self::Time, text!("Time, order and failures")),
         (Self::Coordination, text!("Coordination")),
     ];
+
+    /// That of a system, loaded or not.
+    #[must_use]
+    pub fn of(system: &str) -> Self {
+        lookup(registry().topics, system).unwrap_or(Self::Scaling)
+    }
 }
+
+/// Whether a caption suits the events of a step.
+pub type BriefCondition = fn(&EventLog, &[&Event]) -> bool;
 
 /// The few words that name a step during playback.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Brief {
-    /// The kinds of message that it is for, or other events: `rule:NAME`, `stage:NAME`,
-    /// `timer:NAME`, `work:NAME`, `action:NAME`, or one such as `event:answered`.
-    /// `event:lie` is a traitor's message. Within a phase, a rule's caption replaces the phase's.
-    pub names: &'static [&'static str],
+    /// The class of the events that it is for, such as [`Self::RULE`]. Within a phase, a rule's
+    /// caption replaces the phase's.
+    pub class: &'static str,
+    /// Their name within that class.
+    pub name: &'static str,
     /// A template with the fields of the event's narration. That of a phase follows its title.
     /// If it is empty, the step is not told.
     pub says: &'static str,
     /// What its messages say about a value.
     pub speech: Speech,
     /// Which of those events it is for, if not for all.
-    pub condition: Option<fn(&EventLog, &[&Event]) -> bool>,
+    pub condition: Option<BriefCondition>,
 }
 
 impl Brief {
-    /// The caption of a client's message of the kind `request`.
-    pub const REQUEST: Self = Self::new(
-        &["request"],
-        text!("{who:a client sends a request|clients send requests}."),
-    );
+    /// The class of a message that is sent.
+    pub const MESSAGE: &str = "";
+    /// That of a rule that a node applies.
+    pub const RULE: &str = "rule:";
+    /// That of a stage that a node reaches.
+    pub const STAGE: &str = "stage:";
+    /// That of a script action that begins.
+    pub const ACTION: &str = "action:";
+    /// That of the other [shared](super::wording::shared) events.
+    pub const EVENT: &str = "event:";
 
-    /// A caption that conflicting values do not change.
+    /// The caption of a client's request, in a system with phases.
+    pub const REQUEST: &str = text!("{who:a client sends a request|clients send requests}.");
+
+    /// Whether it is for the messages of a kind.
     #[must_use]
-    pub const fn new(names: &'static [&'static str], says: &'static str) -> Self {
-        Self::of(Speech::Other, names, says)
+    pub fn is_for(&self, kind: &str) -> bool {
+        (self.class, self.name) == (Self::MESSAGE, kind)
     }
 
-    /// The caption of a proposal or a vote while no values conflict. `{first}` is the value.
+    /// The kinds of message that share this caption, as a bit mask.
     #[must_use]
-    pub const fn of(speech: Speech, names: &'static [&'static str], says: &'static str) -> Self {
-        Self {
-            names,
-            says,
-            speech,
-            condition: None,
-        }
-    }
-
-    /// Uses it only where the events of a step pass a test. The first such caption replaces the one
-    /// without a condition, in a system without phases.
-    #[must_use]
-    pub const fn when(self, condition: fn(&EventLog, &[&Event]) -> bool) -> Self {
-        Self {
-            condition: Some(condition),
-            ..self
-        }
+    pub fn kinds(&self, spec: &Spec) -> u64 {
+        let all = deferred::briefs(spec.name).iter();
+        all.filter(|other| (other.class, other.says) == (Self::MESSAGE, self.says))
+            .fold(0, |mask, other| mask | spec.mask_of(&[other.name]))
     }
 }
 
@@ -174,9 +123,10 @@ pub enum Speech {
 pub struct Phase {
     /// Its title.
     pub title: &'static str,
-    /// The names of its message kinds. Where phases consist of work and not of messages, each has
-    /// instead the rule that begins it, as `rule:map`.
+    /// The names of its message kinds. Of simultaneous ones, the first is told.
     pub kinds: &'static [&'static str],
+    /// The name of the rule that begins it, if it consists of work and not of messages.
+    pub rule: Option<&'static str>,
     /// When it occurs.
     pub occurs: Occurs,
 }
@@ -199,14 +149,18 @@ impl Phase {
         Self {
             title,
             kinds,
+            rule: None,
             occurs: Occurs::Always,
         }
     }
 
-    /// The name of the rule that begins it, if it consists of work.
+    /// A phase of work, which a rule begins.
     #[must_use]
-    pub fn rule(&self) -> Option<&'static str> {
-        self.kinds.first()?.strip_prefix("rule:")
+    pub const fn of_work(title: &'static str, rule: &Rule) -> Self {
+        Self {
+            rule: Some(rule.name),
+            ..Self::new(title, &[])
+        }
     }
 
     /// Sets when the phase occurs.

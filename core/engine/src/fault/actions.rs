@@ -53,7 +53,7 @@ pub fn find(name: &str) -> Option<&'static Fault> {
 /// [`ALL`], followed by the system-specific actions of the loaded systems.
 pub fn known() -> impl Iterator<Item = &'static Fault> {
     let own = registry::known().into_iter();
-    let own = own.flat_map(|spec| spec.extensions().actions);
+    let own = own.flat_map(|spec| spec.actions);
     ALL.iter().chain(own).copied()
 }
 
@@ -68,7 +68,7 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 /// The actions that a system accepts, in menu order: its own come first.
 pub fn of(spec: &Spec) -> impl Iterator<Item = &'static Fault> {
     let shared = ALL.iter().filter(|fault| (fault.applies_to)(spec));
-    spec.extensions().actions.iter().chain(shared).copied()
+    spec.actions.iter().chain(shared).copied()
 }
 
 /// The node that receives an operator command.

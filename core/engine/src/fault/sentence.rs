@@ -230,7 +230,7 @@ fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
 
 /// A system's own words for a parameter or a choice.
 fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
-    crate::base::table::lookup(spec.extensions().phrases, name)
+    crate::base::table::lookup(spec.phrases, name)
 }
 
 /// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the

@@ -32,6 +32,19 @@ pub struct Role {
     pub serves: bool,
     /// Whether it can be made Byzantine.
     pub corruptible: bool,
+    /// What its nodes are called, if its identifiers are not the standard terms.
+    pub shown: Option<RoleName>,
+}
+
+/// What the nodes of one role are called.
+#[derive(Clone, Copy, Debug)]
+pub struct RoleName {
+    /// The singular in a sentence: `load balancer`.
+    pub one: &'static str,
+    /// The plural.
+    pub many: &'static str,
+    /// The prefix of a node's number: `LB` for `LB0`.
+    pub prefix: &'static str,
 }
 
 impl Role {
@@ -52,6 +65,7 @@ impl Role {
         issues_requests: false,
         serves: true,
         corruptible: true,
+        shown: None,
     };
 
     /// Pure clients: they only issue requests.
@@ -66,6 +80,7 @@ impl Role {
         issues_requests: true,
         serves: false,
         corruptible: false,
+        shown: None,
     };
 
     /// A node that the user's program has called, such as `lin-kv`. No system lists this role.

@@ -25,6 +25,8 @@ pub struct Parameter {
     pub default_value: DefaultValue,
     /// Why setting this flag voids the system's guarantees; empty if it does not.
     pub voids_guarantees: &'static str,
+    /// The labels of those of its choices whose names are not the standard terms.
+    pub labels: &'static [(&'static str, &'static str)],
 }
 
 impl Parameter {
@@ -42,6 +44,31 @@ impl Parameter {
         voids_guarantees: &'static str,
     }
 
+    /// Sets [`labels`](field@Self::labels): each a choice and its label.
+    #[must_use]
+    pub const fn labels(self, labels: &'static [(&'static str, &'static str)]) -> Self {
+        let mut unchecked = labels;
+        while let [(value, _), others @ ..] = unchecked {
+            self.assert_choice(value);
+            unchecked = others;
+        }
+        Self { labels, ..self }
+    }
+
+    /// In a constant, this keeps a misspelt choice from compiling.
+    pub(crate) const fn assert_choice(&self, value: &str) {
+        let ParameterType::Choice(mut choices) = self.value_type else {
+            panic!("this parameter has no choices");
+        };
+        while let [choice, others @ ..] = choices {
+            if choice.eq_ignore_ascii_case(value) {
+                return;
+            }
+            choices = others;
+        }
+        panic!("this parameter has no such choice");
+    }
+
     /// A required parameter.
     #[must_use]
     pub const fn required(
@@ -56,6 +83,7 @@ impl Parameter {
             value_type,
             default_value: DefaultValue::Required,
             voids_guarantees: "",
+            labels: &[],
         }
     }
 
@@ -73,6 +101,7 @@ impl Parameter {
             value_type,
             default_value: DefaultValue::Nothing,
             voids_guarantees: "",
+            labels: &[],
         }
     }
 
@@ -92,6 +121,7 @@ impl Parameter {
             value_type,
             default_value: default,
             voids_guarantees: "",
+            labels: &[],
         }
     }
 

@@ -204,38 +204,33 @@ impl Programmable {
 /// Whether a program's run in this scenario can check a property.
 #[must_use]
 pub fn applies(scenario: &Scenario, property: &Property) -> bool {
-    let system = scenario.spec.extensions().programmable;
+    let system = scenario.spec.programmable;
     system.is_some_and(|system| (system.applies)(scenario, property))
 }
 
 /// The end and the description of the first request that a program has not answered.
 #[must_use]
 pub fn first_unanswered(world: &dyn World) -> Option<(Time, String)> {
-    (world
-        .scenario()
-        .spec
-        .extensions()
-        .programmable?
-        .first_unanswered)(world)
+    (world.scenario().spec.programmable?.first_unanswered)(world)
 }
 
 /// A sentence on how a program's run has ended, and the time of that.
 #[must_use]
 pub fn account(world: &dyn World) -> Option<(Time, String)> {
-    (world.scenario().spec.extensions().programmable?.account)(world)
+    (world.scenario().spec.programmable?.account)(world)
 }
 
 /// The cause of a program's first violation of the property with this index.
 #[must_use]
 pub fn diagnose(world: &dyn World, property: usize) -> Option<Diagnosis> {
-    (world.scenario().spec.extensions().programmable?.diagnose)(world, property)
+    (world.scenario().spec.programmable?.diagnose)(world, property)
 }
 
 impl Spec {
     /// Whether its servers run the user's program, so that one step can take long.
     #[must_use]
     pub const fn is_programmable(&self) -> bool {
-        self.extensions().programmable.is_some()
+        self.programmable.is_some()
     }
 }
 
@@ -282,7 +277,7 @@ fn read_code(system: &Programmable, scenario: &mut Scenario, value: &Value) -> R
 }
 
 fn write_code(scenario: &Scenario, brief: bool, fields: &mut Map<String, Value>) {
-    let system = scenario.spec.extensions().programmable;
+    let system = scenario.spec.programmable;
     if let Some(system) = system.filter(|_| !brief || scenario.settings.name(FIELD).is_some()) {
         let code = Code::of(&scenario.settings, system.default_code);
         fields.insert(FIELD.into(), code.to_json());

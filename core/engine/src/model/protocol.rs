@@ -9,7 +9,6 @@
 //! accepts only authenticated senders. So no protocol code can forge a certificate, only omit it.
 
 use crate::base::time::{Span, Time};
-use crate::model::extensions::Extensions;
 use crate::model::membership::Membership;
 use crate::model::parameter::Args;
 use crate::model::sizes::{HEADER, Sizes};
@@ -318,9 +317,6 @@ pub trait Protocol: Clone + Debug + 'static {
     /// that of every running node in every frame.
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = |_, _| None;
 
-    /// Its optional features, such as script actions of its own.
-    const EXTENSIONS: &'static Extensions = &Extensions::NONE;
-
     /// Converts a scenario's settings, which have their defaults filled in.
     fn settings(args: &Args, membership: &Membership) -> Self::Settings;
 
@@ -350,7 +346,7 @@ pub trait Protocol: Clone + Debug + 'static {
         }
     }
 
-    /// The step for one of the system's own [actions](Extensions::actions), by its name.
+    /// The step for one of the system's own [actions](Spec::actions), by its name.
     fn perform(&mut self, _action: &str, _args: &Args, _moment: &Moment, _out: &mut Out<Self>) {}
 
     /// Called after each step of a programmable system, with the true time for the node's log.

@@ -2,6 +2,7 @@
 //! that rule is needed.
 
 use crate::base::setters::setters;
+use crate::check::property::Property;
 use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 
 /// The setting that names the removed rule.
@@ -47,7 +48,7 @@ pub struct RemovableRule {
 impl RemovableRule {
     /// A rule that protects `property`, with no special `setup` and no bug report.
     #[must_use]
-    pub const fn new(name: &'static str, property: &'static str) -> Self {
+    pub const fn new(name: &'static str, property: &Property) -> Self {
         Self {
             name,
             term: name,
@@ -56,7 +57,7 @@ impl RemovableRule {
             omission: "",
             source: "",
             bug: "",
-            property,
+            property: property.name,
             hint: "",
             setup: "",
             faults: &[],
@@ -107,19 +108,6 @@ pub const fn parameter(values: &'static [&'static str]) -> Parameter {
             DefaultValue::Name(NONE),
         )
     }
-}
-
-/// The values for [`parameter`]; `COUNT` is one more than the number of rules. Computed at compile time,
-/// they do not link the rules' texts into a program.
-#[must_use]
-pub const fn values<const COUNT: usize>(rules: &[RemovableRule]) -> [&'static str; COUNT] {
-    let mut values = [NONE; COUNT];
-    let mut index = 1;
-    while index < COUNT {
-        values[index] = rules[index - 1].name;
-        index += 1;
-    }
-    values
 }
 
 /// The name of the rule that these settings remove, if any.

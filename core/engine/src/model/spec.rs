@@ -3,22 +3,35 @@
 //! A [`Spec`] is data. Code that parses or serializes a scenario, or draws or narrates a run,
 //! consults it and refers to no system by name.
 
+mod actions;
+mod builder;
+mod words;
+
+use crate::base::problem::Problem;
 use crate::base::quorum::Quorums;
 use crate::base::setters::setters;
 use crate::base::time::Span;
+use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::Property;
-use crate::fault::Behaviour;
+use crate::fault::{Behaviour, Fault};
 use crate::model::decision::Decision;
+use crate::model::illustration::{Illustrate, NodePanel, Stays};
 use crate::model::membership::{Membership, Role};
 use crate::model::node_view::Cell;
 use crate::model::parameter::{self, Args, Parameter, ParameterType, ValidationError, Value};
-use crate::model::protocol::{About, Kind, Label, NodeId, Protocol, Rule};
-use crate::model::workload;
+use crate::model::programmable::Programmable;
+use crate::model::protocol::{About, Kind, Label, NodeId, Rule};
+use crate::model::schematic::Schematic;
+use crate::model::stage::{Card, Hue, Values};
 use crate::scenario::Scenario;
 use crate::text;
 use crate::text::template::Fields;
-use crate::world::{self, Start};
+use crate::trace::Transit;
+use crate::trace::event_log::EventLog;
+use crate::world::{Start, World};
+pub use actions::ACTION;
 use std::fmt;
+pub use words::{Sentences, Words};
 
 /// The description of one system: everything except its state machine.
 pub struct Spec {
@@ -87,6 +100,88 @@ pub struct Spec {
     pub slot_name: fn(u64) -> Option<String>,
     /// How to measure one decision, if it is a consensus system.
     pub decision: Option<&'static Decision>,
+    /// Its own script actions, each made from [`ACTION`]. Their names are unique among all systems.
+    pub actions: &'static [&'static Fault],
+    /// Rejects one of those actions if it names a node of the wrong role. It is also called with
+    /// `node` alone, to find the nodes that can perform the action.
+    pub check_action: fn(&Args, &Membership) -> Result<(), ValidationError>,
+    /// Like `check_action`, for limits that depend on the settings, which are its second argument.
+    pub check_action_settings: fn(&Args, &Args, &Membership) -> Result<(), ValidationError>,
+    /// Whether the messages of an action at the first node go to the second. `arrives_ms` lists the
+    /// times of these recipients only.
+    pub is_recipient: fn(&Scenario, NodeId, NodeId) -> bool,
+    /// Set if the `value` of a `write` is the argument of a call: rejects one that is unsuitable.
+    pub check_argument: Option<ArgumentCheck>,
+    /// Rejects a scenario whose fields are valid one by one, such as an algorithm and a latency.
+    pub check_scenario: fn(&Scenario) -> Result<(), Problem>,
+    /// Amends the fault assumptions of a run, for guarantees that depend on what has happened in it.
+    pub assumptions: fn(&dyn World, &mut FaultAssumptions),
+    /// The property that a scenario gives up for the sake of its subject, as hedged requests do
+    /// with duplicate work. Its violation is listed, but never leads the verdict.
+    pub trade_off: fn(&Scenario) -> Option<&'static str>,
+    /// What a run is about, where the gravest property would say little.
+    pub focus: fn(&dyn World) -> Focus,
+    /// The settings that nodes get, if one follows from the script. A fork keeps its nodes, so only
+    /// the actions at time zero may count.
+    pub node_settings: fn(&Scenario) -> Args,
+    /// Names the nodes that the scenario leaves unnamed.
+    pub node_names: Option<NodeNames>,
+    /// Whether channels are FIFO with these settings, unless the scenario says otherwise.
+    pub fifo: fn(&Args) -> bool,
+    /// Whether the system accepts the `time-out` action. At a node with no pending timeout but with
+    /// [`waiting`](crate::model::node_view::NodeSummary::waiting) work, it is handled as a system-specific
+    /// action.
+    pub forced_timeouts: bool,
+    /// Computes the default of a timeout setting from its name, the settings declared before it,
+    /// and the message delay (the maximum latency, or the 99.9th percentile if unbounded). `None`
+    /// for other settings. The `Parameter` itself declares the value for the default scenario.
+    pub default_timeout: fn(&str, &Args, Span) -> Option<Span>,
+    /// The name of the value that a label's digest stands for: `{value}` in sentences.
+    pub value_name: fn(u64) -> Option<String>,
+    /// The diagram label for a `Claim::Reached`, given its index into `Spec::stages`.
+    pub mark: fn(u8, Label) -> Option<String>,
+    /// The cuts that diagrams draw, if it records any.
+    pub cuts: Option<Cuts>,
+    /// The intervals that diagrams draw as bars, such as stays in a critical section.
+    pub stays: Option<Stays>,
+    /// The values that its messages state, if they can conflict.
+    pub values: Option<&'static Values>,
+    /// Set if colours stand for values. Kinds of message then have no colour of their own.
+    pub value_hue: Option<ValueHue>,
+    /// Its own picture for the stage.
+    pub illustration: Option<Illustrate>,
+    /// A picture of its mechanism, for the runs that it suits.
+    pub schematic: Option<Schematic>,
+    /// A panel beside the ordinary stage, if it has no illustration.
+    pub node_panel: Option<NodePanel>,
+    /// How many rows of a node's `Card` are shown until it is expanded; two by default. The number
+    /// must not change during a run.
+    pub summary_rows: fn(&Card) -> usize,
+    /// Whether any of its messages has a [`garbled`](crate::model::protocol::Message::garbled) form.
+    pub has_garbled_messages: bool,
+    /// Whether it declares votings. The stage leaves room for their tally before they have loaded.
+    pub has_votings: bool,
+    /// Whether its requests are numbered across all clients, as `m3`.
+    pub numbers_requests: bool,
+    /// Whether a search also draws its faults view by view. Node 0 must lead the first view, and a
+    /// server must report each later one with `Claim::Entered`.
+    pub view_schedules: bool,
+    /// Whether a label with the digest 0 names a position in a log, rather than a no-op.
+    pub labels_positions: bool,
+    /// How sentences word a parameter of its behaviours, such as `every {value}`, or a choice.
+    pub phrases: &'static [(&'static str, &'static str)],
+    /// The optional choices of its actions that a search always draws.
+    pub varied_choices: &'static [&'static str],
+    /// Those that a search draws from the first two only, so that actions often share one. For
+    /// a text, these are A and B.
+    pub conflicting_choices: &'static [&'static str],
+    /// The setting that says how many servers are members at first, if not all are.
+    pub members_setting: Option<&'static str>,
+    /// Set if its servers run the user's program.
+    pub programmable: Option<&'static Programmable>,
+    /// The names of those timers, kinds of work and node facts whose identifiers are not the standard
+    /// terms: each identifier, and its name in lower case.
+    pub labels: &'static [(&'static str, &'static str)],
     /// Starts a run.
     pub start: Start,
 }
@@ -96,6 +191,8 @@ pub struct Spec {
 pub struct Stage {
     /// Its name, such as `prepared`.
     pub name: &'static str,
+    /// Its name on screen, in lower case.
+    pub title: &'static str,
     /// The narration when nodes reach it: a template for
     /// [`say`](crate::text::template::say) with `{who}`, `{slot}`, `{round}` and `{votes}`,
     /// the number of supporting votes.
@@ -110,15 +207,48 @@ impl Stage {
     pub const fn new(name: &'static str) -> Self {
         Self {
             name,
+            title: name,
             description: "",
             is_final: false,
         }
     }
 
     setters! {
+        title: &'static str,
         description: &'static str,
         is_final: bool,
     }
+}
+
+/// Computes names by node number from valid settings, the number of nodes and the seed.
+type NodeNames = fn(&Args, u16, u64) -> Vec<String>;
+
+/// The colour of the value that a message carries, if it carries one.
+type ValueHue = fn(&Scenario, &EventLog, &Transit) -> Option<Hue>;
+
+/// Checks the arguments of an action, which come first, against the settings.
+type ArgumentCheck = fn(&Args, &Args) -> Result<(), ValidationError>;
+
+/// What a run is about so far, and so what its verdict says while all is well.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Focus {
+    /// The gravest property that holds.
+    #[default]
+    Gravest,
+    /// The property with this name, once it has been checked.
+    Property(&'static str),
+    /// That no request has failed, once one has its response.
+    Requests,
+}
+
+/// How to find the cuts of a run in its trace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cuts {
+    /// The index into `Spec::stages` that a node reports when it records its state. The
+    /// `Label::view` of that report identifies the cut.
+    pub stage: u8,
+    /// The index of the kind of message that is highlighted if it crosses a cut.
+    pub kind: u8,
 }
 
 /// An operation type.
@@ -186,83 +316,6 @@ pub(crate) const fn default_machine(_: &Scenario, _: NodeId) -> Machine {
     }
 }
 
-/// A system's terms for generic concepts; `None` if it lacks the concept.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Words {
-    /// The system's word for a period with one leader, such as `view` or `term`.
-    pub round: Option<&'static str>,
-    /// A position in the log: `number`, `index`.
-    pub slot: Option<&'static str>,
-    /// The leader: `primary`, `leader`.
-    pub leads: Option<&'static str>,
-    /// A node that is not the leader, if there is a term for it: `backup`, `follower`.
-    pub follows: Option<&'static str>,
-    /// The final state of a value at a node: `executed`, `applied`.
-    pub done: &'static str,
-}
-
-impl Words {
-    /// No rounds, no log, no leader.
-    pub const NONE: Self = Self {
-        round: None,
-        slot: None,
-        leads: None,
-        follows: None,
-        done: text!("done"),
-    };
-}
-
-/// Narration of generic events: templates for [`say`](crate::text::template::say).
-///
-/// `{who}` are the nodes. A field has no value if the run does not provide one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Sentences {
-    /// A client issues the operation `{op}`.
-    pub asked: &'static str,
-    /// The nodes executed `{value}` at `{slot}`.
-    pub applied: &'static str,
-    /// The nodes installed the transferred state at `{slot}`.
-    pub took_over: &'static str,
-    /// The nodes lost their executions after `{slot}`.
-    pub rolled_back: &'static str,
-    /// The nodes time out and request `{round}`.
-    pub gave_up: &'static str,
-    /// The nodes join others in requesting `{round}`.
-    pub joined: &'static str,
-    /// The nodes start `{round}`, with `{leader}` as its leader.
-    pub entered: &'static str,
-    /// Clients accept the result of `{op}` after `{by}` matching replies.
-    pub answered: &'static str,
-    /// Clients give up on `{op}`.
-    pub failed: &'static str,
-    /// Clients use a fallback response for `{op}`.
-    pub degraded: &'static str,
-    /// The nodes processed `{op}`.
-    pub worked: &'static str,
-    /// The nodes adjust their clocks by `{by}`; `{back}` is set for a backward step.
-    pub set_clock: &'static str,
-    /// The nodes suspect `{node}`.
-    pub suspects: &'static str,
-    /// The nodes no longer suspect `{node}`.
-    pub trusts: &'static str,
-    /// The nodes vote for `{node}` to lead in `{round}`.
-    pub voted: &'static str,
-    /// The nodes truncate their logs from `{slot}` on.
-    pub erased: &'static str,
-    /// The subject of a message about `{op}`, or about request `{number}` if its client is unknown.
-    /// This and the next three templates may also use `{digest}`.
-    pub request: &'static str,
-    /// The text template that says which log position a message concerns. It may use the position
-    /// `{slot}`, the view or term `{round}`, and the proposed `{value}`.
-    pub slot: &'static str,
-    /// The subject of a message about the state at `{slot}`, which is unset before any execution.
-    pub state: &'static str,
-    /// The subject of a message about `{round}`.
-    pub round: &'static str,
-    /// The system's word for a no-op value.
-    pub null: &'static str,
-}
-
 /// An option: its identifier in scenarios and its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
@@ -277,44 +330,6 @@ impl Choice {
     #[must_use]
     pub const fn new(name: &'static str, title: &'static str) -> Self {
         Self { name, title }
-    }
-}
-
-impl Sentences {
-    /// The default templates, for a system that has none of its own.
-    pub const PLAIN: Self = Self {
-        asked: "{Who} {who:issues|issue} {op}.",
-        applied: "{Who} {who:completes|complete} {value}[ at {slot}].",
-        took_over: "{Who} {who:installs|install} the transferred state[ up to {slot}].",
-        rolled_back: "{Who} {who:has|have} lost {who:its|their} state[ after {slot}].",
-        gave_up: "{Who} {who:times|time} out and {who:requests|request} round {round}.",
-        joined: "{Who} {who:joins|join} others in requesting round {round}.",
-        entered: "{Who} {who:begins|begin} round {round}[, led by {leader}].",
-        answered: "{Who} accepts the response to {op} from {by:one node|# nodes}.",
-        failed: "{Who} {who:gives|give} up on {op}.",
-        degraded: "{Who} {who:uses|use} a fallback response for {op}.",
-        worked: "{Who} {who:has|have} processed {op}.",
-        set_clock: "{Who} sets its clock {back|ahead} by {by}.",
-        suspects: "{Who} {who:suspects|suspect} {node}.",
-        trusts: "{Who} no longer {who:suspects|suspect} {node}.",
-        voted: "{Who} {who:votes|vote} for {node}.",
-        erased: "{Who} {who:deletes|delete} {who:its|their} entries from {slot} on.",
-        request: "[{op}][request {number}]",
-        slot: "[{value} at ]{slot}",
-        state: "[up to {slot}]",
-        round: "round {round}",
-        null: text!("nothing"),
-    };
-
-    /// The template for the subject of a message or a rule.
-    #[must_use]
-    pub const fn about(&self, about: About) -> &'static str {
-        match about {
-            About::Request => self.request,
-            About::Number => self.slot,
-            About::State => self.state,
-            About::View => self.round,
-        }
     }
 }
 
@@ -333,86 +348,6 @@ impl fmt::Debug for Spec {
 }
 
 impl Spec {
-    /// A minimal spec: a name, a state machine, and defaults for everything else.
-    ///
-    /// Chain the builder methods to it: `Spec::bare::<P>("…").title("…").roles(…)`.
-    #[must_use]
-    pub const fn bare<P: Protocol>(name: &'static str) -> Self {
-        Self {
-            name,
-            title: name,
-            description: "",
-            question: "",
-            source: "",
-            roles: &[],
-            kinds: &[],
-            normal_path: &[],
-            rules: &[],
-            timeouts: &[],
-            stages: &[],
-            words: Words::NONE,
-            sentences: Sentences::PLAIN,
-            parameters: &[],
-            derived_default: |_, _, _| None,
-            check: |_, _| Ok(()),
-            quorums: None,
-            behaviours: &[],
-            why_no_false_messages: "",
-            properties: &[],
-            workload: workload::PLAIN,
-            operation_types: WRITE_AND_READ,
-            uses: Uses::MESSAGES,
-            machine: default_machine,
-            reported: &[],
-            response_bound: |_| None,
-            choices: &[],
-            adversary_choices: |_, _| &[],
-            disks: &[],
-            slot_name: |_| None,
-            decision: None,
-            start: world::start::<P>(),
-        }
-    }
-
-    setters! {
-        title: &'static str,
-        source: &'static str,
-        roles: &'static [Role],
-        rules: &'static [&'static Rule],
-        stages: &'static [Stage],
-        quorums: Option<fn(&Args, &Membership) -> Quorums>,
-        behaviours: &'static [&'static Behaviour],
-        workload: &'static [Parameter],
-        machine: fn(&Scenario, NodeId) -> Machine,
-        decision: Option<&'static Decision>,
-    }
-
-    setters! {
-        description: &'static str,
-        question: &'static str,
-        normal_path: &'static [&'static str],
-        timeouts: &'static [&'static str],
-        parameters: &'static [Parameter],
-        derived_default: fn(&str, &Args, &Membership) -> Option<Value>,
-        why_no_false_messages: &'static str,
-        properties: &'static [&'static Property],
-        operation_types: &'static [Verb],
-        response_bound: fn(&Scenario) -> Option<Span>,
-        adversary_choices: fn(&Args, &Membership) -> &'static [&'static str],
-        slot_name: fn(u64) -> Option<String>,
-    }
-
-    setters! {
-        message_kinds => kinds: &'static [Kind],
-        terminology => words: Words,
-        narration => sentences: Sentences,
-        validator => check: fn(&Args, &Membership) -> Result<(), ValidationError>,
-        features => uses: Uses,
-        reported_facts => reported: &'static [&'static str],
-        byzantine_choices => choices: &'static [Choice],
-        disk_images => disks: &'static [Choice],
-    }
-
     /// The index of the role whose size is `n`: the first of the server roles that can grow most.
     #[must_use]
     pub fn main_role(&self) -> usize {
@@ -440,9 +375,16 @@ impl Spec {
     #[must_use]
     pub fn labelled<'a>(&self, fields: Fields<'a>, about: About, label: Label) -> Fields<'a> {
         let name = (about == About::Number).then(|| (self.slot_name)(label.sequence));
-        let value = (self.extensions().value_name)(label.digest);
+        let value = (self.value_name)(label.digest);
         let fields = fields.maybe("slot", name.flatten()).maybe("value", value);
         fields.label(about, label)
+    }
+
+    /// The colour of a kind of message: grey where colours stand for values.
+    #[must_use]
+    pub fn kind_hue(&self, kind: u8) -> Hue {
+        let own = self.kinds.get(usize::from(kind)).and_then(|own| own.hue);
+        (self.value_hue).map_or(own.unwrap_or(Hue(kind)), |_| Hue::SLATE)
     }
 
     /// The stage of a slot; `None` until a value is accepted.

@@ -10,7 +10,7 @@ use crate::base::time::Span;
 use crate::model::parameter::{Args, DefaultValue, Parameter, ParameterType, ValidationError};
 use crate::model::protocol::{NodeId, Op};
 use crate::model::spec::Verb;
-use crate::t;
+use crate::{t, text};
 use std::rc::Rc;
 
 /// The maximum number of requests per client.
@@ -67,7 +67,12 @@ pub const ARRIVALS: Parameter = Parameter::setting(
         Poisson process (open loop): requests arrive at a set rate, regardless of responses.",
     ParameterType::Choice(&["closed", "even", "poisson"]),
     DefaultValue::Name("closed"),
-);
+)
+.labels(&[
+    ("closed", text!("Closed loop")),
+    ("even", text!("Constant rate")),
+    ("poisson", text!("Poisson process")),
+]);
 
 /// The arrival rate of an open-loop workload.
 pub const RATE: Parameter = Parameter::setting(
@@ -109,7 +114,7 @@ pub const WORK: Parameter = Parameter::setting(
     "The distribution of service times: constant, exponential, or bimodal (fast and slow requests).",
     ParameterType::Choice(&["constant", "exponential", "two-point"]),
     DefaultValue::Name("constant"),
-);
+).labels(&[("constant", text!("Constant")), ("exponential", text!("Exponential")), ("two-point", text!("Bimodal"))]);
 
 /// The service time of an operation; the mean, if it is exponential.
 pub(crate) const WORK_MS: Parameter = Parameter::setting(

@@ -14,16 +14,15 @@ use crate::declarations::demo::Demo;
 use crate::declarations::meaning::Meaning;
 use crate::declarations::needs::Need;
 use crate::declarations::opening::Opening;
-use crate::declarations::overview::{Bound, Overview};
+use crate::declarations::overview::{Bound, Brief, Phase, Topic, Voting};
 use crate::declarations::point::PresetPoint;
 use crate::model::removable::RemovableRule;
 use crate::model::spec::Spec;
 use crate::outcome::explainer::{Backlog, Explainer};
 use crate::scenario::Scenario;
-use crate::text::display_names::DisplayNames;
 
 /// A value for each listed system, loaded or not, by its name and in menu order. The tables of
-/// display names and of [deferred](super::deferred) declarations hold only the linked systems.
+/// [deferred](super::deferred) declarations hold only the linked systems.
 pub type Table<T> = &'static [(&'static str, T)];
 
 /// The systems of a program. The tables are separate, so that each is linked only into the part of
@@ -33,8 +32,8 @@ pub struct Registry {
     pub built_in: &'static [System],
     /// The names of the listed systems, in menu order.
     pub names: &'static [&'static str],
-    /// The names that are shown in place of identifiers.
-    pub display_names: Table<&'static DisplayNames>,
+    /// The group of each in the list of systems.
+    pub topics: Table<Topic>,
     /// The run with which each system opens.
     pub openings: Table<Opening>,
     /// What each system has in common with others.
@@ -53,8 +52,14 @@ pub struct Registry {
     pub cues: Table<&'static [Cue]>,
     /// The bound on the faults that a scenario tolerates.
     pub bounds: Table<fn(&Scenario) -> Option<Bound>>,
-    /// What is said of each system as a whole.
-    pub overviews: Table<Overview>,
+    /// The phases of its protocol.
+    pub phases: Table<&'static [Phase]>,
+    /// The steps in which it counts votes.
+    pub votings: Table<&'static [Voting]>,
+    /// Its captions during playback.
+    pub briefs: Table<&'static [Brief]>,
+    /// The names of its violations.
+    pub violations: Table<Table<&'static str>>,
     /// The written accounts of its runs.
     pub accounts: Table<&'static [Written]>,
     /// The point of each of its presets.
@@ -70,7 +75,7 @@ pub struct Registry {
     /// The terms of each system's removable rules.
     pub removable_terms: Table<&'static [&'static str]>,
     /// The term for each rule.
-    pub rule_terms: Table<Table<&'static str>>,
+    pub terms: Table<Table<&'static str>>,
     /// What each setting needs in order to have an effect.
     pub needs: Table<&'static [Need]>,
     /// What each Byzantine behaviour needs in order to have an effect.
@@ -87,7 +92,7 @@ pub const fn action_names<const COUNT: usize>(spec: &Spec) -> [&'static str; COU
     let mut names = [""; COUNT];
     let mut at = 0;
     while at < COUNT {
-        names[at] = spec.extensions().actions[at].name;
+        names[at] = spec.actions[at].name;
         at += 1;
     }
     names
@@ -117,7 +122,7 @@ unsafe extern "Rust" {
 }
 
 /// Defines the program's registry, from its `built_in` systems and the crates of the `listed` ones.
-/// If only some are `linked`, the others must register their display names and deferred declarations.
+/// If only some are `linked`, the others must register their deferred declarations.
 #[macro_export]
 macro_rules! define_registry {
     (built_in: $built_in:expr, listed: $listed:tt) => {
@@ -132,36 +137,39 @@ macro_rules! define_registry {
             const REGISTRY: &linked::Registry = &linked::Registry {
                 built_in: $built_in,
                 names: &[$($system::SPEC.name),*],
-                display_names: &[$(($linked::SPEC.name, $linked::EXTRAS.display_names)),*],
-                openings: &[$(($system::SPEC.name, $system::EXTRAS.opening)),*],
-                comparables: &[$(($system::SPEC.name, $system::EXTRAS.comparable)),*],
-                families: &[$(($system::SPEC.name, $system::EXTRAS.family)),*],
-                meanings: &[$(($system::SPEC.name, $system::EXTRAS.meanings)),*],
+                topics: &[$(($system::SPEC.name, $system::SYSTEM.topic)),*],
+                openings: &[$(($system::SPEC.name, $system::SYSTEM.opening)),*],
+                comparables: &[$(($system::SPEC.name, $system::SYSTEM.comparable)),*],
+                families: &[$(($system::SPEC.name, $system::SYSTEM.family)),*],
+                meanings: &[$(($system::SPEC.name, $system::SYSTEM.vocabulary.meanings)),*],
                 has_sizes: &[$(($system::SPEC.name, $crate::model::workload::has_sizes($system::SPEC.workload))),*],
-                explainers: &[$(($linked::SPEC.name, $linked::EXTRAS.explainer)),*],
-                story_explainers: &[$(($linked::SPEC.name, $crate::outcome::explainer::Explainer::without_reasons($linked::EXTRAS.explainer))),*],
-                cues: &[$(($linked::SPEC.name, $linked::EXTRAS.cues)),*],
-                bounds: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.bound)),*],
-                overviews: &[$(($linked::SPEC.name, $linked::EXTRAS.overview)),*],
-                accounts: &[$(($linked::SPEC.name, $linked::EXTRAS.accounts)),*],
-                points: &[$(($linked::SPEC.name, $linked::EXTRAS.points)),*],
-                demos: &[$(($linked::SPEC.name, $linked::EXTRAS.overview.demos)),*],
-                backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::EXTRAS.explainer))),*],
+                explainers: &[$(($linked::SPEC.name, $linked::SYSTEM.explainer)),*],
+                story_explainers: &[$(($linked::SPEC.name, $crate::outcome::explainer::Explainer::without_reasons($linked::SYSTEM.explainer))),*],
+                cues: &[$(($linked::SPEC.name, $linked::SYSTEM.vocabulary.cues)),*],
+                bounds: &[$(($linked::SPEC.name, $linked::SYSTEM.bound)),*],
+                phases: &[$(($linked::SPEC.name, $linked::SYSTEM.phases)),*],
+                votings: &[$(($linked::SPEC.name, $linked::SYSTEM.votings)),*],
+                briefs: &[$(($linked::SPEC.name, $linked::SYSTEM.vocabulary.briefs)),*],
+                violations: &[$(($linked::SPEC.name, $linked::SYSTEM.vocabulary.violations)),*],
+                accounts: &[$(($linked::SPEC.name, $linked::SYSTEM.accounts)),*],
+                points: &[$(($linked::SPEC.name, $linked::SYSTEM.points)),*],
+                demos: &[$(($linked::SPEC.name, $linked::SYSTEM.demos)),*],
+                backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::SYSTEM.explainer))),*],
                 accountability: match linked::loads_lazily($built_in) {
                     true => &[],
-                    false => &[$(($system::SPEC.name, $system::EXTRAS.accountability)),*],
+                    false => &[$(($system::SPEC.name, $system::SYSTEM.accountability)),*],
                 },
                 own_actions: &[$((
                     $system::SPEC.name,
-                    &linked::action_names::<{ $system::SPEC.extensions().actions.len() }>($system::SPEC),
+                    &linked::action_names::<{ $system::SPEC.actions.len() }>($system::SPEC),
                 )),*],
                 removable_terms: &[$((
                     $system::SPEC.name,
-                    &linked::terms::<{ $system::flaw::REMOVABLE.len() }>($system::flaw::REMOVABLE),
+                    &linked::terms::<{ $system::SYSTEM.removable.len() }>($system::SYSTEM.removable),
                 )),*],
-                rule_terms: &[$(($linked::SPEC.name, $linked::EXTRAS.rule_terms)),*],
-                needs: &[$(($linked::SPEC.name, $linked::EXTRAS.needs)),*],
-                behaviour_needs: &[$(($linked::SPEC.name, $linked::EXTRAS.attacks.needs)),*],
+                terms: &[$(($linked::SPEC.name, $linked::SYSTEM.vocabulary.terms)),*],
+                needs: &[$(($linked::SPEC.name, $linked::SYSTEM.vocabulary.needs)),*],
+                behaviour_needs: &[$(($linked::SPEC.name, $linked::SYSTEM.attacks.needs)),*],
             };
             REGISTRY
         }

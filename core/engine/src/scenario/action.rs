@@ -48,7 +48,7 @@ pub(super) fn read_action(
     let from = field.object()?;
     let what = from.need("do", "the action, such as \"crash\"")?;
     let mut names: Vec<_> = actions::names().collect();
-    for own in context.spec.extensions().actions {
+    for own in context.spec.actions {
         names.extend((!names.contains(&own.name)).then_some(own.name));
     }
     let name = what.name(text!("action"), names.iter().copied())?;
@@ -88,7 +88,7 @@ pub(super) fn read_action(
             .check_own_action(&args, settings, &context.membership)
             .map_err(error)?;
     }
-    if let (names::WRITE, Some(check)) = (fault.name, context.spec.extensions().check_argument) {
+    if let (names::WRITE, Some(check)) = (fault.name, context.spec.check_argument) {
         check(&args, settings).map_err(error)?;
     }
     let at = from.or("at_ms", Time::ZERO, |f| Ok(Time::ZERO + f.span()?))?;
@@ -232,7 +232,7 @@ impl ArgumentParser<'_> {
                 None if !parameter.is_required() => continue,
                 None => self.from.need(parameter.name, parameter.description)?,
             };
-            let programmable = self.context.spec.extensions().programmable;
+            let programmable = self.context.spec.programmable;
             let value = match (parameter.name, parameter.value_type, programmable) {
                 ("body", _, Some(system)) => (system.read_body)(&field)?,
                 ("key", ParameterType::Number { .. }, _) if field.value.is_string() => {

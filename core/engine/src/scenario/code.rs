@@ -150,7 +150,7 @@ impl Scenario {
     /// that the script needs and the field `code` lacks.
     #[must_use]
     pub fn code(&self) -> Option<Code> {
-        let system = self.spec.extensions().programmable?;
+        let system = self.spec.programmable?;
         let given = Code::of(&self.settings, system.default_code);
         Some((system.with_default_files)(self, given))
     }
@@ -168,7 +168,7 @@ impl Scenario {
 
 /// Sets a scenario's program; `null` keeps it.
 pub(super) fn read(scenario: &mut Scenario, value: &Value) -> Result<(), Problem> {
-    match scenario.spec.extensions().programmable {
+    match scenario.spec.programmable {
         Some(system) => (system.read_code)(system, scenario, value),
         None if value.is_null() => Ok(()),
         None => {

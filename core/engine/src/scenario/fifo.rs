@@ -12,7 +12,7 @@ impl Scenario {
     /// Whether channels are FIFO in this system, with these settings, if `fifo` is left out.
     #[must_use]
     pub fn is_fifo_by_default(&self) -> bool {
-        (self.spec.extensions().fifo)(&self.settings)
+        (self.spec.fifo)(&self.settings)
     }
 
     /// Turns FIFO channels on or off.

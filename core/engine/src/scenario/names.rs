@@ -26,7 +26,7 @@ pub(super) fn read_requests(
     let Some(field) = from.get(REQUESTS) else {
         return Ok(membership);
     };
-    if !spec.extensions().numbers_requests {
+    if !spec.numbers_requests {
         let system = quoted(spec.name);
         return Err(field.refuse(t!("does not apply to {system}", system)));
     }

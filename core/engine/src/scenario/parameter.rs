@@ -63,7 +63,7 @@ pub(super) fn read_argument(
             Value::Name(field.name(text!("choice"), names)?)
         }
         ParameterType::Disk => Value::Name(field.name(text!("choice"), spec.disk_names())?),
-        ParameterType::Kinds => match spec.extensions().programmable {
+        ParameterType::Kinds => match spec.programmable {
             Some(system) => (system.read_kinds)(&field)?,
             None => Value::Names(kinds(field, context)?),
         },

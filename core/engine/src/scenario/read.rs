@@ -60,7 +60,7 @@ pub(super) fn scenario(document: &Value) -> Result<Scenario, Problem> {
     scenario.derive_workload(document, None);
     scenario.set_fifo(from.or("fifo", scenario.is_fifo(), |f| f.flag())?);
     scenario.commentary = Commentary::read(&from)?;
-    (spec.extensions().check_scenario)(&scenario)?;
+    (spec.check_scenario)(&scenario)?;
     audit::require_auditor(&scenario)?;
     Ok(scenario)
 }

@@ -8,7 +8,7 @@ impl Scenario {
     /// The default of a setting in this scenario, if it is derived from the latency.
     #[must_use]
     pub fn default_timeout(&self, name: &str) -> Option<Value> {
-        let derive = self.spec.extensions().default_timeout;
+        let derive = self.spec.default_timeout;
         // The percentile is costly, and few settings need it.
         derive(name, &self.settings, Span::ZERO)?;
         let delay = self.max_delay().unwrap_or_else(|| self.p999_delay());

@@ -178,7 +178,7 @@ impl TopLevelField {
                 .any(|parameter| parameter.name == AT_TOP),
             BANDWIDTH => has_sizes(spec.workload),
             super::code::FIELD => spec.is_programmable(),
-            super::names::REQUESTS => spec.extensions().numbers_requests,
+            super::names::REQUESTS => spec.numbers_requests,
             _ => self.value_type != Count || self.role(spec).is_some(),
         }
     }

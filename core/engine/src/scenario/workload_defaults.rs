@@ -29,6 +29,6 @@ impl Scenario {
         name: &str,
         version: Option<(u32, u32)>,
     ) -> Option<parameter::Value> {
-        (self.spec.extensions().programmable?.workload_default)(self, name, version)
+        (self.spec.programmable?.workload_default)(self, name, version)
     }
 }

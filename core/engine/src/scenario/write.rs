@@ -81,7 +81,7 @@ pub(super) fn scenario(of: &Scenario, brief: bool) -> Value {
     );
     to.put("script", script, Vec::<Value>::new());
     to.put("until_ms", until(of.until), until(default.until));
-    if let Some(system) = of.spec.extensions().programmable {
+    if let Some(system) = of.spec.programmable {
         (system.write_code)(of, brief, &mut to.fields);
     }
     costs::write(of, &mut to.fields);

@@ -387,7 +387,7 @@ impl Simulation {
             return None;
         }
         let run = self.run.fork(actions);
-        let settings = run.scenario.spec.extensions().node_settings;
+        let settings = run.scenario.spec.node_settings;
         if settings(&run.scenario) != settings(&self.run.scenario) {
             return None;
         }

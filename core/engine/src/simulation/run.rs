@@ -196,7 +196,7 @@ impl Run {
 
     /// In a programmable system, the index of the kind with this name, which may be new.
     pub(super) fn add_kind(&mut self, name: &str) -> Option<u8> {
-        let system = self.scenario.spec.extensions().programmable?;
+        let system = self.scenario.spec.programmable?;
         let index = (system.add_kind)(&mut self.state.spec, name);
         self.publish_kinds();
         Some(index)
@@ -204,7 +204,7 @@ impl Run {
 
     /// In a programmable system, the node of the service with this name, which may be new.
     pub(super) fn add_service(&mut self, name: &str) -> NodeId {
-        let system = self.scenario.spec.extensions().programmable;
+        let system = self.scenario.spec.programmable;
         let index = system.map_or(0, |system| {
             (system.add_service)(&mut self.state.services, name)
         });
@@ -381,7 +381,7 @@ impl State {
         let mut network = Network::new(scenario.seed, servers, total);
         let mut spec = scenario.spec;
         let mut kinds = spec.kinds.len();
-        if let Some(system) = spec.extensions().programmable {
+        if let Some(system) = spec.programmable {
             // A user's program shows its message kinds only as it runs.
             spec = (system.without_kinds)(spec);
             kinds = MAX_KINDS;

@@ -364,7 +364,7 @@ impl Run {
         if !self.state.nodes[client.index()].up {
             return Some(NoEffectReason::Down);
         }
-        let takes_argument = self.scenario.spec.extensions().check_argument.is_some();
+        let takes_argument = self.scenario.spec.check_argument.is_some();
         let argument = args.number("value").filter(|_| takes_argument);
         let argument = argument.map(|value| value as u32);
         let number = self.issue_request(nodes, client, overrides, argument, event);
@@ -384,7 +384,7 @@ impl Run {
         self.start_first(nodes, node);
         let timeouts = self.scenario.spec.timeouts;
         let Some(number) = self.earliest_timer(nodes, node, timeouts) else {
-            if self.scenario.spec.extensions().forced_timeouts && nodes.summary(node).waiting > 0 {
+            if self.scenario.spec.forced_timeouts && nodes.summary(node).waiting > 0 {
                 return self.own_action(nodes, node, ("time-out", &Args::default()), event);
             }
             return Some(NoEffectReason::NoTimeoutPending);

@@ -54,10 +54,7 @@ pub(super) async fn of(scenario: &Scenario, stories: &[Story], added_at: Option<
 /// The middle of the load of a service without faults. At its end, every queue is empty.
 fn under_load(world: &dyn World) -> Option<Time> {
     let scenario = world.scenario();
-    let has_queues = matches!(
-        scenario.spec.extensions().schematic,
-        Some(Schematic::Queues(_))
-    );
+    let has_queues = matches!(scenario.spec.schematic, Some(Schematic::Queues(_)));
     (has_queues && !story::is_possible(scenario)).then_some(())?;
     // Halfway to its response, a request is at a server.
     let halfway = issued_requests(world)

@@ -14,7 +14,7 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, Source, Step};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::fault::ActionKind;
-use quorumscope_engine::registry::deferred::overview;
+use quorumscope_engine::registry::deferred;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -93,7 +93,7 @@ pub(super) async fn of(
     let events = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank == Rank::Event));
     let usual = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
     choose(&mut chosen, all, point, most);
-    let has_phases = !overview(world.scenario().spec.name).phases.is_empty();
+    let has_phases = !deferred::phases(world.scenario().spec.name).is_empty();
     match first_cause {
         Some(since) => fill(&mut chosen, usual, protocol::latest(run, since), point),
         None => {

@@ -83,7 +83,7 @@ fn beginnings(world: &dyn World, stories: &[Story]) -> Vec<Time> {
         let is_idle = !jobs().any(|job| job.is_open_at(story.start()));
         let next = jobs().map(|job| job.at).filter(|at| *at >= story.start());
         next.min()
-            .filter(|_| is_idle && world.scenario().spec.extensions().jobs)
+            .filter(|_| is_idle && world.scenario().spec.words.jobs)
     });
     Vec::from_iter(std::iter::once(Time::ZERO).chain(later))
 }

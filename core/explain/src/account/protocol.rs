@@ -10,7 +10,7 @@ use crate::phases::Stretch;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Step;
 use quorumscope_engine::declarations::overview::Brief;
-use quorumscope_engine::registry::deferred::overview;
+use quorumscope_engine::registry::deferred;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
 use quorumscope_engine::world::{World, open};
@@ -85,7 +85,7 @@ pub(super) fn latest(run: &Recording, since: Time) -> Vec<Step> {
 }
 
 fn is_request(stretch: &Stretch) -> bool {
-    stretch.brief.says == Brief::REQUEST.says
+    stretch.brief.says == Brief::REQUEST
 }
 
 /// The caption of a phase, about its messages.
@@ -102,7 +102,7 @@ fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, Step) {
         .filter(|event| is_request(stretch) && matches!(event.kind, EventKind::Requested { .. }));
     let named = request.and_then(|event| narrator.narrate(event, Level::Summary));
     let sentence = named.map_or(sentence, |line| line.text);
-    let kinds = scenario.spec.mask_of(stretch.brief.names);
+    let kinds = stretch.brief.kinds(scenario.spec);
     let during = events[event_index(events, stretch.event)..].iter();
     let during = during.take_while(|event| event.at < stretch.to);
     let sent = during.filter(|event| stretch.shares_slot(event, kinds));
@@ -146,7 +146,7 @@ impl Pass {
 
 /// The first caption of each phase, and of each way in which one deviates.
 fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
-    let briefs = overview(run.world.scenario().spec.name).briefs;
+    let briefs = deferred::briefs(run.world.scenario().spec.name);
     let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
     let (phases, mut has_rival, mut attacked) = (run.phases(), false, None);
     let has_faults = story::is_possible(run.world.scenario());
@@ -191,7 +191,6 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
 /// The caption of the first of these events for each topic that no phase and no cause tells.
 fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<Candidate> {
     let (narrator, scenario) = (run.narrator(), run.world.scenario());
-    let overview = overview(scenario.spec.name);
     let (mut all, mut seen, mut begins_phase) = (Vec::new(), Vec::new(), false);
     for event in events {
         let Some(topic) = narrator
@@ -203,12 +202,12 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
         seen.push(topic);
         let is_message = matches!(event.kind, EventKind::Sent { .. });
         // A phase of work is told by the first caption from the rule that begins it on.
-        let mut phases = overview.phases.iter();
-        begins_phase |= topic.0 == "rule:" && phases.any(|phase| phase.rule() == Some(topic.1));
+        let mut phases = deferred::phases(scenario.spec.name).iter();
+        begins_phase |= topic.0 == Brief::RULE && phases.any(|phase| phase.rule == Some(topic.1));
         let rank = match narrator.template(topic) {
             _ if matches!(
                 topic.0,
-                "action:" | "lifted:" | "violation:" | "lost:" | "timer:"
+                Brief::ACTION | "lifted:" | "violation:" | "lost:" | "timer:"
             ) =>
             {
                 continue;
@@ -217,9 +216,9 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
             Some(_) if topic == LIE => Rank::Deviation,
             Some(_) if std::mem::take(&mut begins_phase) => Rank::Phase,
             Some(_) => Rank::Brief,
-            None if is_message && overview.has_message_phases() => continue,
+            None if is_message && deferred::has_message_phases(scenario.spec.name) => continue,
             None if !narrator.is_narrated(event, Level::Summary) => continue,
-            None if matches!(topic.0, "rule:" | "stage:") => Rank::Rule,
+            None if matches!(topic.0, Brief::RULE | Brief::STAGE) => Rank::Rule,
             None => Rank::Event,
         };
         all.extend(brief(narrator, event).map(|step| (rank, step)));
@@ -274,11 +273,8 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
     let mut past = beats.filter(|beat| beat.during.start < world.now());
     let only_declared = past.any(|beat| beat.part == Part::Detection);
     let is_declared = |rule| {
-        let mut names = overview(scenario.spec.name)
-            .briefs
-            .iter()
-            .flat_map(|brief| brief.names);
-        names.any(|name| name.strip_prefix("rule:") == Some(rule))
+        let mut all = deferred::briefs(scenario.spec.name).iter();
+        all.any(|brief| (brief.class, brief.name) == (Brief::RULE, rule))
     };
     let mut seen = usual_features(scenario);
     let mut all = Vec::new();

@@ -24,7 +24,7 @@ impl Narrator<'_> {
 
     /// Whether a label with this digest names only a position in the log, and no entry.
     fn is_position(&self, digest: u64) -> bool {
-        digest == 0 && self.scenario.spec.extensions().labels_positions
+        digest == 0 && self.scenario.spec.labels_positions
     }
 
     /// The introductory sentence for messages of this kind, if there is one.

@@ -31,9 +31,9 @@ pub trait Viewer {
 }
 
 /// The class of a topic that is a kind of message.
-const MESSAGE: &str = "";
+const MESSAGE: &str = Brief::MESSAGE;
 /// The topic of a traitor's message.
-pub const LIE: Topic = ("event:", "lie", 0);
+pub const LIE: Topic = (Brief::EVENT, "lie", 0);
 /// A caption of more words than this counts even two nodes, instead of naming them.
 const MAX_WORDS: usize = 12;
 /// The votes that a phase confirms were sent at most this many message delays before it.
@@ -49,7 +49,7 @@ impl Narrator<'_> {
         Some(match &event.kind {
             EventKind::Sent { .. } if viewer.knows_traitors() && self.is_byzantine_at(event) => LIE,
             EventKind::Sent { kind, .. } => (MESSAGE, self.kind(*kind)?.name, 0),
-            EventKind::RuleApplied(rule, _) => ("rule:", rule.name, 0),
+            EventKind::RuleApplied(rule, _) => (Brief::RULE, rule.name, 0),
             EventKind::TimerFired { timer } => ("timer:", timer, 0),
             EventKind::WorkBegun { piece, .. } => ("work:", piece, 0),
             EventKind::Dropped(_, reason) => ("lost:", reason.name(), 0),
@@ -63,7 +63,7 @@ impl Narrator<'_> {
                 // The last action may be the user's, which is never a repeat.
                 let is_last = *index as usize + 1 == self.scenario.script.len();
                 (
-                    "action:",
+                    Brief::ACTION,
                     action(*index)?,
                     if is_last { event.at.0 + 1 } else { 0 },
                 )
@@ -74,22 +74,21 @@ impl Narrator<'_> {
                 return None;
             }
             EventKind::Claimed(Claim::Reached { stage, .. }) => {
-                ("stage:", spec.stages.get(usize::from(*stage))?.name, 0)
+                (Brief::STAGE, spec.stages.get(usize::from(*stage))?.name, 0)
             }
-            EventKind::Claimed(claim) => ("event:", claim_name(claim), 0),
-            EventKind::Requested { .. } => ("event:", "asked", 0),
-            EventKind::Scripted => ("event:", "happened", 0),
-            EventKind::RandomCrash => ("event:", "crashed", 0),
-            EventKind::Repaired => ("event:", "repaired", 0),
+            EventKind::Claimed(claim) => (Brief::EVENT, claim_name(claim), 0),
+            EventKind::Requested { .. } => (Brief::EVENT, "asked", 0),
+            EventKind::Scripted => (Brief::EVENT, "happened", 0),
+            EventKind::RandomCrash => (Brief::EVENT, "crashed", 0),
+            EventKind::Repaired => (Brief::EVENT, "repaired", 0),
             _ => return None,
         })
     }
 
     /// The captions that the system declares for a topic.
     fn briefs(&self, (class, name, _): Topic) -> impl Iterator<Item = &'static Brief> {
-        let briefs = deferred::overview(self.scenario.spec.name).briefs.iter();
-        let is_named = move |known: &&str| known.strip_prefix(class) == Some(name);
-        briefs.filter(move |brief| brief.names.iter().any(is_named))
+        let briefs = deferred::briefs(self.scenario.spec.name).iter();
+        briefs.filter(move |brief| (brief.class, brief.name) == (class, name))
     }
 
     /// The one without a condition. An empty one leaves the topic untold.
@@ -107,9 +106,9 @@ impl Narrator<'_> {
 
     /// The declared caption of a step. Where there are phases, messages and rules belong to those.
     pub fn template(&self, topic: Topic) -> Option<&'static str> {
-        let has_phases = deferred::overview(self.scenario.spec.name).has_message_phases();
+        let has_phases = deferred::has_message_phases(self.scenario.spec.name);
         self.declared(topic)
-            .filter(|_| !(has_phases && matches!(topic.0, MESSAGE | "rule:")))
+            .filter(|_| !(has_phases && matches!(topic.0, MESSAGE | Brief::RULE)))
     }
 
     /// The caption of an event, together with the similar ones of its instant, and its topic.
@@ -152,7 +151,7 @@ impl Narrator<'_> {
         }
         let special = self.special(topic, &events);
         let template = match topic {
-            ("action:", names::CORRUPT, _) if viewer.knows_traitors() => {
+            (Brief::ACTION, names::CORRUPT, _) if viewer.knows_traitors() => {
                 let traitors = Vec::from_iter(self.scenario.byzantine_by(first.at));
                 fields = self.fields().nodes("who", &traitors);
                 (!traitors.is_empty()).then_some(text!("{Who} {who:is a traitor|are traitors}."))
@@ -228,7 +227,7 @@ impl Narrator<'_> {
         viewer: &dyn Viewer,
     ) -> (Topic, String) {
         let spec = self.scenario.spec;
-        let own = spec.mask_of(stretch.brief.names);
+        let own = stretch.brief.kinds(spec);
         let is_known = |it: &&Event| viewer.knows_future() || it.id < world.events();
         let (earlier, later) = self
             .events()
@@ -312,10 +311,10 @@ impl Narrator<'_> {
     /// The kinds of message that say one sort of thing, as a bit mask.
     fn kinds_of(&self, speech: Speech) -> u64 {
         let spec = self.scenario.spec;
-        let briefs = deferred::overview(spec.name).briefs.iter();
+        let briefs = deferred::briefs(spec.name).iter();
         briefs
             .filter(|brief| brief.speech == speech)
-            .fold(0, |mask, it| mask | spec.mask_of(it.names))
+            .fold(0, |mask, it| mask | spec.mask_of(&[it.name]))
     }
 
     /// The declared caption of a rule by which one node has sent all these messages.
@@ -331,7 +330,7 @@ impl Narrator<'_> {
             (EventKind::RuleApplied(rule, about), EventKind::Sent { label, .. })
                 if about.sequence == label.sequence =>
             {
-                self.declared(("rule:", rule.name, 0))
+                self.declared((Brief::RULE, rule.name, 0))
             }
             _ => None,
         })
@@ -350,7 +349,7 @@ impl Narrator<'_> {
     }
 
     fn in_phase(&self, stretch: &Stretch, text: &str) -> String {
-        let phases = deferred::overview(self.scenario.spec.name).phases;
+        let phases = deferred::phases(self.scenario.spec.name);
         format!("{}: {text}", t(phases[stretch.phase].title))
     }
 

@@ -47,7 +47,7 @@ pub(super) fn describe(
         Claim::Applied { label, ops, .. } => {
             let value = applied_value(narrator, label, ops);
             let fields = at(label).text("value", value);
-            let no_op = spec.extensions().applied_no_op.filter(|_| ops.is_empty());
+            let no_op = spec.sentences.applied_no_op.filter(|_| ops.is_empty());
             let line = say(no_op.unwrap_or(sentences.applied), &fields);
             (Tone::Good, line, exact_label(label))
         }
@@ -74,7 +74,7 @@ pub(super) fn describe(
             let fields = who.number("round", *round);
             let fields = fields.nodes("leader", leader.as_slice());
             let elected = spec
-                .extensions()
+                .sentences
                 .elected
                 .filter(|_| participants.nodes == leader.as_slice());
             let line = say(elected.unwrap_or(sentences.entered), &fields);

@@ -26,7 +26,6 @@ use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::deferred;
-use quorumscope_engine::registry::linked::registry;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests, open};
@@ -283,5 +282,5 @@ pub fn delays(run: &dyn World, fault_free: &dyn World) -> Vec<Span> {
 /// The words of a scenario's system.
 #[must_use]
 pub fn cues(scenario: &Scenario) -> &'static [Cue] {
-    deferred::lookup(registry().cues, scenario.spec.name, |extras| extras.cues).unwrap_or_default()
+    deferred::cues(scenario.spec.name)
 }

@@ -12,7 +12,7 @@
 
 use super::{Phases, Stretch};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::overview::{Occurs, Overview, Phase};
+use quorumscope_engine::declarations::overview::{Brief, Occurs, Phase};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId, Op};
 use quorumscope_engine::registry::deferred;
@@ -131,36 +131,49 @@ impl Traffic {
         Some(if decided(slot) == now { last } else { later })
     }
 
-    /// The indices of a message's phase and caption.
+    /// A message's rank, which is its phase and its place in that, and its caption.
     fn rank(
         &mut self,
-        (world, overview): (&dyn World, &Overview),
+        (world, phases): (&dyn World, &[Phase]),
         (kind, label): (u8, Label),
         is_correct: bool,
-    ) -> Option<(usize, usize)> {
-        let name = world.kinds()[usize::from(kind)].name;
-        let brief = overview
-            .briefs
-            .iter()
-            .position(|brief| brief.names.contains(&name))?;
+    ) -> Option<((usize, usize), &'static Brief)> {
+        let (name, briefs) = (
+            world.kinds()[usize::from(kind)].name,
+            deferred::briefs(world.scenario().spec.name),
+        );
+        let own = briefs.iter().position(|brief| brief.is_for(name))?;
+        // Kinds with one caption share a place. Those that no phase lists come last.
+        let ranked = |phase: usize, brief: &'static Brief| {
+            let is_alike = |other: &Brief| other.says == brief.says;
+            let mut listed = phases[phase].kinds.iter();
+            let place = listed
+                .position(|kind| {
+                    briefs
+                        .iter()
+                        .any(|other| other.is_for(kind) && is_alike(other))
+                })
+                .or_else(|| Some(phases[phase].kinds.len() + briefs.iter().position(is_alike)?));
+            Some(((phase, place?), brief))
+        };
         let lists = |phase: &Phase| phase.kinds.contains(&name);
-        let Some(first) = overview.phases.iter().position(lists) else {
+        let Some(first) = phases.iter().position(lists) else {
             // A vote that no phase lists belongs to the proposal that it answers.
             let proposal = self
                 .all()
                 .filter(|it| it.round == Some(label.view) && !it.is_leader_change)
                 .max_by_key(|it| it.rank)?;
-            return (proposal.rank.0 + 1 < last_phase(overview))
-                .then_some((proposal.rank.0, brief));
+            let phase = proposal.rank.0;
+            return ranked(phase, &briefs[own]).filter(|_| phase + 1 < last_phase(phases));
         };
-        let depth = match overview.phases.iter().rposition(lists)? - first {
+        let depth = match phases.iter().rposition(lists)? - first {
             0 => 0,
             last => self.depth(world.event_log(), label, last, is_correct)?,
         };
-        Some((first + depth, brief + depth))
+        ranked(first + depth, &briefs[own + depth])
     }
 
-    fn send(&mut self, world: &dyn World, overview: &Overview, event: &Event) -> Option<()> {
+    fn send(&mut self, world: &dyn World, phases: &[Phase], event: &Event) -> Option<()> {
         let &EventKind::Sent {
             message,
             kind,
@@ -178,8 +191,8 @@ impl Traffic {
             return None;
         }
         self.sent |= 1 << kind;
-        let rank = self.rank((world, overview), (kind, label), is_sender_correct)?;
-        let is_leader_change = overview.phases[rank.0].occurs == Occurs::LeaderChange;
+        let (rank, brief) = self.rank((world, phases), (kind, label), is_sender_correct)?;
+        let is_leader_change = phases[rank.0].occurs == Occurs::LeaderChange;
         if is_leader_change {
             self.last_leader_change = event.at;
         } else if label.sequence == 0 && !scenario.spec.workload.is_empty() {
@@ -198,13 +211,13 @@ impl Traffic {
             }
             let stretch = Stretch {
                 phase: rank.0,
-                brief: &overview.briefs[rank.1],
+                brief,
                 event: event.id,
                 kind,
                 label,
                 from: event.at,
                 to: Time::NEVER,
-                is_final: !is_leader_change && rank.0 >= last_phase(overview),
+                is_final: !is_leader_change && rank.0 >= last_phase(phases),
             };
             self.waves.push(Wave {
                 stretch,
@@ -269,9 +282,8 @@ impl Traffic {
 }
 
 /// The last phase of the normal case.
-fn last_phase(overview: &Overview) -> usize {
-    overview
-        .phases
+fn last_phase(phases: &[Phase]) -> usize {
+    phases
         .iter()
         .rposition(|phase| phase.occurs == Occurs::Always)
         .unwrap_or(0)
@@ -281,9 +293,9 @@ impl Phases {
     /// Indexes the new events. A server's `repeats`, such as replies to heartbeats, begin no phase.
     pub fn update(&mut self, world: &dyn World, repeats: &[(EventId, u32)]) {
         let (scenario, events) = (world.scenario(), &world.event_log().events);
-        let overview = deferred::overview(scenario.spec.name);
-        if !overview.has_message_phases() {
-            return self.work.update(overview.phases, events);
+        let phases = deferred::phases(scenario.spec.name);
+        if !deferred::has_message_phases(scenario.spec.name) {
+            return self.work.update(phases, events);
         }
         let events = &events[event_index(events, self.traffic.after)..];
         if events.is_empty() {
@@ -294,11 +306,7 @@ impl Phases {
             .open
             .or((!scenario.spec.workload.is_empty()).then_some(0));
         let mut listed = 0;
-        for kinds in overview
-            .phases
-            .iter()
-            .map(|it| scenario.spec.mask_of(it.kinds))
-        {
+        for kinds in phases.iter().map(|it| scenario.spec.mask_of(it.kinds)) {
             self.traffic.pipelined |= listed & kinds;
             listed |= kinds;
         }
@@ -322,7 +330,7 @@ impl Phases {
                     if scenario.membership.is_client(event.node)
                         || repeats.binary_search_by_key(&event.id, |it| it.0).is_err() =>
                 {
-                    traffic.send(world, &overview, event);
+                    traffic.send(world, phases, event);
                 }
                 EventKind::Delivered(transit) | EventKind::Dropped(transit, _) => {
                     let is_own =

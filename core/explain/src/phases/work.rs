@@ -30,7 +30,7 @@ impl Starts {
             if let EventKind::RuleApplied(rule, _) = event.kind
                 && let Some(phase) = phases
                     .iter()
-                    .position(|phase| phase.rule() == Some(rule.name))
+                    .position(|phase| phase.rule == Some(rule.name))
                 && self.all.last().is_none_or(|last| last.phase != phase)
             {
                 self.all.push(Start {

@@ -32,7 +32,7 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
         false => given.servers().min(3),
     };
     [few, given.servers()].into_iter().find_map(|servers| {
-        let setting = given.spec.extensions().members_setting;
+        let setting = given.spec.members_setting;
         let voters = setting.and_then(|name| given.settings.number(name));
         let mut schedule = Schedule {
             rng: &mut *rng,

@@ -205,7 +205,7 @@ fn steps(
 
 /// What the servers of a user's program showed before a violation.
 fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
-    let system = world.scenario().spec.extensions().programmable;
+    let system = world.scenario().spec.programmable;
     let changes = system.map_or(Vec::new(), |system| (system.story)(world, witness.at));
     let events = &world.event_log().events;
     let step = |(at, node, text)| {
@@ -239,7 +239,7 @@ fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -
             {
                 let fields = Fields::new(&scenario.membership).node("who", event.node);
                 let fields = fields.node("leader", event.node).number("round", round);
-                let elected = scenario.spec.extensions().elected;
+                let elected = scenario.spec.sentences.elected;
                 let template = elected.unwrap_or(scenario.spec.sentences.entered);
                 leaders.push((event, say(template, &fields).text));
                 None
@@ -302,7 +302,7 @@ fn contradicted<'a>(
                     true => t(spec.sentences.null).into(),
                     false => Operations::of(world).resolve(&value_name(ops)),
                 };
-                let no_op = spec.extensions().applied_no_op.filter(|_| ops.is_empty());
+                let no_op = spec.sentences.applied_no_op.filter(|_| ops.is_empty());
                 say(
                     no_op.unwrap_or(spec.sentences.applied),
                     &fields(*label).text("value", value),

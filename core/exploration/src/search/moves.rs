@@ -342,8 +342,7 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
 
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
     let (spec, membership) = (placement.scenario.spec, &placement.scenario.membership);
-    let extensions = spec.extensions();
-    let Some(own) = placement.rng.pick(extensions.actions) else {
+    let Some(own) = placement.rng.pick(spec.actions) else {
         return Vec::new();
     };
     let later = placement.rng.choose([Span::ZERO, placement.span]);
@@ -365,12 +364,12 @@ fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
                 let count = placement.rng.choose([majority, majority, majority - 1]);
                 placement.rng.sample(peers.clone(), count.max(1)).into()
             }
-            ParameterType::Choice(names) if extensions.varied_choices.contains(&parameter.name) => {
+            ParameterType::Choice(names) if spec.varied_choices.contains(&parameter.name) => {
                 placement.rng.pick(names).into()
             }
             // Operations conflict only if they share few values.
             ParameterType::Choice(names)
-                if extensions.conflicting_choices.contains(&parameter.name)
+                if spec.conflicting_choices.contains(&parameter.name)
                     && placement.rng.one_in(2) =>
             {
                 let names = if names.is_empty() { &["A", "B"] } else { names };

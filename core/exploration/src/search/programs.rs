@@ -27,7 +27,7 @@ pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
             (may_lose || matches!(class, Delays | Duplication | Pauses)).into(),
         );
     }
-    let system = scenario.spec.extensions().programmable;
+    let system = scenario.spec.programmable;
     if system.is_some_and(|system| (system.tolerates_crashes)(&scenario.settings)) {
         model.set(Crashes, (scenario.servers().saturating_sub(1) / 2).max(1));
     }
@@ -40,12 +40,12 @@ pub(super) fn tolerated(scenario: &Scenario) -> FaultModel {
 /// If the program may assume that no message is lost, the most that a search may delay one. Such a
 /// program never resends, so a longer delay would outlast its fault and the settling time.
 pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
-    (scenario.spec.extensions().programmable?.reliable_links)(scenario)
+    (scenario.spec.programmable?.reliable_links)(scenario)
 }
 
 /// Whether the scenario has a program that claims to tolerate Byzantine servers.
 pub(super) fn tolerates_traitors(scenario: &Scenario) -> bool {
-    let system = scenario.spec.extensions().programmable;
+    let system = scenario.spec.programmable;
     system.is_some_and(|system| (system.tolerates_traitors)(&scenario.settings))
 }
 
@@ -101,7 +101,7 @@ pub(super) fn busy_period(scenario: &Scenario) -> Span {
 
 /// The time after the last fault within which a settled probe ends, so that liveness is checked.
 pub(super) fn settling_time(scenario: &Scenario) -> Span {
-    let system = scenario.spec.extensions().programmable;
+    let system = scenario.spec.programmable;
     system.map_or(Span::ZERO, |system| {
         (system.settling_time)(&scenario.settings)
     }) + PROBE_INTERVAL

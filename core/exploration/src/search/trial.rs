@@ -127,7 +127,7 @@ impl Trial {
             repertoire.extend(Some(moves::REBOOT).filter(allowed));
             draw_traitors(&mut base, (&faults, number), &mut rng);
         }
-        let has_actions = !is_program && !base.spec.extensions().actions.is_empty();
+        let has_actions = !is_program && !base.spec.actions.is_empty();
         let races = has_actions
             && number > 0
             && number.is_multiple_of(2)

@@ -121,7 +121,7 @@ pub(super) struct Views {
 impl Views {
     /// The schedules for a scenario, if its system takes them and links may fail.
     pub(super) fn of(given: &Scenario, faults: FaultModel) -> Option<Self> {
-        if !given.spec.extensions().view_schedules {
+        if !given.spec.view_schedules {
             return None;
         }
         Some(Self {

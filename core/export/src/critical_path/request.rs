@@ -39,7 +39,7 @@ impl<'a> Request<'a> {
             op,
             label: None,
             slot: None,
-            is_job: run.world.scenario().spec.extensions().jobs,
+            is_job: run.world.scenario().spec.words.jobs,
         };
         let mut sends = request.at(op.client, response.id).filter_map(sent);
         let numbered = sends.find(|(_, label)| label.sequence == u64::from(op.number));

@@ -87,7 +87,7 @@ impl Mark {
                 // Only the system knows what the numbers in the claim mean.
                 (mark.label, mark.says) = (String::new(), name);
             }
-            let stays = scenario.spec.extensions().stays;
+            let stays = scenario.spec.stays;
             let stays = stays.filter(|stay| [stay.enter, stay.exit].contains(&stage));
             mark.bounds_stay = stays.map(|stay| stay.enter == stage);
         }

@@ -6,7 +6,6 @@
 
 use crate::attack::{leading, with_servers, with_traitors};
 use crate::declared::{Meaning, named, timeouts};
-use crate::overview;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
@@ -33,7 +32,7 @@ pub const MAX_TRAITORS: u16 = 5;
 /// The scenario's bound, if it limits the number of traitors; only then is there a map.
 #[must_use]
 pub fn traitor_bound(scenario: &Scenario) -> Option<Bound> {
-    (overview(scenario.spec.name).bound)(scenario).filter(|bound| bound.setting == "byzantine")
+    crate::bound(scenario).filter(|bound| bound.setting == "byzantine")
 }
 
 /// A place on the map.

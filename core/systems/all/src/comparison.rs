@@ -1,6 +1,6 @@
 //! Side-by-side comparison: maps the fault script of one system's run onto another system.
 
-use super::extras::{COMPARABLE, COUNTERPARTS};
+use super::comparables::{COMPARABLE, COUNTERPARTS};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::declarations::preset::Preset;

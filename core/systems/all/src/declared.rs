@@ -1,25 +1,24 @@
-//! What a system declares in its [`Extras`], by its name.
+//! What a system declares in its [`System`](crate::System), by its name.
 //!
 //! Each field has its own function and table, so that a part of the page links only what it reads.
 //! The functions defined here answer whether or not the system is loaded; those of
 //! [`deferred`](crate::deferred) need the system.
 
 pub use crate::deferred::{after_edit, attacks, facts, timeouts};
+use crate::list::BARE;
 use quorumscope_engine::declarations::case::Cases;
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::declarations::log_format::LogFormat;
 pub use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::declarations::timeline::Timeline;
-use quorumscope_engine::registry::Extras;
 
 macro_rules! accessor {
     ([$($system:ident)*] $field:ident: $type:ty) => {
         #[doc = concat!("The `", stringify!($field), "` of a system, whether or not it is loaded.")]
         #[must_use]
         pub fn $field(system: &str) -> $type {
-            const TABLE: &[$type] = &[$(crate::$system::EXTRAS.$field,)* Extras::NONE.$field];
+            const TABLE: &[$type] = &[$(crate::$system::SYSTEM.$field,)* BARE.$field];
             TABLE[row(system)]
         }
     };
@@ -34,25 +33,25 @@ macro_rules! tables {
         /// The names of the listed systems, in menu order.
         pub const NAMES: &[&str] = &[$(crate::$system::SPEC.name),*];
 
-        /// A system's group in the list of systems. Asking links nothing else of its overview.
-        #[must_use]
-        pub fn topic(system: &str) -> Topic {
-            const TABLE: &[Topic] = &[$(crate::$system::EXTRAS.overview.topic,)* Extras::NONE.overview.topic];
-            TABLE[row(system)]
-        }
-
         /// Whether a system has reasons and pictures of its own for its outcomes.
         /// Asking links none of that code.
         #[must_use]
         pub fn explains_outcomes(system: &str) -> bool {
-            const TABLE: &[bool] = &[$(crate::$system::EXTRAS.explainer.is_some(),)* false];
+            const TABLE: &[bool] = &[$(crate::$system::SYSTEM.explainer.is_some(),)* false];
             TABLE[row(system)]
         }
 
         /// Whether a system has cases for "Find the traitor". Asking links none of them.
         #[must_use]
         pub fn has_cases(system: &str) -> bool {
-            const TABLE: &[bool] = &[$(!crate::$system::EXTRAS.cases.levels.is_empty(),)* false];
+            const TABLE: &[bool] = &[$(!crate::$system::SYSTEM.cases.levels.is_empty(),)* false];
+            TABLE[row(system)]
+        }
+
+        /// What a system's parameters, properties and metrics mean, by their names.
+        #[must_use]
+        pub fn meanings(system: &str) -> &'static [(&'static str, Meaning)] {
+            const TABLE: &[&[(&str, Meaning)]] = &[$(crate::$system::SYSTEM.vocabulary.meanings,)* &[]];
             TABLE[row(system)]
         }
 
@@ -60,7 +59,6 @@ macro_rules! tables {
             [$($system)*]
             closed_forms: &'static [ClosedForm],
             aliases: &'static [(&'static str, &'static str)],
-            meanings: &'static [(&'static str, Meaning)],
             timeline: Timeline,
             cases: Cases,
             log_format: LogFormat,

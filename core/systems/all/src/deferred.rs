@@ -3,6 +3,7 @@
 //! There, these functions panic for a system that is not loaded. So call them with the system of a
 //! scenario, never in a loop over all systems. Every other program has all declarations.
 
+use crate::list::BARE;
 use quorumscope_engine::declarations::attack::Attacks;
 use quorumscope_engine::declarations::demo::curve;
 use quorumscope_engine::declarations::experiment::Experiment;
@@ -10,22 +11,21 @@ use quorumscope_engine::declarations::facts::{Facts, Violation};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::removable::RemovableRule;
 use quorumscope_engine::outcome::timeouts::Timeout;
+use quorumscope_engine::registry::charts_of;
 pub use quorumscope_engine::registry::deferred::{
-    Deferred, accounts, add, overview, point_of, points,
+    accounts, bound, has_message_phases, phases, point_of, points, votings,
 };
 use quorumscope_engine::registry::deferred::{arrived, lookup};
 use quorumscope_engine::registry::linked::Table;
-use quorumscope_engine::registry::{Extras, charts_of};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::display_names;
 
 macro_rules! accessor {
     ([$($system:ident)*] $field:ident: $type:ty) => {
         #[doc = concat!("The `", stringify!($field), "` of a loaded system.")]
         #[must_use]
         pub fn $field(system: &str) -> $type {
-            const TABLE: Table<$type> = &[$((crate::$system::SPEC.name, crate::$system::EXTRAS.$field)),*];
-            lookup(TABLE, system, |it| it.$field).unwrap_or(const { Extras::NONE.$field })
+            const TABLE: Table<$type> = &[$((crate::$system::SPEC.name, crate::$system::SYSTEM.$field)),*];
+            lookup(TABLE, system, |it| it.$field).unwrap_or(const { BARE.$field })
         }
     };
 }
@@ -39,23 +39,18 @@ macro_rules! accessors {
         accessor!([$($system)*] scenario_opening: fn(&Scenario) -> Option<Opening>);
         accessor!([$($system)*] after_edit: fn(&mut Scenario, &str));
         accessor!([$($system)*] attacks: Attacks);
+        accessor!([$($system)*] figures: Option<[&'static str; 2]>);
+        accessor!([$($system)*] removable: &'static [RemovableRule]);
 
         /// Like [`attacks`], for code that runs before the player: `None` until they have arrived.
         #[must_use]
         pub fn loaded_attacks(system: &str) -> Option<Attacks> {
-            const TABLE: Table<Attacks> = &[$((crate::$system::SPEC.name, crate::$system::EXTRAS.attacks)),*];
+            const TABLE: Table<Attacks> = &[$((crate::$system::SPEC.name, crate::$system::SYSTEM.attacks)),*];
             let linked = TABLE.iter().find(|it| it.0 == system).map(|it| it.1);
             let unlisted = (!crate::declared::NAMES.contains(&system)).then_some(Attacks::NONE);
             linked.or_else(|| Some(arrived(system)?.attacks)).or(unlisted)
         }
 
-        /// The rules that the setting `broken` can remove from the system with this name.
-        #[must_use]
-        pub fn removable_rules(system: &str) -> &'static [RemovableRule] {
-            const TABLE: Table<&[RemovableRule]> =
-                &[$((crate::$system::SPEC.name, crate::$system::flaw::REMOVABLE)),*];
-            lookup(TABLE, system, |it| it.removable).unwrap_or_default()
-        }
     };
 }
 
@@ -71,13 +66,10 @@ macro_rules! all {
         pub fn add_every_system() {
             use crate::{$($system),*};
             $(
-                let name = const { $system::SPEC.name };
-                display_names::add(name, const { $system::EXTRAS.display_names });
-                add(name, &const { Deferred::of(&$system::EXTRAS, $system::flaw::REMOVABLE) });
-                if let Some(declared) = const { $system::EXTRAS.accountability } {
-                    crate::add_accountability(name, declared);
+                if let Some(declared) = const { $system::SYSTEM.accountability } {
+                    crate::add_accountability(const { $system::SPEC.name }, declared);
                 }
-                crate::add($system::SYSTEM);
+                crate::add(const { $system::SYSTEM.deferred() });
             )*
         }
     };

@@ -8,10 +8,10 @@
 pub mod attack;
 pub mod bound_map;
 pub mod cases;
+mod comparables;
 pub mod comparison;
 pub mod declared;
 pub mod deferred;
-mod extras;
 mod list;
 pub mod polyfills;
 mod presentation;
@@ -28,8 +28,11 @@ pub use {
 };
 
 pub use declared::closed_forms;
-pub use deferred::removable_rules;
-pub use deferred::{accounts, experiments, opening, overview, point_of, points};
+pub use deferred::removable as removable_rules;
+pub use deferred::{
+    accounts, bound, experiments, figures, has_message_phases, opening, phases, point_of, points,
+    votings,
+};
 pub use list::{ALL, FIRST, LISTED, Listed, absent_deciders, first, titles, unseen};
 pub use presentation::Presentation;
 pub use quorumscope_engine::base::problem::Absent;

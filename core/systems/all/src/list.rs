@@ -54,6 +54,9 @@ macro_rules! list {
 
 crate::for_each_system!(list);
 
+/// The defaults of all fields but `spec`, for a system that is not listed.
+pub(crate) const BARE: System = System::bare(pbft::SPEC);
+
 /// The default system, with its presets.
 pub const FIRST: System = pbft::SYSTEM;
 
@@ -70,7 +73,7 @@ const BUILT_IN: &[System] = {
 
 /// Only the default system; its presets are loaded on demand.
 #[cfg(not(feature = "every-system"))]
-const BUILT_IN: &[System] = &[System::bare(pbft::SPEC)];
+const BUILT_IN: &[System] = &[BARE];
 
 /// Extracts each role's layout position, default node count and client flag, for `Listed::roles`.
 const fn roles_of<const COUNT: usize>(roles: &[Role]) -> [(Place, u16, bool); COUNT] {

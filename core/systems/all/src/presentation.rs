@@ -2,7 +2,7 @@
 //!
 //! They come from the run's demo, or else from its system. No other generic code asks which.
 
-use crate::deferred::{experiments, opening, overview};
+use crate::deferred::{experiments, figures, opening};
 use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::demo::{self, Slider};
 use quorumscope_engine::declarations::experiment::{Experiment, RECOVERIES};
@@ -110,7 +110,7 @@ impl<'a> Presentation<'a> {
             return Some(slider.figures);
         }
         let system = self.scenario.spec.name;
-        let [gain, price] = overview(system).figures?.map(|name| {
+        let [gain, price] = figures(system)?.map(|name| {
             let mut all = metrics_of(system).iter().copied().chain([&MESSAGES]);
             all.find(|metric| metric.name == name)
         });

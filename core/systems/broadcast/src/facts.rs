@@ -1,7 +1,8 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::message::Id;
-use crate::spec::{BROADCAST, DELIVERED};
+use crate::spec::properties;
+use crate::spec::stages::index::{BROADCAST, DELIVERED};
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
@@ -18,17 +19,17 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let delivered = |node| fact(node, t!("delivered {some}", some)).or(&some);
     let never = fact(node, t!("never delivered it")).or(t!("missing"));
     Some(match (violation.property, name(violation, 1)) {
-        ("fifo-order", Some(last)) => {
+        (properties::name::FIFO, Some(last)) => {
             let sender = Id::in_label(violation.cause_label()?.1).origin();
             let sent = fact(sender, t!("sent {last} before {some}", some, last));
             (sent.or(format!("{last}, {some}"))).but(order(node, &some, &last))
         }
-        ("causal-order", Some(last)) => {
+        (properties::name::CAUSAL, Some(last)) => {
             let sent = fact(other, t!("had {last}, then sent {some}", some, last));
             (sent.or(format!("{last} → {some}"))).but(order(node, &some, &last))
         }
         (_, Some(last)) => order(other, &last, &some).but(order(node, &some, &last)),
-        ("integrity", _) => {
+        (properties::name::INTEGRITY, _) => {
             let id = Id::in_label(violation.cause_label()?.1);
             let mut earlier = violation.reached(DELIVERED).filter(|it| it.0.node == node);
             match earlier.any(|it| Id::in_label(it.1) == id) {
@@ -37,7 +38,9 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
                     .but(fact(id.origin(), t!("never broadcast it")).or(t!("not sent"))),
             }
         }
-        ("validity", _) => (fact(other, t!("broadcast {some}", some)).or(&some)).but(never),
+        (properties::name::VALIDITY, _) => {
+            (fact(other, t!("broadcast {some}", some)).or(&some)).but(never)
+        }
         _ => delivered(other).but(never),
     })
 }

@@ -6,47 +6,48 @@
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
-mod display;
 mod facts;
 pub mod flaw;
 mod hold_back;
+mod kinds;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use message::{Broadcast, Msg};
 pub use node::Node;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// The broadcast algorithms and their presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
-    metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
-    opening: stage::OPENING,
-    overview: overview::OVERVIEW,
-    accounts: overview::ACCOUNTS,
     points: presets::POINTS,
+    metrics: spec::metrics::ALL,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Time,
+    figures: Some(["last_delivery_ms", "messages"]),
+    opening: stage::OPENING,
+    accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     aliases: &[
         ("multicast", ""),
         ("best-effort-broadcast", "algorithm=best-effort"),
@@ -60,11 +61,6 @@ pub const EXTRAS: Extras = Extras {
         ),
         ("lamport-broadcast", "algorithm=lamport"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("content", Meaning::Cosmetic),
-        ("agreement", Meaning::AgreementOnMessages),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

@@ -1,8 +1,7 @@
 //! The identifiers of broadcasts, and the messages that carry them.
 
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::{Number, View};
-use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use quorumscope_engine::{t, text};
 use serde_json::Value;
 use std::rc::Rc;
@@ -133,42 +132,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// In the order of [`Msg::kind`].
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("data"),
-        'D',
-        Number,
-        "carries a broadcast from its origin",
-    )
-    .with_article("a data message"),
-    Kind::new(
-        text!("relay"),
-        'R',
-        Number,
-        "passes a broadcast on, in case its origin has crashed",
-    )
-    .with_article("a relayed message"),
-    Kind::new(
-        text!("submit"),
-        'S',
-        Number,
-        "asks the sequencer to number a broadcast",
-    )
-    .with_article("a submission"),
-    Kind::new(
-        text!("ordered"),
-        'O',
-        Number,
-        "carries a broadcast with its place in the total order",
-    )
-    .with_article("a numbered message"),
-    Kind::new(
-        text!("ack"),
-        'A',
-        View,
-        "says that the sender's later broadcasts will have higher timestamps",
-    )
-    .with_article("an acknowledgement"),
-];

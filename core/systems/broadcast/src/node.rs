@@ -3,11 +3,10 @@
 use super::hold_back::HoldBack;
 use super::message::{Id, word_label};
 use super::spec::settings::{self, Algorithm};
-use super::spec::{BROADCAST, DELIVERED, EXTENSIONS, HELD};
 use super::{Broadcast, Msg, SPEC, Settings, flaw, rules, stage};
+use crate::spec::stages::index::{BROADCAST, DELIVERED, HELD};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -17,8 +16,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::shared::stages::reached;
-use quorumscope_engine::text;
-use quorumscope_engine::{skipped, skips};
+use quorumscope_engine::{skipped, skips, text};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -70,7 +68,6 @@ impl Protocol for Node {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Settings {
         settings::read(args)

@@ -3,34 +3,11 @@
 mod accounts;
 
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{
     Experiment, is_scripted, last_uncrashed, on_spare, spare_awaits,
 };
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["last_delivery_ms", "messages"]),
-    briefs: &[
-        // Other steps tell these.
-        Brief::new(&["action:broadcast"], ""),
-        Brief::new(
-            &["stage:broadcast"],
-            text!("Broadcast: {who} {who:sends|send} {slot}."),
-        ),
-        Brief::new(
-            &["stage:held"],
-            text!("Too early: {who} {who:holds|hold} {slot} back."),
-        ),
-        Brief::new(
-            &["stage:delivered"],
-            text!("{Who} {who:delivers|deliver} {slot}."),
-        ),
-    ],
-    ..Overview::of(Topic::Time)
-};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Deliver without waiting"), |scenario| {

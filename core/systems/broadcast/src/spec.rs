@@ -4,13 +4,15 @@ pub(super) mod action;
 pub(super) mod metrics;
 pub(super) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
-use super::message::{Id, KINDS};
+use super::message::Id;
 use super::{Node, rules};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::kinds::{self, KINDS};
+use crate::spec::stages::index::{BROADCAST, HELD};
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::t;
 use settings::Algorithm;
 
 /// Broadcast with a choice of delivery orders.
@@ -27,9 +29,9 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("broadcast")
         ..Role::SERVES.default_count(3)
     }])
     .message_kinds(KINDS)
-    .normal_path(&["data"])
+    .normal_path(&[kinds::DATA.name])
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         done: "delivered",
         ..Words::NONE
@@ -43,9 +45,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("broadcast")
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
     .workload(&[])
-    .slot_name(|sequence| Some(Id(sequence).name()));
-
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .slot_name(|sequence| Some(Id(sequence).name()))
     .assumptions(properties::excuse_silence)
     .focus(properties::strongest_promise)
     .actions(&[&action::BROADCAST])
@@ -59,16 +59,3 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
             _ => Some(t!("deliver {some}", some)),
         }
     });
-
-/// The indices of [`STAGES`].
-pub(super) const BROADCAST: u8 = 0;
-pub(super) const HELD: u8 = 1;
-pub(super) const DELIVERED: u8 = 2;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("broadcast")).description("{Who} {who:broadcasts|broadcast} {slot}."),
-    Stage::new(text!("held")).description("{Who} {who:holds|hold} {slot} back."),
-    Stage::new(text!("delivered"))
-        .description("{Who} {who:delivers|deliver} {slot}.")
-        .is_final(true),
-];

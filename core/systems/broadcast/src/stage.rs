@@ -7,6 +7,7 @@ use super::node::Awaited;
 use super::spec::properties::Integrity;
 use super::spec::settings::Algorithm;
 use super::{Broadcast, Msg, Node, SPEC};
+use crate::spec::settings;
 use quorumscope_engine::analysis::logical_time;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
@@ -40,7 +41,13 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(8.0),
     thumbnail_ms: 45,
     panel: Panel::SpaceTime,
-    settings: &["nodes", "algorithm", "latency", "messages", "also_check"],
+    settings: &[
+        "nodes",
+        settings::ALGORITHM.name,
+        "latency",
+        settings::MESSAGES.name,
+        settings::ALSO_CHECK.name,
+    ],
 };
 
 /// The maximum number of messages in a row of a node's card, and of vector entries in a label.
@@ -72,7 +79,7 @@ fn headline(run: &Run<'_>) -> Headline {
         .world
         .scenario()
         .settings
-        .name("algorithm")
+        .name(settings::ALGORITHM.name)
         .unwrap_or_default();
     let tone = if held > 0 { Tone::Warn } else { Tone::Plain };
     let is_stalled = held > 0 && run.world.in_flight_count() == 0;

@@ -392,7 +392,7 @@ impl Edge {
                 stage: Some(stages::CACHED),
                 digest: Some(entry.object.version.into()),
                 value: Some(match number {
-                    0 => super::stage::EXTENSIONS.initial_value.into(),
+                    0 => crate::SPEC.sentences.initial_value.into(),
                     _ => value_name(&[Op::plain(client, number, false)]),
                 }),
                 age: lifetime.map(|lifetime| (elapsed / lifetime * 1000.0) as u16),

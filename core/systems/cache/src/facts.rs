@@ -1,6 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::labels::{key_in, write_in};
+use crate::spec::properties;
 use quorumscope_engine::analysis::operations::key_name;
 use quorumscope_engine::check::common_properties::write_of;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
@@ -10,8 +11,8 @@ use quorumscope_engine::t;
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
-        "bounded-stale" | "converges" => stale_copy(violation),
-        "one-fetch" => {
+        properties::name::BOUNDED | properties::name::CONVERGES => stale_copy(violation),
+        properties::name::ONE_FETCH => {
             let (node, key) = (
                 violation.node(0)?,
                 key_name(violation.witness.sequence as u32),

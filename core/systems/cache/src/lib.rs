@@ -10,7 +10,6 @@
 
 mod charts;
 mod client;
-mod display;
 mod edge;
 mod facts;
 pub mod flaw;
@@ -18,61 +17,55 @@ mod kinds;
 mod labels;
 mod lru;
 mod message;
-mod needs;
 mod node;
 mod object;
 mod origin;
 mod overview;
-mod reasons;
-mod removable;
 mod route;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 use labels::{claim_stage, key_label, label};
 pub use message::Msg;
 pub use node::{Cache, Timer};
 use node::{EDGES, NodeContext, ORIGIN, stages};
 pub use object::{How, Object};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The caching system, with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Scaling,
+    demos: overview::demos::ALL,
+    figures: Some(["latency_p50_ms", "stale"]),
     opening: stage::OPENING,
     scenario_opening: stage::scenario_opening,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("caching cdn", "")],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("fetch_timeout_ms", Meaning::Timeout),
-        ("timeout_ms", Meaning::Timeout),
-        ("hit-miss-stale", Meaning::OpeningSpeed),
-        ("hit", Meaning::MainMetric),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

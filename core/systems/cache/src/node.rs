@@ -4,9 +4,8 @@ use crate::client::Client;
 use crate::edge::Edge;
 use crate::message::Msg;
 use crate::origin::Origin;
-use crate::spec::{SPEC, Settings};
-use crate::{spec, stage};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::spec::{self, SPEC, Settings};
+use crate::stage;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -64,7 +63,6 @@ impl Protocol for Cache {
         Self::Client(client) => client.timeout_left(run.local_time(node)),
     };
     const STAGING: Staging<Self> = stage::STAGING;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         spec::settings(args, membership).into()

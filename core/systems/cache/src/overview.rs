@@ -4,38 +4,11 @@ mod accounts;
 pub(crate) mod demos;
 
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{
     Experiment, is_scripted, is_under_way, on_spare,
 };
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["latency_p50_ms", "stale"]),
-    demos: demos::ALL,
-    violations: &[("fresh", text!("Stale read"))],
-    briefs: &[
-        Brief::new(
-            &["stage:asked for"],
-            text!("Fetch: {who} {who:requests|request} key {slot}."),
-        ),
-        Brief::new(
-            &["stage:given"],
-            text!("Hit: {who} {who:serves|serve} key {slot}."),
-        ),
-        Brief::new(
-            &["rule:nothing"],
-            text!("Timeout: the origin has not answered."),
-        ),
-        Brief::new(
-            &["rule:next"],
-            text!("Timeout: {who} {who:tries|try} another server."),
-        ),
-    ],
-    ..Overview::of(Topic::Scaling)
-};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Write at the origin"), |_| {

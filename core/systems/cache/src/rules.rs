@@ -2,9 +2,10 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/cache.md`.
 
+use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::{Number, Request};
 use quorumscope_engine::model::protocol::Rule;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, text};
 
 const HTTP: &str = "RFC 9111, HTTP caching, section 4.2";
 const REUSE: &str = "RFC 9111, HTTP caching, section 4";
@@ -19,119 +20,138 @@ const CALLBACKS: &str =
 const FAILOVER: &str = "Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.3";
 const TIMEOUT: &str = "A simplification: HTTP leaves timeouts and retries to the client";
 
-/// All rules, in the order in which an operation encounters them.
-pub(super) const ALL: &[&Rule] = &[
-    ASK, HIT, JOIN, MISS, SERVE, LATE, OVERTAKEN, OLD, NOTHING, CHANGE, TELL, FORGET, WAIT, NEXT,
-    GIVE_UP, REVALIDATE,
-];
+declare!(
+    /// All rules, in the order in which an operation encounters them.
+    pub(crate) const ALL: &[&Rule];
 
-pub(super) const ASK: &Rule = &Rule::new(text!("ask"), Request)
-    .description("{Who} sends a request for a key.")
-    .source(GET);
+    pub(crate) const ASK: &Rule = Rule::new(text!("ask"), Request)
+        .description("{Who} sends a request for a key.")
+        .source(GET)
+        .term("Request");
 
-pub(super) const HIT: &Rule = &Rule::new(text!("hit"), Request)
-    .description("{Who} has a cache hit.")
-    .source(HTTP);
+    pub(crate) const HIT: &Rule = Rule::new(text!("hit"), Request)
+        .description("{Who} has a cache hit.")
+        .source(HTTP)
+        .term("Cache hit");
 
-pub(super) const JOIN: &Rule = &Rule::new(text!("join"), Request)
-    .description(
-        "{Who} {who:is|are} already fetching this key and {who:coalesces|coalesce} the GET with \
-         that fetch.",
-    )
-    .source(REUSE)
-    .narrated(true);
+    pub(crate) const JOIN: &Rule = Rule::new(text!("join"), Request)
+        .description(
+            "{Who} {who:is|are} already fetching this key and {who:coalesces|coalesce} the GET \
+             with that fetch.",
+        )
+        .source(REUSE)
+        .narrated(true)
+        .term("Request coalescing");
 
-pub(super) const MISS: &Rule = &Rule::new(text!("miss"), Request)
-    .description("{Who} has a cache miss and fetches from the origin.")
-    .source(REUSE);
+    pub(crate) const MISS: &Rule = Rule::new(text!("miss"), Request)
+        .description("{Who} has a cache miss and fetches from the origin.")
+        .source(REUSE)
+        .term("Cache miss");
 
-pub(super) const SERVE: &Rule = &Rule::new(text!("serve"), Request)
-    .description("{Who} returns the latest version.")
-    .source(GET);
+    pub(crate) const SERVE: &Rule = Rule::new(text!("serve"), Request)
+        .description("{Who} returns the latest version.")
+        .source(GET)
+        .term("Origin read");
 
-pub(super) const LATE: &Rule = &Rule::new(text!("late"), Request)
-    .description(
-        "{Who} fetches again for the coalesced GETs: the reply had expired before it arrived.",
-    )
-    .source(LEASES);
+    pub(crate) const LATE: &Rule = Rule::new(text!("late"), Request)
+        .description(
+            "{Who} fetches again for the coalesced GETs: the reply had expired before it arrived.",
+        )
+        .source(LEASES)
+        .term("Refetch after expiry");
 
-pub(super) const OVERTAKEN: &Rule = &Rule::new(text!("overtaken"), Number)
-    .description(
-        "{Who} received an invalidation during the fetch, so {who:it forwards|they forward} the \
-         reply without caching it.",
-    )
-    .source(HERDS)
-    .narrated(true);
+    pub(crate) const OVERTAKEN: &Rule = Rule::new(text!("overtaken"), Number)
+        .description(
+            "{Who} received an invalidation during the fetch, so {who:it forwards|they forward} \
+             the reply without caching it.",
+        )
+        .source(HERDS)
+        .narrated(true)
+        .term("Stale set prevention");
 
-pub(super) const OLD: &Rule = &Rule::new(text!("old-copy"), Request)
-    .description(
-        "{Who} {who:times|time} out on the origin and {who:serves|serve} the expired entry \
-         (stale-if-error).",
-    )
-    .source(STALE)
-    .narrated(true);
+    pub(crate) const OLD: &Rule = Rule::new(text!("old-copy"), Request)
+        .description(
+            "{Who} {who:times|time} out on the origin and {who:serves|serve} the expired entry \
+             (stale-if-error).",
+        )
+        .source(STALE)
+        .narrated(true)
+        .term("Stale-if-error")
+        .cue(Cue::detection(
+            "{Who} {who:waits|wait} for the origin.",
+            "Timeout. {Who} {who:serves|serve} an expired entry instead.",
+        ));
 
-pub(super) const NOTHING: &Rule = &Rule::new(text!("nothing"), Request)
-    .description("{Who} {who:times|time} out on the origin and {who:has|have} no valid entry.")
-    .source(STALE)
-    .narrated(true);
+    pub(crate) const NOTHING: &Rule = Rule::new(text!("nothing"), Request)
+        .description("{Who} {who:times|time} out on the origin and {who:has|have} no valid entry.")
+        .source(STALE)
+        .narrated(true)
+        .term("Failed fetch")
+        .caption(text!("Timeout: the origin has not answered."))
+        .cue(Cue::detection(
+            "{Who} {who:waits|wait} for the origin.",
+            "Timeout. {Who} {who:gets|get} no answer from the origin, and {who:has|have} no valid \
+             entry.",
+        ));
 
-pub(super) const CHANGE: &Rule = &Rule::new(text!("change"), Request)
-    .description("{Who} {who:writes|write} a new version of the key.")
-    .source(PUT);
+    pub(crate) const CHANGE: &Rule = Rule::new(text!("change"), Request)
+        .description("{Who} {who:writes|write} a new version of the key.")
+        .source(PUT)
+        .term("Origin write");
 
-pub(super) const TELL: &Rule = &Rule::new(text!("tell"), Number)
-    .description("{Who} {who:sends|send} an invalidation to each edge cache that may hold the key.")
-    .source(CALLBACKS);
+    pub(crate) const TELL: &Rule = Rule::new(text!("tell"), Number)
+        .description(
+            "{Who} {who:sends|send} an invalidation to each edge cache that may hold the key.",
+        )
+        .source(CALLBACKS)
+        .term("Invalidation by the origin");
 
-pub(super) const FORGET: &Rule = &Rule::new(text!("forget"), Number)
-    .description("{Who} {who:invalidates|invalidate} any older entry for the key.")
-    .source(CALLBACKS);
+    pub(crate) const FORGET: &Rule = Rule::new(text!("forget"), Number)
+        .description("{Who} {who:invalidates|invalidate} any older entry for the key.")
+        .source(CALLBACKS)
+        .term("Entry invalidation");
 
-pub(super) const WAIT: &Rule = &Rule::new(text!("wait"), Request)
-    .description(
-        "{Who} {who:delays|delay} the PUT ack until every lease on an older version is released or \
-         expires.",
-    )
-    .source(LEASES)
-    .narrated(true);
+    pub(crate) const WAIT: &Rule = Rule::new(text!("wait"), Request)
+        .description(
+            "{Who} {who:delays|delay} the PUT ack until every lease on an older version is \
+             released or expires.",
+        )
+        .source(LEASES)
+        .narrated(true)
+        .term("Lease revocation");
 
-pub(super) const NEXT: &Rule = &Rule::new(text!("next"), Request)
-    .description(
-        "{Who} {who:times|time} out and {who:fails|fail} over to another server; the paper uses a \
-         spare pool instead.",
-    )
-    .source(FAILOVER)
-    .narrated(true);
+    pub(crate) const NEXT: &Rule = Rule::new(text!("next"), Request)
+        .description(
+            "{Who} {who:times|time} out and {who:fails|fail} over to another server; the paper \
+             uses a spare pool instead.",
+        )
+        .source(FAILOVER)
+        .narrated(true)
+        .term("Client failover")
+        .caption(text!("Timeout: {who} {who:tries|try} another server."))
+        .cue(Cue::detection(
+            "{Who} {who:has|have} no reply yet.",
+            "Timeout. {Who} {who:tries|try} another server.",
+        ));
 
-pub(super) const GIVE_UP: &Rule = &Rule::new(text!("give-up"), Request)
-    .description("{Who} {who:times|time} out on the origin and {who:gives|give} up.")
-    .source(TIMEOUT);
+    pub(crate) const GIVE_UP: &Rule = Rule::new(text!("give-up"), Request)
+        .description("{Who} {who:times|time} out on the origin and {who:gives|give} up.")
+        .source(TIMEOUT)
+        .term("Client timeout")
+        .cue(
+            Cue::detection(
+                "{Who} {who:has|have} no reply yet.",
+                "Timeout. {Who} {who:has|have} no other server to try.",
+            )
+            .minor(),
+        );
 
-pub(super) const REVALIDATE: &Rule = &Rule::new(text!("revalidate"), Request)
-    .description(
-        "{Who} {who:serves|serve} the expired entry at once, while a full fetch refreshes it in \
-         the background (stale-while-revalidate).",
-    )
-    .source(BACKGROUND)
-    .narrated(true);
-
-/// The textbook term for each rule.
-pub(super) const TERMS: &[(&str, &str)] = &[
-    ("ask", "Request"),
-    ("hit", "Cache hit"),
-    ("join", "Request coalescing"),
-    ("miss", "Cache miss"),
-    ("serve", "Origin read"),
-    ("late", "Refetch after expiry"),
-    ("overtaken", "Stale set prevention"),
-    ("old-copy", "Stale-if-error"),
-    ("nothing", "Failed fetch"),
-    ("change", "Origin write"),
-    ("tell", "Invalidation by the origin"),
-    ("forget", "Entry invalidation"),
-    ("wait", "Lease revocation"),
-    ("next", "Client failover"),
-    ("give-up", "Client timeout"),
-    ("revalidate", "Stale-while-revalidate"),
-];
+    pub(crate) const REVALIDATE: &Rule = Rule::new(text!("revalidate"), Request)
+        .description(
+            "{Who} {who:serves|serve} the expired entry at once, while a full fetch refreshes it \
+             in the background (stale-while-revalidate).",
+        )
+        .source(BACKGROUND)
+        .narrated(true)
+        .term("Stale-while-revalidate");
+);

@@ -1,21 +1,22 @@
 //! The specification of the caching system: roles, message kinds, settings and properties.
 
 pub(crate) mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::{Cache, EDGES, kinds, rules};
+use crate::stage::schematic;
+pub(super) use metrics::ALL as METRICS;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::{Place, Role};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::membership::{Place, Role, RoleName};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
-
-pub(super) use metrics::ALL as METRICS;
-pub(super) use settings::Coherence;
 pub use settings::Settings;
-pub(super) use settings::read as settings;
+pub(super) use settings::{Coherence, read as settings};
 
 /// The specification of the caching system.
 pub const SPEC: &Spec = &Spec::bare::<Cache>("cache")
@@ -30,7 +31,7 @@ pub const SPEC: &Spec = &Spec::bare::<Cache>("cache")
     .message_kinds(kinds::KINDS)
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         slot: Some(text!("key")),
         ..Words::NONE
@@ -45,7 +46,10 @@ pub const SPEC: &Spec = &Spec::bare::<Cache>("cache")
          if one sends false messages",
     )
     .properties(properties::ALL)
-    .workload(settings::WORKLOAD);
+    .workload(settings::WORKLOAD)
+    .schematic(Schematic::Caches(schematic::build))
+    .value_hue(|_, _, _| None)
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[
     Role {
@@ -55,6 +59,11 @@ const ROLES: &[Role] = &[
         letter: 'O',
         place: Place::Tier(0),
         bounds: (1, 1),
+        shown: Some(RoleName {
+            one: text!("origin server"),
+            many: text!("origin servers"),
+            prefix: "O",
+        }),
         ..Role::SERVES.default_count(1)
     },
     Role {
@@ -64,21 +73,17 @@ const ROLES: &[Role] = &[
         letter: 'E',
         place: Place::Tier(1),
         bounds: (0, 512),
+        shown: Some(RoleName {
+            one: text!("edge cache"),
+            many: text!("edge caches"),
+            prefix: "E",
+        }),
         ..Role::SERVES.default_count(3)
     },
     Role {
         place: Place::Tier(2),
         ..Role::CLIENT.default_count(3)
     },
-];
-
-/// Narration for each step of handling a key, indexed by the constants in `stages`.
-const STAGES: &[Stage] = &[
-    Stage::new("asked for").description("{Who} {who:fetches|fetch} key {slot}."),
-    Stage::new(text!("kept")).description("{Who} {who:caches|cache} key {slot}."),
-    Stage::new(text!("given"))
-        .description("{Who} {who:serves|serve} key {slot} from {who:its cache|their caches}."),
-    Stage::new("not kept").description("{Who} no longer {who:waits|wait} for key {slot}."),
 ];
 
 const SENTENCES: Sentences = Sentences {
@@ -88,15 +93,33 @@ const SENTENCES: Sentences = Sentences {
     worked: "{Who} {who:serves|serve} {op}.",
     rolled_back: "{Who} {who:has|have} lost writes.",
     slot: "key {slot}",
+    // Writes are numbered from 1, and "empty" is a cache without a copy.
+    initial_value: "0",
     ..Sentences::PLAIN
 };
 
 /// After a fault, a client can turn to a spare edge cache [7].
 pub(crate) fn may_use_every_edge(scenario: &Scenario) -> bool {
-    scenario.settings.name("routing") != Some("near")
+    scenario.settings.name(settings::ROUTING.name) != Some("near")
         || scenario.membership.count(EDGES) <= scenario.clients()
         || scenario
             .script
             .iter()
             .any(|action| action.fault.family != Family::Control)
 }
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("origin server", text!("origin")),
+    ("edge cache", text!("cache")),
+    ("edge caches", text!("caches")),
+    ("copies", text!("cache entries")),
+    ("given from copies", text!("cache hits")),
+    ("waited with others", text!("coalesced GETs")),
+    ("fetched", text!("cache misses")),
+    ("old copies given", text!("expired entries served")),
+    ("changes", text!("versions written")),
+    ("copies that it knows of", text!("tracked cache entries")),
+    ("turned elsewhere", text!("failovers")),
+    ("nearest", text!("nearest server")),
+];

@@ -3,17 +3,16 @@
 mod clients;
 mod entries;
 mod headline;
-mod schematic;
+pub(crate) mod schematic;
 mod state;
 
 use super::route::Routing;
 use super::{Cache, EDGES, How, Msg, ORIGIN, Object, Settings};
+use crate::spec::settings::{CAPACITY, COHERENCE, TTL_MS};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::{DIAMOND, DOT, Extensions};
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Flow, Group, Hue, Link, MessageLabel, Observer, Principal, Slot, Staging,
     Text, duration,
@@ -34,14 +33,6 @@ pub(super) const STAGING: Staging<Cache> = Staging {
     state: state::state,
 };
 
-/// Colours stand for versions. A read keeps its shape from hop to hop.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    .schematic(Schematic::Caches(schematic::build))
-    .value_hue(|_, _, _| None)
-    // Writes are numbered from 1, and "empty" is a cache without a copy.
-    .initial_value("0")
-    .shapes(&[DOT, DOT, DIAMOND, DIAMOND]);
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("caching"),
     speed: Some(40.0),
@@ -49,9 +40,9 @@ pub(crate) const OPENING: Opening = Opening {
     panel: Panel::Chart(2),
     settings: &[
         "edges",
-        "ttl_ms",
-        "coherence",
-        "capacity",
+        TTL_MS.name,
+        COHERENCE.name,
+        CAPACITY.name,
         "keys",
         "reads_per_mille",
     ],
@@ -60,7 +51,7 @@ pub(crate) const OPENING: Opening = Opening {
 /// The initial view of a run without writes, in which no copy needs to be kept coherent.
 pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     (!headline::has_writes(scenario)).then_some(Opening {
-        settings: &["edges", "ttl_ms"],
+        settings: &["edges", TTL_MS.name],
         ..OPENING
     })
 }

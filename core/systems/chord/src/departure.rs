@@ -3,8 +3,8 @@
 use crate::circle::{Id, Peer, Peers};
 use crate::message::{Msg, label};
 use crate::node::{Node, Timer};
-use crate::spec::DEPARTED;
 use crate::spec::ring::Change;
+use crate::spec::stages::index::DEPARTED;
 use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 

@@ -3,7 +3,7 @@
 use crate::circle::Peers;
 use crate::message::key_in;
 use crate::spec::connected::Connected;
-use crate::spec::names;
+use crate::spec::{names, properties};
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
@@ -11,7 +11,7 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let (node, checker) = (violation.node(0)?, violation.world.checker::<Connected>()?);
     match violation.property {
-        "correct-lookup" => {
+        properties::name::CORRECT_LOOKUP => {
             let key = key_in(violation.cause_label()?.1);
             let told = t!("was told {some}", some = violation.value(0)?);
             let owner = fact(violation.last_node()?, t!("owned key {key}", key));
@@ -21,7 +21,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
                     .but(fact(node, told).or(t!("misled"))),
             )
         }
-        "ideal-ring" => wrong_pointer(violation, checker),
+        properties::name::IDEAL_RING => wrong_pointer(violation, checker),
         _ => {
             let member = |node, count: usize| fact(node, t!("in a ring of {count}", count));
             let mut cycles = checker.cycles.iter();

@@ -8,57 +8,51 @@
 
 mod circle;
 mod departure;
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod lookup;
 mod maintenance;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use node::Node;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 
 quorumscope_engine::include_presets!();
 
-/// Chord and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::PeerToPeer,
+    figures: Some(["mean_hops", "messages"]),
     opening: stage::OPENING,
     scenario_opening: stage::scenario_opening,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[("dht distributed-hash-table", "")],
-    rule_terms: rules::TERMS,
     starter_fault: Some("crash"),
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("ids", Meaning::PerNode(2)),
-        ("ids", Meaning::Identifiers),
-        ("keys", Meaning::Identifiers),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

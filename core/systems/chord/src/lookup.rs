@@ -4,8 +4,8 @@ use crate::circle::{Id, Peer, Peers, in_half_open, in_open, rank};
 use crate::message::{Hop, Msg, Purpose, Request, Route, answer_label, label};
 use crate::node::{Node, Timer};
 use crate::rules;
-use crate::spec::ANSWERED;
 use crate::spec::lookups::Progress;
+use crate::spec::stages::index::ANSWERED;
 use quorumscope_engine::model::protocol::Out;
 use quorumscope_engine::shared::stages::reached;
 

@@ -4,7 +4,7 @@ use crate::circle::{Id, Peer, Peers, in_half_open, in_open};
 use crate::message::{Msg, Purpose, label};
 use crate::node::{Node, Status, Timer};
 use crate::spec::ring::Change;
-use crate::spec::{JOINED, NEW_PREDECESSOR, NEW_SUCCESSOR, STORED};
+use crate::spec::stages::index::{JOINED, NEW_PREDECESSOR, NEW_SUCCESSOR, STORED};
 use crate::{flaw, rules};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::Out;

@@ -2,9 +2,7 @@
 
 use crate::circle::{Id, Peer, Peers, identifiers};
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::{Number, State};
-use quorumscope_engine::model::protocol::{Kind, Label, Message};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
 
 /// Why a key is looked up.
@@ -196,67 +194,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// All message kinds, indexed by [`Msg::kind`].
-pub(crate) const KINDS: &[Kind] = &[
-    Kind::new(text!("find"), 'F', Number, "asks for the owner of a key")
-        .with_article("a find request"),
-    Kind::new(
-        text!("next"),
-        'X',
-        Number,
-        "tells the origin of an iterative lookup which node to ask next",
-    )
-    .with_article("a referral"),
-    Kind::new(
-        text!("found"),
-        'D',
-        Number,
-        "ends a lookup, and says whether the owner stores the key",
-    )
-    .with_article("the owner's answer"),
-    Kind::new(
-        text!("query"),
-        'Q',
-        State,
-        "asks a successor for its predecessor and its successor list",
-    )
-    .with_article("a query"),
-    Kind::new(
-        text!("state"),
-        'S',
-        State,
-        "carries the sender's predecessor and its successor list",
-    )
-    .with_article("a state message"),
-    Kind::new(
-        text!("notify"),
-        'N',
-        State,
-        "tells a successor that the sender may be its predecessor",
-    )
-    .with_article("a notification"),
-    Kind::new(
-        text!("ping"),
-        'P',
-        State,
-        "checks whether the predecessor is alive",
-    )
-    .with_article("a ping"),
-    Kind::new(text!("pong"), 'O', State, "answers a ping").with_article("a pong"),
-    Kind::new(
-        text!("keys"),
-        'K',
-        State,
-        "moves the keys that the sender no longer owns to its predecessor",
-    )
-    .with_article("a key transfer")
-    .narration("{Who} {who:hands|hand} keys over to {to}."),
-    Kind::new(
-        text!("leaving"),
-        'L',
-        State,
-        "gives the sender's pointers to its neighbours, and its keys to its successor",
-    )
-    .with_article("a notice of departure"),
-];

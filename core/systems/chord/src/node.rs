@@ -4,13 +4,12 @@ use crate::circle::{Id, Peer, Peers};
 use crate::lookup::{Lookup, Record};
 use crate::maintenance::{Rectification, Stabilization};
 use crate::message::Msg;
+use crate::spec::SPEC;
 use crate::spec::settings::Settings;
-use crate::spec::{EXTENSIONS, SPEC};
 use crate::stage;
 use litemap::LiteMap;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -81,7 +80,6 @@ impl Protocol for Node {
     };
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         Settings::read(args, membership.total()).into()

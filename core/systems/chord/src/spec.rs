@@ -1,21 +1,22 @@
-//! The specification of Chord: its node role, reported steps and engine extensions.
+//! The specification of Chord: its node role and optional features.
 
 pub(crate) mod actions;
 pub(crate) mod connected;
 mod ideal;
 pub(crate) mod lookups;
 pub(crate) mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod ring;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use crate::circle::Peer;
+use crate::spec::stages::index::{ANSWERED, DEPARTED, JOINED, NEW_PREDECESSOR, NEW_SUCCESSOR};
 use crate::stage::illustration::illustrate;
-use crate::{Node, message, rules};
-use quorumscope_engine::model::extensions::{Extensions, Focus};
+use crate::{Node, kinds, message, rules};
 use quorumscope_engine::model::membership::{Membership, Role};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::model::spec::{Focus, Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// The Chord distributed hash table.
 pub const SPEC: &Spec = &Spec::bare::<Node>("chord")
@@ -30,10 +31,10 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("chord")
         bounds: (2, 256),
         ..Role::SERVES.default_count(10)
     }])
-    .message_kinds(message::KINDS)
-    .normal_path(&["find", "next", "found"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[kinds::FIND.name, kinds::NEXT.name, kinds::FOUND.name])
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         done: "lookups started",
         ..Words::NONE
@@ -47,9 +48,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("chord")
     .validator(settings::check)
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     .actions(&[
         &actions::LOOKUP,
         &actions::JOIN,
@@ -60,7 +59,7 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .default_timeout(settings::default_timeout)
     .node_names(settings::node_names)
     .assumptions(properties::amend_assumptions)
-    .focus(|_| Focus::Property("correct-lookup"))
+    .focus(|_| Focus::Property(properties::CORRECT_LOOKUP.name))
     .illustration(Some(illustrate))
     .value_name(message::node_in)
     .mark(|stage, label| {
@@ -82,35 +81,3 @@ pub(crate) fn names(membership: &Membership, peers: &[Peer]) -> String {
         .collect();
     names.join(", ")
 }
-
-/// The steps that nodes report, as indices into [`STAGES`]. For `ANSWERED`, the label's `view` is
-/// the number of hops.
-pub(crate) const JOINED: u8 = 0;
-pub(crate) const NEW_SUCCESSOR: u8 = 1;
-pub(crate) const NEW_PREDECESSOR: u8 = 2;
-pub(crate) const STORED: u8 = 3;
-pub(crate) const ANSWERED: u8 = 4;
-pub(crate) const DEPARTED: u8 = 5;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("joined"))
-        .description("{Who} {who:joins|join} the ring, with {value} as successor.")
-        .is_final(true),
-    Stage::new(text!("new-successor"))
-        .description("{Who} {who:adopts|adopt} {value} as successor.")
-        .is_final(true),
-    Stage::new(text!("new-predecessor"))
-        .description("{Who} {who:adopts|adopt} {value} as predecessor.")
-        .is_final(true),
-    Stage::new(text!("stored"))
-        .description("{Who} now {who:stores|store} key {slot}.")
-        .is_final(true),
-    Stage::new(text!("answered"))
-        .description(
-            "{Who} {who:learns|learn} that {value} owns key {slot}, after {round:# hop|# hops}.",
-        )
-        .is_final(true),
-    Stage::new(text!("departed"))
-        .description("{Who} {who:leaves|leave} the ring.")
-        .is_final(true),
-];

@@ -10,7 +10,7 @@ use crate::node::Node;
 use crate::spec::actions::has_lookups;
 use crate::spec::connected::Connected;
 use crate::spec::lookups::Lookups;
-use crate::spec::names;
+use crate::spec::{names, settings};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{NodeId, Protocol};
@@ -38,7 +38,13 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(7.0),
     thumbnail_ms: 45,
     panel: Panel::SpaceTime,
-    settings: &["nodes", "routing", "fingers", "successors", "stabilize_ms"],
+    settings: &[
+        "nodes",
+        settings::ROUTING.name,
+        settings::FINGERS.name,
+        settings::SUCCESSORS.name,
+        settings::STABILIZE_MS.name,
+    ],
 };
 
 /// The initial view of a run that only maintains the ring, and so routes no lookup.

@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
@@ -20,13 +21,13 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     };
     let now = violation.witness.at;
     Some(match violation.property {
-        "bound" => {
+        properties::name::BOUND => {
             let bound = fact(node, t!("error bound {within}", within = within?));
             bound
                 .or(format!("±{}", within?))
                 .and(error(node, after, now))
         }
-        "monotonic" => {
+        properties::name::MONOTONIC => {
             let [before, after] = [before, after].map(|it| signed(it, ""));
             let read = fact(node, t!("clock at {time}", time = before)).or(before);
             read.and(fact(node, t!("then at {time}", time = after)).or(after))

@@ -1,12 +1,11 @@
 //! Deliberate bugs of clock synchronization, each of which is switched on alone.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
+//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
 
-use quorumscope_engine::model::parameter::Parameter;
-use quorumscope_engine::model::removable::{self, RemovableRule};
+use crate::spec::{properties, settings};
+use quorumscope_engine::declare;
+use quorumscope_engine::model::removable::RemovableRule;
 
-/// A clock that is ahead is stepped back instead of slewed.
-pub const STEPS_BACK: &str = "steps-back";
 /// NTP takes the round-trip delay for the clock's offset.
 pub const TAKES_DELAY: &str = "takes-delay";
 /// The Berkeley coordinator sends its own adjustment to every node.
@@ -15,9 +14,22 @@ pub const SAME_FOR_ALL: &str = "same-for-all";
 /// The names of all these bugs.
 pub const ALL: &[&str] = &[STEPS_BACK, TAKES_DELAY, SAME_FOR_ALL];
 
-/// The bugs that users can choose, with their descriptions.
-pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+declare!(
+    /// The bugs that users can choose, with their descriptions.
+    pub const REMOVABLE: &[RemovableRule];
 
-/// The scenario setting `broken`, which selects one of the bugs in `REMOVABLE`.
-pub(super) const SETTING: Parameter =
-    removable::parameter(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));
+    /// A clock that is ahead is stepped back instead of slewed.
+    pub const STEPS_BACK: RemovableRule = RemovableRule::new("steps-back", properties::MONOTONIC)
+        .term("Clock slewing")
+        .counterexample(include_str!("../counterexamples/steps-back.json"))
+        .title("Step back a clock that is ahead")
+        .rule("A clock that is ahead is slowed down until it is on time, and never set back.")
+        .omission(
+            "{Who} finds that its clock is {ahead} ahead, and sets it back instead of slowing it \
+             down.",
+        )
+        .source("Coulouris et al., Distributed Systems: Concepts and Design, 5th edition, §14.3")
+        .hint("Set a node's clock ahead, and wait for its next synchronization.")
+        .needs(&[settings::MODE.is(&["cristian", "ntp", "berkeley"])])
+        .needs(&[settings::SLEW.is_on()]);
+);

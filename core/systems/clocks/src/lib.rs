@@ -11,48 +11,48 @@
 
 mod average;
 mod charts;
-mod display;
 mod facts;
 mod filter;
 pub mod flaw;
 mod kinds;
 mod message;
-mod needs;
 mod node;
 mod overview;
 mod polling;
-mod reasons;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
 
 pub use message::Msg;
 pub(crate) use node::ClockNode;
 pub use node::Timer;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{Config, Mode, SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// Clock synchronization, with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Time,
+    figures: Some(["worst_error_ms", "messages"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[
         ("clock-synchronization clock-sync", ""),
@@ -60,10 +60,8 @@ pub const EXTRAS: Extras = Extras {
         ("ntp", "mode=ntp"),
         ("berkeley", "mode=berkeley"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[("error_ms", Meaning::MainMetric)],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

@@ -5,10 +5,9 @@ use crate::charts::Offsets;
 use crate::filter::Sample;
 use crate::message::Msg;
 use crate::polling::Reply;
-use crate::spec::{Config, Mode, SPEC};
-use crate::{flaw, rules, spec, stage};
+use crate::spec::{self, Config, Mode, SPEC};
+use crate::{flaw, rules, stage};
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -16,8 +15,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
-use quorumscope_engine::skips;
-use quorumscope_engine::text;
+use quorumscope_engine::{skips, text};
 use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Config>>;
@@ -89,7 +87,6 @@ impl Protocol for ClockNode {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Rc<Config> {
         spec::settings(args).into()

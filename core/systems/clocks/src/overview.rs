@@ -2,40 +2,16 @@
 
 mod resync;
 
-use crate::spec::skew_and_offset;
+use crate::spec::{settings, skew_and_offset};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_time_left, is_scripted, on_spare,
 };
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["worst_error_ms", "messages"]),
-    violations: &[
-        ("monotonic", text!("Clock set back")),
-        ("bound", text!("Error bound exceeded")),
-    ],
-    briefs: &[
-        Brief::new(
-            &["ask", "poll"],
-            text!("Request: {who} {who:asks|ask} for the time."),
-        ),
-        Brief::new(
-            &["time", "reading"],
-            text!("Reply: {who} {who:sends|send} a clock reading."),
-        ),
-        Brief::new(
-            &["event:set-clock"],
-            text!("Adjust: {who} {who:moves its clock|move their clocks} by {by}."),
-        ),
-    ],
-    ..Overview::of(Topic::Time)
-};
 
 pub(crate) const ACCOUNTS: &[Written] = &[
     Written::new(&["drifting-apart"], &[uncorrected])
@@ -76,13 +52,13 @@ fn steady_gain(world: &dyn World) -> Option<Span> {
             .saturating_mul(1_000_000)
             .checked_div(world.now().0)?,
     );
-    let is_set = scenario.settings.span("spread_ms") == Some(Span::ZERO);
+    let is_set = scenario.settings.span(settings::SPREAD_MS.name) == Some(Span::ZERO);
     (is_steady && is_set && gain > Span::ZERO).then_some(gain)
 }
 
 /// How far clocks that nothing corrects have come apart.
 fn uncorrected(world: &dyn World) -> Option<Step> {
-    let is_uncorrected = world.scenario().settings.name("mode") == Some("none");
+    let is_uncorrected = world.scenario().settings.name(settings::MODE.name) == Some("none");
     let (skew, _) = skew_and_offset(world);
     let sentence = t!(
         "After {time} without a correction, the clocks are {skew} apart.",

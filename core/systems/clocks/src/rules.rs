@@ -4,20 +4,20 @@
 
 use quorumscope_engine::model::protocol::About::View;
 use quorumscope_engine::model::protocol::Rule;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, text};
 
 const MONOTONIC: &str = super::spec::MONOTONIC_SOURCE;
 
-/// All rules, in the order in which an operation encounters them.
-pub(super) const ALL: &[&Rule] = &[SLEW];
+declare!(
+    /// All rules, in the order in which an operation encounters them.
+    pub(crate) const ALL: &[&Rule];
 
-pub(super) const SLEW: &Rule = &Rule::new(text!("slew"), View)
-    .description(
-        "{Who} {who:is|are} ahead and {who:slews its clock|slew their clocks} instead of stepping \
-         back (real NTP would step an offset above 125 ms).",
-    )
-    .source(MONOTONIC)
-    .narrated(true);
-
-/// The textbook term for each rule.
-pub(super) const TERMS: &[(&str, &str)] = &[("slew", "Clock slewing")];
+    pub(crate) const SLEW: &Rule = Rule::new(text!("slew"), View)
+        .description(
+            "{Who} {who:is|are} ahead and {who:slews its clock|slew their clocks} instead of \
+             stepping back (real NTP would step an offset above 125 ms).",
+        )
+        .source(MONOTONIC)
+        .narrated(true)
+        .term("Clock slewing");
+);

@@ -1,16 +1,16 @@
 //! The specification of clock synchronization: roles, message kinds, settings and properties.
 
 mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
 
 use super::{ClockNode, kinds, rules};
-use quorumscope_engine::fault::behaviours::{self, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::{Place, Role};
-use quorumscope_engine::model::spec::{Spec, Uses, Words};
-use quorumscope_engine::text;
-
 pub(super) use metrics::{ALL as METRICS, error, skew_and_offset};
+use quorumscope_engine::fault::behaviours::{self, SILENT, WITHHOLD};
+use quorumscope_engine::model::membership::{Place, Role, RoleName};
+use quorumscope_engine::model::spec::{Spec, Uses, Words};
+use quorumscope_engine::model::stage::Row;
+use quorumscope_engine::text;
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};
 
@@ -54,7 +54,20 @@ pub const SPEC: &Spec = &Spec::bare::<ClockNode>("clocks")
     .features(Uses {
         clock: true,
         ..Uses::MESSAGES
-    });
+    })
+    // Averaging sets the fast clocks back.
+    .trade_off(|run| {
+        (run.settings.name(settings::MODE.name) == Some("berkeley")
+            && !run.settings.flag(settings::SLEW.name))
+        .then_some(properties::MONOTONIC.name)
+    })
+    .summary_rows(|card| {
+        2 + usize::from(matches!(
+            card.rows.get(1),
+            Some(Row::Cells(_) | Row::Value(..))
+        ))
+    })
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[
     Role {
@@ -64,6 +77,11 @@ const ROLES: &[Role] = &[
         letter: 'S',
         place: Place::Centre,
         bounds: (1, 5),
+        shown: Some(RoleName {
+            one: text!("time server"),
+            many: text!("time servers"),
+            prefix: "S",
+        }),
         ..Role::SERVES.default_count(1)
     },
     Role {
@@ -74,4 +92,15 @@ const ROLES: &[Role] = &[
         bounds: (1, 40),
         ..Role::SERVES
     },
+];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("period", text!("synchronization")),
+    ("slew", text!("slewing")),
+    ("answer", text!("reply")),
+    ("close", text!("poll deadline")),
+    ("set", text!("adjustments")),
+    ("added to its clock, µs", text!("clock correction, µs")),
+    ("off at most, µs", text!("error bound, µs")),
 ];

@@ -4,18 +4,17 @@ mod card;
 pub(crate) mod conclusion;
 mod state;
 
-pub(super) use card::principal;
-
 use super::polling::SyncFailure;
 use super::spec::{Mode, SERVERS, SPEC, skew_and_offset};
 use super::{ClockNode, Config, Msg};
+use crate::spec::settings::{MODE, PERIOD_MS, SLEW, SPREAD_MS};
+pub(super) use card::principal;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Row, Staging, Text,
+    Arrangement, Figure, Flow, Group, Headline, Link, MessageLabel, Observer, Staging, Text,
     duration,
 };
 use quorumscope_engine::t;
@@ -31,27 +30,19 @@ pub(super) const STAGING: Staging<ClockNode> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A card's summary has two rows, or three if samples, poll replies or a time of day come before
-/// the error bound or average.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    // Averaging sets the fast clocks back.
-    .trade_off(|run| {
-        (run.settings.name("mode") == Some("berkeley") && !run.settings.flag("slew"))
-            .then_some("monotonic")
-    })
-    .summary_rows(|card| {
-        2 + usize::from(matches!(
-            card.rows.get(1),
-            Some(Row::Cells(_) | Row::Value(..))
-        ))
-    });
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("drift-and-resync"),
     speed: Some(35.0),
     thumbnail_ms: 70,
     panel: Panel::Chart(1),
-    settings: &["mode", "period_ms", "latency", "spread_ms", "slew", "nodes"],
+    settings: &[
+        MODE.name,
+        PERIOD_MS.name,
+        "latency",
+        SPREAD_MS.name,
+        SLEW.name,
+        "nodes",
+    ],
 };
 
 type Run<'a> = Observer<'a, ClockNode>;

@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
@@ -7,16 +8,16 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     Some(match violation.property {
-        "stability" => {
+        properties::name::STABILITY => {
             let (first, second) = (t(violation.value(0)?), t(violation.value(1)?));
             fact(node, first).but(fact(node, t!("then {value}", value = second)).or(second))
         }
-        "validity" => {
+        properties::name::VALIDITY => {
             let missing = fact(violation.last_node()?, t!("had not voted yes")).or(t!("no yes"));
             missing.and(fact(node, t!("committed")))
         }
-        "termination" => common::undecided(violation)?,
-        "non-triviality" => fact(node, t!("aborted without a reason"))
+        properties::name::TERMINATION => common::undecided(violation)?,
+        properties::name::NON_TRIVIALITY => fact(node, t!("aborted without a reason"))
             .or(t!("aborted"))
             .alone(),
         _ => return None,

@@ -7,57 +7,57 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod comparable;
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod message;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use message::{Msg, Phase};
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::COST;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// Atomic commit and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
     charts: &[&COST],
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    votings: overview::voting::ALL,
+    figures: Some(["last_decision_ms", "messages"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     comparable: comparable::COMPARABLE,
     counterparts: comparable::COUNTERPARTS,
     aliases: &[
         ("2pc two-phase-commit atomic-commit", ""),
         ("3pc three-phase-commit", "phases=3"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("doubt_ms", Meaning::Timeout),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

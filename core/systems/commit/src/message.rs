@@ -1,8 +1,7 @@
 //! The phases of a node, and the messages of atomic commit.
 
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::State;
-use quorumscope_engine::model::protocol::{Kind, Label, Message};
+use quorumscope_engine::model::protocol::{Label, Message};
 use quorumscope_engine::text;
 use serde_json::Value;
 
@@ -126,80 +125,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// In the order of [`Msg::kind`].
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("prepare"),
-        'P',
-        State,
-        "asks a participant for its vote",
-    )
-    .with_article("a prepare message")
-    .narration("{Who} asks every participant for its vote."),
-    Kind::new(
-        text!("vote-yes"),
-        'Y',
-        State,
-        "promises that the sender can commit, and will not abort on its own",
-    )
-    .with_article("a yes vote"),
-    Kind::new(
-        text!("vote-no"),
-        'N',
-        State,
-        "says that the sender has aborted",
-    )
-    .with_article("a no vote"),
-    Kind::new(
-        text!("commit"),
-        'C',
-        State,
-        "carries the decision to commit",
-    )
-    .with_article("a commit message"),
-    Kind::new(text!("abort"), 'A', State, "carries the decision to abort")
-        .with_article("an abort message"),
-    Kind::new(
-        text!("ack"),
-        'K',
-        State,
-        "confirms that the coordinator's decision has arrived",
-    )
-    .with_article("an acknowledgement"),
-    Kind::new(
-        text!("decision-request"),
-        'D',
-        State,
-        "asks for the decision on behalf of a node in doubt",
-    )
-    .with_article("a decision request"),
-    Kind::new(
-        text!("precommit"),
-        'R',
-        State,
-        "says that every participant has voted yes",
-    )
-    .with_article("a precommit message"),
-    Kind::new(
-        text!("precommit-ack"),
-        'J',
-        State,
-        "confirms that the sender is precommitted",
-    )
-    .with_article("a precommit acknowledgement"),
-    Kind::new(
-        text!("state-request"),
-        'Q',
-        State,
-        "asks for the recipient's phase on behalf of a backup coordinator",
-    )
-    .with_article("a state request"),
-    Kind::new(
-        text!("state-report"),
-        'S',
-        State,
-        "tells a backup coordinator the sender's phase",
-    )
-    .with_article("a state report"),
-];

@@ -2,10 +2,10 @@
 
 mod three_phase;
 
-use super::message::{KINDS, Msg, Phase};
+use super::message::{Msg, Phase};
 use super::spec::settings;
 use super::{SPEC, Settings, flaw, rules, stage};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::kinds::KINDS;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -15,8 +15,7 @@ use quorumscope_engine::model::protocol::{
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
 use quorumscope_engine::shared::stages::reached;
-use quorumscope_engine::skips;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
 
 pub(super) const COORDINATOR: NodeId = NodeId(0);
@@ -90,12 +89,6 @@ impl Protocol for Node {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = &Extensions::NONE
-        .with_votings()
-        .forced_timeouts(true)
-        .hues(stage::HUES)
-        .default_timeout(settings::default_timeout)
-        .mark(|stage, _| Some(t(Phase::of_stage(stage).name()).into()));
 
     fn settings(args: &Args, _: &Membership) -> Rc<Settings> {
         settings::read(args).into()

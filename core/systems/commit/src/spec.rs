@@ -4,12 +4,15 @@ pub(super) mod metrics;
 mod non_triviality;
 pub(super) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
-use super::{Node, message, rules};
+use super::{Node, rules};
+use crate::kinds;
+use crate::message::Phase;
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::{Place, Role};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::text;
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// Two-phase and three-phase commit.
 pub const SPEC: &Spec = &Spec::bare::<Node>("commit")
@@ -21,8 +24,13 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("commit")
     .question("Why does a crashed coordinator block the whole transaction?")
     .source(rules::GRAY)
     .roles(ROLES)
-    .message_kinds(message::KINDS)
-    .normal_path(&["prepare", "vote-yes", "commit", "ack"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[
+        kinds::PREPARE.name,
+        kinds::VOTE_YES.name,
+        kinds::COMMIT.name,
+        kinds::ACK.name,
+    ])
     .rules(rules::ALL)
     .timeouts(&[
         "vote",
@@ -32,7 +40,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("commit")
         "state report",
         "precommit",
     ])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         leads: Some("coordinator"),
         done: "decided",
@@ -47,7 +55,11 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("commit")
     .why_no_false_messages("atomic commit tolerates only crashes and network faults")
     .properties(properties::ALL)
     .workload(&[])
-    .decision(Some(&DECISION));
+    .decision(Some(&DECISION))
+    .with_votings()
+    .forced_timeouts(true)
+    .default_timeout(settings::default_timeout)
+    .mark(|stage, _| Some(t(Phase::of_stage(stage).name()).into()));
 
 const ROLES: &[Role] = &[
     Role {
@@ -68,21 +80,6 @@ const ROLES: &[Role] = &[
         bounds: (1, 200),
         ..Role::SERVES.default_count(3)
     },
-];
-
-/// In the order of [`Phase::stage`](super::Phase).
-const STAGES: &[Stage] = &[
-    Stage::new(text!("prepared")).description(
-        "{Who} {who:is|are} prepared: in doubt, with locks held, until the decision arrives.",
-    ),
-    Stage::new(text!("precommitted"))
-        .description("{Who} {who:is|are} precommitted, and still in doubt."),
-    Stage::new(text!("committed"))
-        .description("{Who} {who:commits|commit}.")
-        .is_final(true),
-    Stage::new(text!("aborted"))
-        .description("{Who} {who:aborts|abort}.")
-        .is_final(true),
 ];
 
 /// The run that measures the message cost of a decision: one transaction without acknowledgements.

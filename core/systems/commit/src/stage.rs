@@ -2,10 +2,11 @@
 
 pub(crate) mod conclusion;
 
-use super::message::KINDS;
 use super::node::{COORDINATOR, Record};
 use super::spec::properties::Termination;
 use super::{Msg, Node, Phase};
+use crate::kinds::KINDS;
+use crate::spec::settings;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{Message, NodeId, Protocol};
@@ -39,10 +40,10 @@ pub(crate) const OPENING: Opening = Opening {
     panel: Panel::SpaceTime,
     settings: &[
         "participants",
-        "phases",
+        settings::PHASES.name,
         "latency",
-        "vote_no",
-        "cooperative",
+        settings::VOTE_NO.name,
+        settings::COOPERATIVE.name,
     ],
 };
 
@@ -191,24 +192,6 @@ fn log(node: &Node) -> Row {
     })
 }
 
-/// Each kind of message has the colour of the log record that it stands for, or else none.
-pub(crate) const HUES: &[Hue] = {
-    let (none, prepared, abort) = (Hue::SLATE, Hue::SKY, Hue::RED);
-    &[
-        none,
-        prepared,
-        abort,
-        Hue::GREEN,
-        abort,
-        none,
-        none,
-        Hue::YELLOW,
-        none,
-        none,
-        none,
-    ]
-};
-
 /// A row showing how many of the required replies a coordinator or its backup has received.
 fn tally(node: &Node) -> Row {
     let counted = node.tally.as_ref().map(|tally| {
@@ -222,7 +205,7 @@ fn tally(node: &Node) -> Row {
         (
             held,
             needed,
-            HUES[kind],
+            crate::SPEC.kind_hue(kind as u8),
             Text::from(text).or(format!("{held}/{needed}")),
         )
     });

@@ -10,7 +10,6 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod charts;
-mod display;
 mod facts;
 pub mod flaw;
 mod gossip;
@@ -18,16 +17,13 @@ mod heartbeats;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod overview;
 mod probes;
-mod reasons;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use gossip::{Gossip, MembershipUpdate};
 use labels::period_label;
@@ -35,31 +31,33 @@ pub use message::Msg;
 use node::Algorithm;
 pub(crate) use node::Monitor;
 pub use node::Timer;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{Config, Mode, SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The failure detectors, with their presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Time,
+    figures: Some(["detection_mean_ms", "mistakes"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[
         ("failure-detector failure-detection", ""),
@@ -68,15 +66,9 @@ pub const EXTRAS: Extras = Extras {
         ("phi phi-accrual", "mode=phi"),
         ("swim", "mode=swim"),
     ],
-    rule_terms: rules::TERMS,
     starter_fault: Some("crash"),
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("ack_ms", Meaning::Timeout),
-        ("mistakes_per_hour", Meaning::MainMetric),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

@@ -3,9 +3,8 @@
 use crate::heartbeats::Heartbeats;
 use crate::message::Msg;
 use crate::probes::Probes;
-use crate::spec::{Config, Mode, SPEC};
-use crate::{spec, stage};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::spec::{self, Config, Mode, SPEC};
+use crate::stage;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -60,7 +59,6 @@ impl Protocol for Monitor {
     const TIMEOUT: fn(&Observer<'_, Self>, NodeId) -> Option<f32> = stage::timeout_left;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Rc<Config> {
         spec::settings(args).into()

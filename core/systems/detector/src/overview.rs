@@ -3,39 +3,12 @@
 mod accounts;
 mod twins;
 
+use crate::spec::settings;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{Experiment, has_time_left, on_spare};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["detection_mean_ms", "mistakes"]),
-    violations: &[
-        ("accuracy", text!("False suspicion")),
-        ("completeness", text!("Undetected crash")),
-    ],
-    briefs: &[
-        Brief::new(
-            &["beat"],
-            text!("Heartbeat: {who} {who:shows that it is|show that they are} alive."),
-        ),
-        Brief::new(&["ping"], text!("Probe: {who} {who:sends|send} a ping.")),
-        Brief::new(
-            &["event:suspects"],
-            text!("{Who} {who:suspects|suspect} {node}."),
-        ),
-        // A first heartbeat is no news, and rules tell of a suspicion that ends.
-        Brief::new(&["event:trusts"], ""),
-        Brief::new(
-            &["rule:mistake"],
-            text!("Heartbeat: {who} {who:withdraws|withdraw} a suspicion."),
-        ),
-    ],
-    ..Overview::of(Topic::Time)
-};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a node"), |scenario| {
@@ -47,7 +20,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             and not trusted(peer = target, id > last(suspected(peer = target)).id)",
     ),
     Experiment::inject(text!("Delay all messages"), |scenario| {
-        let extra = scenario.settings.span("timeout_ms")?.ms() + 150.0;
+        let extra = scenario.settings.span(settings::TIMEOUT_MS.name)?.ms() + 150.0;
         Some(json!({ "do": "slow", "extra_ms": extra }))
     })
     .when(has_time_left)
@@ -63,7 +36,7 @@ fn has_heard_heartbeats(world: &dyn World) -> bool {
     let period = world
         .scenario()
         .settings
-        .span("beat_ms")
+        .span(settings::BEAT_MS.name)
         .unwrap_or_default();
     world.now().0 >= 2 * period.0
 }

@@ -2,45 +2,51 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/detector.md`.
 
+use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::View;
 use quorumscope_engine::model::protocol::Rule;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, text};
 
 const DETECTORS: &str =
     "Chandra & Toueg, Unreliable failure detectors for reliable distributed systems, JACM 1996";
 const SWIM: &str = "Das, Gupta & Motivala, SWIM: scalable weakly-consistent infection-style process group membership protocol, DSN 2002";
 
-/// All rules, in the order in which an operation encounters them.
-pub(super) const ALL: &[&Rule] = &[MISTAKE, DENIES, SECOND_OPINION];
+declare!(
+    /// All rules, in the order in which an operation encounters them.
+    pub(crate) const ALL: &[&Rule];
 
-pub(super) const MISTAKE: &Rule = &Rule::new(text!("mistake"), View)
-    .description(
-        "{Who} {who:receives|receive} a heartbeat from a suspected node and \
-         {who:withdraws|withdraw} the suspicion.",
-    )
-    .source(DETECTORS)
-    .narrated(true);
+    pub(crate) const MISTAKE: &Rule = Rule::new(text!("mistake"), View)
+        .description(
+            "{Who} {who:receives|receive} a heartbeat from a suspected node and \
+             {who:withdraws|withdraw} the suspicion.",
+        )
+        .source(DETECTORS)
+        .narrated(true)
+        .term("Withdrawn suspicion")
+        .caption(text!(
+            "Heartbeat: {who} {who:withdraws|withdraw} a suspicion."
+        ));
 
-pub(super) const DENIES: &Rule = &Rule::new(text!("denies"), View)
-    .description(
-        "{Who} {who:learns that it is|learn that they are} suspected, and {who:refutes|refute} \
-         this with a higher incarnation number (unlike in SWIM, a suspect is never declared \
-         failed).",
-    )
-    .source(SWIM)
-    .narrated(true);
+    pub(crate) const DENIES: &Rule = Rule::new(text!("denies"), View)
+        .description(
+            "{Who} {who:learns that it is|learn that they are} suspected, and {who:refutes|refute} \
+             this with a higher incarnation number (unlike in SWIM, a suspect is never declared \
+             failed).",
+        )
+        .source(SWIM)
+        .narrated(true)
+        .term("Refutation");
 
-pub(super) const SECOND_OPINION: &Rule = &Rule::new(text!("second-opinion"), View)
-    .description(
-        "{Who} {who:gets|get} no ack in time and {who:asks|ask} other nodes to probe indirectly \
-         (here the next in a ring, in SWIM random ones).",
-    )
-    .source(SWIM)
-    .narrated(true);
-
-/// The textbook term for each rule.
-pub(super) const TERMS: &[(&str, &str)] = &[
-    ("mistake", "Withdrawn suspicion"),
-    ("denies", "Refutation"),
-    ("second-opinion", "Indirect probing"),
-];
+    pub(crate) const SECOND_OPINION: &Rule = Rule::new(text!("second-opinion"), View)
+        .description(
+            "{Who} {who:gets|get} no ack in time and {who:asks|ask} other nodes to probe \
+             indirectly (here the next in a ring, in SWIM random ones).",
+        )
+        .source(SWIM)
+        .narrated(true)
+        .term("Indirect probing")
+        .cue(Cue::detection(
+            "{Who} {who:waits|wait} for the answer to a ping.",
+            "Timeout. {Who} {who:asks|ask} other nodes to probe.",
+        ));
+);

@@ -1,16 +1,16 @@
 //! The specification of the failure detectors: roles, message kinds, settings and properties.
 
 pub(super) mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
 
 use super::{Monitor, kinds, rules};
+pub(super) use metrics::{ALL as METRICS, false_positives_per_hour, suspicions};
 pub(crate) use properties::{ACCURACY, allow_for_minimum_delay};
 use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::membership::{Role, RoleName};
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
-
-pub(super) use metrics::{ALL as METRICS, false_positives_per_hour, suspicions};
+use quorumscope_engine::text;
 pub(super) use settings::read as settings;
 pub use settings::{Config, Mode, Settings};
 
@@ -49,7 +49,18 @@ pub const SPEC: &Spec = &Spec::bare::<Monitor>("detector")
     .features(Uses {
         clock: true,
         ..Uses::MESSAGES
-    });
+    })
+    // An adaptive detector learns from its mistakes. Those after a fault are its effect.
+    .trade_off(|run| {
+        (run.settings.name(settings::MODE.name) == Some("adaptive") && run.script.is_empty())
+            .then_some(properties::ACCURACY.name)
+    })
+    .summary_rows(|card| card.rows.len())
+    .assumptions(|world, faults| {
+        faults.count_silence_as_crash(world);
+        crate::spec::allow_for_minimum_delay(world, faults);
+    })
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[Role {
     name: "monitor",
@@ -57,5 +68,17 @@ const ROLES: &[Role] = &[Role {
     title: "Nodes",
     letter: 'M',
     bounds: (2, 200),
+    shown: Some(RoleName {
+        one: text!("node"),
+        many: text!("nodes"),
+        prefix: "N",
+    }),
     ..Role::SERVES
 }];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("beat", text!("heartbeat")),
+    ("beats", text!("heartbeats")),
+    ("silence", text!("suspicion")),
+];

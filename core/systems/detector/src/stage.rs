@@ -4,15 +4,14 @@ mod card;
 pub(crate) mod conclusion;
 mod state;
 
-pub(super) use card::principal;
-
 use super::spec::{Mode, SPEC};
 use super::{Monitor, Msg};
+use crate::spec::settings;
+pub(super) use card::principal;
 pub(crate) use card::timeout_left;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::silences;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, Hue, MessageLabel, Observer, Staging, Text, Tone,
@@ -32,25 +31,18 @@ pub(super) const STAGING: Staging<Monitor> = Staging {
     ..Staging::DEFAULT
 };
 
-/// Each peer has a row, and the last row shows whether the suspicions are correct.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    // An adaptive detector learns from its mistakes. Those after a fault are its effect.
-    .trade_off(|run| {
-        (run.settings.name("mode") == Some("adaptive") && run.script.is_empty())
-            .then_some("accuracy")
-    })
-    .summary_rows(|card| card.rows.len())
-    .assumptions(|world, faults| {
-        faults.count_silence_as_crash(world);
-        crate::spec::allow_for_minimum_delay(world, faults);
-    });
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("crashed-or-slow"),
     speed: Some(70.0),
     thumbnail_ms: 1020,
     panel: Panel::Chart(1),
-    settings: &["timeout_ms", "beat_ms", "loss", "mode", "monitors"],
+    settings: &[
+        settings::TIMEOUT_MS.name,
+        settings::BEAT_MS.name,
+        "loss",
+        settings::MODE.name,
+        "monitors",
+    ],
 };
 
 type Run<'a> = Observer<'a, Monitor>;

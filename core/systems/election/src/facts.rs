@@ -1,6 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::node::Node;
+use crate::spec::properties;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
@@ -8,7 +9,7 @@ use quorumscope_engine::t;
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let (world, first) = (violation.world, violation.node(0)?);
-    if violation.property == "one-leader" {
+    if violation.property == properties::ONE_LEADER.name {
         let second = fact(violation.node(1)?, t!("became leader too")).or(t!("leader"));
         return Some(fact(first, t!("was leader")).or(t!("leader")).and(second));
     }

@@ -6,44 +6,45 @@
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use node::Node;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 
 quorumscope_engine::include_presets!();
 
-/// Elections and their presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
-    metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
-    opening: overview::OPENING,
-    overview: overview::OVERVIEW,
-    accounts: overview::ACCOUNTS,
     points: presets::POINTS,
+    metrics: spec::metrics::ALL,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Coordination,
+    figures: Some(["elected_ms", "protocol_messages"]),
+    opening: overview::OPENING,
+    accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: spec::closed_forms::ALL,
     aliases: &[
         ("elections leader-election", ""),
@@ -51,14 +52,7 @@ pub const EXTRAS: Extras = Extras {
         ("chang-roberts ring-election lcr", "algorithm=chang-roberts"),
         ("ring-list", "algorithm=ring-list"),
     ],
-    rule_terms: rules::TERMS,
     starter_fault: Some("crash"),
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("wait_ms", Meaning::Timeout),
-        ("ids", Meaning::PerNode(2)),
-        ("ids", Meaning::Identifiers),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

@@ -1,20 +1,12 @@
 //! The messages of the election algorithms.
 
+use crate::kinds;
+use crate::kinds::index::{ACK, COORDINATOR, ELECTION, OK, PING, PONG};
 use crate::spec::settings::Identifier;
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::Number;
-use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use serde_json::Value;
 use std::rc::Rc;
-
-/// The message kinds, as indices into [`KINDS`].
-pub(crate) const ELECTION: u8 = 0;
-pub(crate) const COORDINATOR: u8 = 1;
-pub(crate) const OK: u8 = 2;
-pub(crate) const ACK: u8 = 3;
-const PING: u8 = 4;
-const PONG: u8 = 5;
 
 /// Identifies one trip of a message around the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -107,49 +99,10 @@ impl Message for Msg {
     fn contents(&self) -> Value {
         match self {
             Self::List(_, list) => object!({ "list": list.to_vec() }),
-            Self::Ack(lap, _) => object!({ "acknowledges": KINDS[usize::from(lap.kind)].name }),
+            Self::Ack(lap, _) => {
+                object!({ "acknowledges": kinds::KINDS[usize::from(lap.kind)].name })
+            }
             _ => object!({ "identifier": self.identifier() }),
         }
     }
 }
-
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("election"),
-        'E',
-        Number,
-        "looks for a live node with a higher identifier",
-    )
-    .with_article("an election message"),
-    Kind::new(
-        text!("coordinator"),
-        'C',
-        Number,
-        "announces the winner of an election",
-    )
-    .with_article("a coordinator message")
-    .narration("{Who} {who:announces|announce} leader {value}[ to {to}]."),
-    Kind::new(
-        text!("ok"),
-        'O',
-        Number,
-        "tells a lower node that the sender is alive and takes over the election",
-    )
-    .with_article("an ok")
-    .narration("{Who} {who:replies|reply} ok[ to {to}]."),
-    Kind::new(
-        text!("ack"),
-        'A',
-        Number,
-        "confirms that a list has reached the next node",
-    )
-    .with_article("an acknowledgement"),
-    Kind::new(
-        text!("ping"),
-        'P',
-        Number,
-        "asks the leader whether it is alive",
-    )
-    .with_article("a ping"),
-    Kind::new(text!("pong"), 'R', Number, "replies to a ping").with_article("a pong"),
-];

@@ -5,13 +5,13 @@ mod chang_roberts;
 mod duplicates;
 mod ring_list;
 
-use crate::message::{ELECTION, Lap, Msg, label};
+use crate::kinds::index::ELECTION;
+use crate::message::{Lap, Msg, label};
 use crate::spec::settings::{Algorithm, Identifier, Settings};
-use crate::spec::{ADOPTED, ELECTED, EXTENSIONS, STARTED};
+use crate::spec::stages::index::{ADOPTED, ELECTED, STARTED};
 use crate::{SPEC, rules, stage};
 use duplicates::SeenLaps;
 use litemap::LiteMap;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -88,7 +88,6 @@ impl Protocol for Node {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         Settings::read(args, membership).into()

@@ -2,12 +2,11 @@
 
 mod accounts;
 
+use crate::spec::settings;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -20,38 +19,13 @@ pub(super) const OPENING: Opening = Opening {
     speed: Some(40.0),
     thumbnail_ms: 925,
     panel: Panel::SpaceTime,
-    settings: &["nodes", "algorithm", "starters", "ids", "timeout_ms"],
-};
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["elected_ms", "protocol_messages"]),
-    violations: &[
-        ("one-leader", text!("Two leaders")),
-        ("agreement", text!("Wrong or missing leader")),
+    settings: &[
+        "nodes",
+        settings::ALGORITHM.name,
+        settings::STARTERS.name,
+        settings::IDS.name,
+        settings::TIMEOUT_MS.name,
     ],
-    briefs: &[
-        Brief::new(
-            &["election"],
-            text!("Election: {who} {who:looks|look} for the highest node."),
-        ),
-        Brief::new(
-            &["rule:first-ok"],
-            text!("Answer: {who} {who:yields|yield} to a higher node."),
-        ),
-        Brief::new(
-            &["rule:ok-timeout"],
-            text!("Timeout: no higher node has answered {who}."),
-        ),
-        Brief::new(
-            &["coordinator"],
-            text!("Result: {who} {who:announces|announce} the winner."),
-        ),
-        Brief::new(
-            &["rule:pong-timeout"],
-            text!("Timeout: leader {value} has not answered."),
-        ),
-    ],
-    ..Overview::of(Topic::Coordination)
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
@@ -110,6 +84,6 @@ fn has_settled(world: &dyn World) -> bool {
 fn has_probes(scenario: &Scenario) -> bool {
     scenario
         .settings
-        .span("probe_ms")
+        .span(settings::PROBE_MS.name)
         .is_some_and(|span| span.0 > 0)
 }

@@ -3,18 +3,19 @@
 pub(crate) mod closed_forms;
 mod guarantee;
 pub(super) mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
-use crate::message::{self, identifier_in};
+use crate::message::identifier_in;
 use crate::node::Node;
-use crate::rules;
+use crate::spec::stages::index::{ADOPTED, ELECTED, STARTED};
 use crate::stage::illustration::illustrate;
+use crate::{kinds, rules};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Words};
 use quorumscope_engine::{t, text};
 
 /// Ring and bully elections.
@@ -33,11 +34,11 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("election")
         bounds: (2, settings::MAX_NODES),
         ..Role::SERVES.default_count(8)
     }])
-    .message_kinds(message::KINDS)
-    .normal_path(&["election", "coordinator"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[kinds::ELECTION.name, kinds::COORDINATOR.name])
     .rules(rules::ALL)
     .timeouts(&["ok", "coordinator", "ack", "pong"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         leads: Some(text!("leader")),
         done: "elections started",
@@ -51,9 +52,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("election")
     .validator(settings::check)
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     .actions(&[&ELECT])
     .fifo(|_| true)
     .node_names(settings::node_names)
@@ -84,22 +83,3 @@ const ELECT: Fault = ACTION
             .description("The node that starts.")],
     )
     .applies_to(|spec| spec.name == "election");
-
-/// The steps that nodes report to the checkers, as indices into [`STAGES`]. The label holds the
-/// starter's identifier for `STARTED`, and otherwise the leader's.
-pub(super) const STARTED: u8 = 0;
-pub(super) const ELECTED: u8 = 1;
-pub(super) const ADOPTED: u8 = 2;
-pub(super) const FINISHED: u8 = 3;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("started")).description("{Who} {who:starts|start} an election."),
-    Stage::new(text!("elected"))
-        .description("{Who} {who:wins|win} the election.")
-        .is_final(true),
-    Stage::new(text!("adopted"))
-        .description("{Who} {who:takes|take} {value} as leader.")
-        .is_final(true),
-    Stage::new(text!("finished"))
-        .description("{Who} {who:gets|get} the announcement back, which ends that election."),
-];

@@ -1,14 +1,15 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
-        "unanimity" => common::not_unanimous(violation),
+        properties::name::UNANIMITY => common::not_unanimous(violation),
         // The stage has the facts of two generals already; here the commander disobeys himself.
-        "IC2" => {
+        properties::name::IC2 => {
             let (given, obeyed) = (t(violation.value(0)?), t(violation.value(1)?));
             let orders = fact(violation.node(0)?, t!("orders {order}", order = given));
             let decides = fact(violation.node(1)?, t!("decides {order}", order = obeyed));

@@ -1,14 +1,19 @@
 //! The message kinds of the generals: one for each order.
 
+use crate::overview::relays;
+use crate::spec::{self, Algorithm};
 use quorumscope_engine::model::protocol::{About, Kind};
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of the normal case.
-pub(super) const PATH: &[&str] = &["attack"];
+pub(super) const PATH: &[&str] = &[ATTACK.name];
 
-/// Indexed by `Order::index`.
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = u8;
+
+    pub(crate) const ATTACK: Kind = Kind::new(
         text!("attack"),
         'A',
         About::Number,
@@ -16,8 +21,37 @@ pub(super) const KINDS: &[Kind] = &[
     )
     .titled(text!("ATTACK"))
     .with_article(text!("ATTACK"))
-    .narration("{Who} {who:sends|send} ATTACK."),
-    Kind::new(
+    .narration("{Who} {who:sends|send} ATTACK.")
+    .caption(ATTACK_CAPTION)
+    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
+    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED)
+    .purpose(|scenario| {
+        let settings = spec::settings(&scenario.settings, &scenario.membership);
+        match settings.algorithm {
+            Algorithm::Om => t!(
+                "A traitorous commander can send conflicting orders. So each lieutenant relays \
+                 what he received to the others, round by round, and takes the majority."
+            )
+            .into(),
+            Algorithm::Sm => t!(
+                "A loyal general's signature cannot be forged. Two different orders signed by the \
+                 commander prove that he is a traitor."
+            )
+            .into(),
+            _ => t!(
+                "A general with a strong majority, such as {some} matching values, keeps his \
+                 value. The others adopt the king's. Among {kings:# king|# kings}, at least one \
+                 must be loyal.",
+                some = scenario
+                    .membership
+                    .total()
+                    .saturating_sub(settings.m as u16),
+                kings = settings.m + 1
+            ),
+        }
+    });
+
+    pub(crate) const RETREAT: Kind = Kind::new(
         text!("retreat"),
         'R',
         About::Number,
@@ -25,8 +59,12 @@ pub(super) const KINDS: &[Kind] = &[
     )
     .titled(text!("RETREAT"))
     .with_article(text!("RETREAT"))
-    .narration("{Who} {who:sends|send} RETREAT."),
-    Kind::new(
+    .narration("{Who} {who:sends|send} RETREAT.")
+    .caption(ATTACK_CAPTION)
+    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
+    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED);
+
+    pub(crate) const HOLD: Kind = Kind::new(
         text!("hold"),
         'H',
         About::Number,
@@ -34,5 +72,14 @@ pub(super) const KINDS: &[Kind] = &[
     )
     .titled(text!("HOLD"))
     .with_article(text!("HOLD"))
-    .narration("{Who} {who:sends|send} HOLD."),
-];
+    .narration("{Who} {who:sends|send} HOLD.")
+    .caption(ATTACK_CAPTION)
+    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
+    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED);
+);
+
+const ATTACK_CAPTION: &str = text!("Round {round}: {who} {who:sends|send} {kind}.");
+const ATTACK_CAPTION_WERE_HEARD: &str =
+    text!("Round {round}: {who} {who:relays what he|relay what they} heard: {kind}.");
+const ATTACK_CAPTION_ARE_RELAYED: &str =
+    text!("Round {round}: {who} {who:relays|relay} {kind}, the default for a missing order.");

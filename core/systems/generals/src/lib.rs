@@ -14,55 +14,54 @@ mod audit;
 mod cases;
 mod charts;
 mod comparable;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
 mod lies;
 pub mod message;
-mod needs;
 mod node;
 mod node_view;
 pub mod order;
 mod outcome;
 mod overview;
 pub mod path;
-mod reasons;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 use labels::label;
 use node::{AlgorithmState, NodeContext, Setup};
 pub use node::{General, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{Algorithm, SPEC, Settings, Tie, messages};
 
 quorumscope_engine::include_presets!();
 
-/// The Byzantine generals with their presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    bound: |scenario| Some(overview::bound(scenario)),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     attacks: overview::ATTACKS,
     cases: cases::CASES,
     log_format: stage::LOG_FORMAT,
@@ -78,14 +77,8 @@ pub const EXTRAS: Extras = Extras {
         ("phase-king king3", "algorithm=king3"),
         ("king2", "algorithm=king2"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("algorithm", Meaning::MovesBound),
-        ("m", Meaning::Tolerance),
-        ("IC1", Meaning::Termination),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

@@ -6,11 +6,10 @@ use crate::algorithms::signed::Orders;
 use crate::labels::{label, reached};
 use crate::order::{Msg, Order};
 use crate::path::Path;
-use crate::spec::{Algorithm, SPEC, Settings};
-use crate::{algorithms, flaw, lies, rules, spec, stage};
+use crate::spec::{self, Algorithm, SPEC, Settings};
+use crate::{algorithms, flaw, lies, rules, stage};
 use quorumscope_engine::audit::Suspects;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -19,8 +18,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
-use quorumscope_engine::skipped;
-use quorumscope_engine::text;
+use quorumscope_engine::{skipped, text};
 use std::rc::Rc;
 
 /// The settings of a run, in which the commander may give any of the three orders.
@@ -75,7 +73,6 @@ impl Protocol for General {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Setup> {
         spec::settings(args, membership).into()

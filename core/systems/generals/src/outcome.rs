@@ -5,8 +5,7 @@ mod count;
 use crate::order::Order;
 use crate::path::Path;
 use crate::spec::faulty::{is_bound, is_faulty};
-use crate::spec::vector;
-use crate::spec::{Algorithm, Tie};
+use crate::spec::{Algorithm, Tie, properties, settings, vector};
 use crate::{AlgorithmState, General};
 use count::{Count, Counts};
 use quorumscope_engine::check::condition::Condition;
@@ -33,7 +32,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 };
 
 /// A round must outlast one message.
-pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new("round_ms", 1)];
+pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new(settings::ROUND_MS.name, 1)];
 
 fn generals(world: &dyn World) -> &[General] {
     world.node_states().unwrap_or_default()
@@ -118,7 +117,7 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
         String::new()
     };
     let fact = match property.name {
-        "IC1" => decisions(world, &shown),
+        properties::name::IC1 => decisions(world, &shown),
         _ => t!("{What}.", what = witness.says),
     };
     let voters = |count: &Count| count.voters_for(count.decision);
@@ -191,8 +190,7 @@ fn why_they_agree(
     commander: NodeId,
 ) -> &'static str {
     let is_commander_loyal = !is_faulty(world, commander);
-    let is_within_bound =
-        (crate::overview::OVERVIEW.bound)(world.scenario()).is_none_or(|it| it.holds);
+    let is_within_bound = crate::overview::bound(world.scenario()).holds;
     let has_tie = counts.all.iter().any(|it| it.is_tied);
     let all_take_default = generals(world)[0].context.settings.tie == Tie::Retreat
         && counts.all.iter().all(|it| it.is_tied);

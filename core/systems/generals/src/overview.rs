@@ -2,49 +2,19 @@
 
 mod accounts;
 mod attacks;
-mod relays;
+pub(crate) mod relays;
 mod twins;
-
-pub(super) use accounts::ACCOUNTS;
 
 use crate::spec::properties::{phase_king_bound, tolerated_by_rounds, too_few_generals};
 use crate::spec::{Algorithm, settings};
+pub(super) use accounts::ACCOUNTS;
 pub(super) use attacks::ATTACKS;
 use quorumscope_engine::check::property::Guarantee;
 use quorumscope_engine::declarations::experiment::Experiment;
-use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic, byzantine_count};
+use quorumscope_engine::declarations::overview::{Bound, byzantine_count};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::scenario::{Scenario, tolerance};
 use quorumscope_engine::{t, text};
-
-const ORDERS: &[&str] = &["attack", "retreat", "hold"];
-
-pub(super) const OVERVIEW: Overview = Overview {
-    bound: |scenario| Some(bound(scenario)),
-    briefs: &[
-        Brief::new(
-            ORDERS,
-            text!("Round {round}: {who} {who:sends|send} {kind}."),
-        ),
-        Brief::new(
-            ORDERS,
-            text!("Round {round}: {who} {who:relays what he|relay what they} heard: {kind}."),
-        )
-        .when(relays::were_heard),
-        Brief::new(
-            ORDERS,
-            text!(
-                "Round {round}: {who} {who:relays|relay} {kind}, the default for a missing order."
-            ),
-        )
-        .when(relays::are_relayed),
-        Brief::new(
-            &["event:lie"],
-            text!("Round {round}: a traitor tells {to|the others} {kind}[, {others} {second}]."),
-        ),
-    ],
-    ..Overview::of(Topic::Consensus)
-};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Make the commander lie"), |scenario| {
@@ -52,12 +22,12 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     }).promises("distinct(delivered(from = 0).kind) == 2"),
     Experiment::edit(text!("Try three generals"), |scenario| {
         let mut changed = ATTACKS.with_only_traitors(scenario, 1, "flip");
-        changed.settings = changed.spec.with(&changed.settings, "m", None);
+        changed.settings = changed.spec.with(&changed.settings, settings::M.name, None);
         Some(ATTACKS.with_count(&changed, (0, 3), &[]))
     }).promises("servers == 3 and holds == (scenario(\"settings.algorithm\") == \"sm\")"),
     Experiment::edit(text!("Sign the messages"), |scenario| {
         let mut signed = scenario.clone();
-        signed.settings = signed.spec.with(&signed.settings, "algorithm", Some(Value::Name("sm")));
+        signed.settings = signed.spec.with(&signed.settings, settings::ALGORITHM.name, Some(Value::Name("sm")));
         Some(tolerance::following(scenario, signed))
     }).promises("holds \
             and (rule(name = expose) or count(delivered(lie = true)) < before.count(delivered(lie = true)))"),
@@ -77,7 +47,7 @@ fn most_configurable(scenario: &Scenario, most: u32) -> u32 {
 }
 
 /// The algorithm's bound on traitors, unless a setting voids it.
-fn bound(scenario: &Scenario) -> Bound {
+pub(crate) fn bound(scenario: &Scenario) -> Bound {
     let settings = settings(&scenario.settings, &scenario.membership);
     let (factor, extra) = settings.algorithm.bound();
     let mut bound = Bound::byzantine(scenario, factor, extra);

@@ -2,9 +2,10 @@
 //!
 //! Bracketed numbers in comments refer to the rules in `docs/systems/generals.md`.
 
+use quorumscope_engine::declarations::cue::Cue;
 use quorumscope_engine::model::protocol::About::View;
 use quorumscope_engine::model::protocol::Rule;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, text};
 
 const GENERALS: &str =
     "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982, section 4";
@@ -14,39 +15,47 @@ const KINGS: &str = "Berman, Garay & Perry, Towards optimal distributed consensu
 const ALL_KINGS: &str = "Berman, Garay & Perry, Towards optimal distributed consensus, FOCS 1989; with two \
     rounds per phase: Berman & Garay, Asymptotically optimal distributed consensus, ICALP 1989";
 
-/// All rules, in the order in which an operation encounters them.
-pub(super) const ALL: &[&Rule] = &[LATE, EXPOSE, PROPOSE, OBEY_KING];
+declare!(
+    /// All rules, in the order in which an operation encounters them.
+    pub(crate) const ALL: &[&Rule];
 
-pub(super) const LATE: &Rule = &Rule::new(text!("late"), View)
-    .description("{Who} {who:ignores|ignore} a message that arrived after its round ended.")
-    .source(TIMING)
-    .narrated(true);
+    pub(crate) const LATE: &Rule = Rule::new(text!("late"), View)
+        .description("{Who} {who:ignores|ignore} a message that arrived after its round ended.")
+        .source(TIMING)
+        .narrated(true)
+        .term("Round deadline")
+        .cue(Cue::detection(
+            "",
+            "{Who} {who:ignores|ignore} a message that comes after its round.",
+        ));
 
-pub(super) const EXPOSE: &Rule = &Rule::new(text!("expose"), View)
-    .description(
-        "{Who} {who:holds|hold} two conflicting orders signed by the commander: the commander is a \
-         traitor.",
-    )
-    .source(GENERALS)
-    .narrated(true);
+    pub(crate) const EXPOSE: &Rule = Rule::new(text!("expose"), View)
+        .description(
+            "{Who} {who:holds|hold} two conflicting orders signed by the commander: the commander \
+             is a traitor.",
+        )
+        .source(GENERALS)
+        .narrated(true)
+        .term("Proof of equivocation")
+        .cue(Cue::detection(
+            "",
+            "{Who} {who:holds|hold} two conflicting orders with the commander's signature.",
+        ));
 
-pub(super) const PROPOSE: &Rule = &Rule::new(text!("propose"), View)
-    .description(
-        "{Who} {who:has|have} received at least n − m matching values and {who:proposes|propose} \
-         that value.",
-    )
-    .source(KINGS)
-    .narrated(true);
+    pub(crate) const PROPOSE: &Rule = Rule::new(text!("propose"), View)
+        .description(
+            "{Who} {who:has|have} received at least n − m matching values and \
+             {who:proposes|propose} that value.",
+        )
+        .source(KINGS)
+        .narrated(true)
+        .term("Phase king proposal");
 
-pub(super) const OBEY_KING: &Rule = &Rule::new(text!("obey-king"), View)
-    .description("{Who} {who:has|have} no strong majority and {who:adopts|adopt} the king's value.")
-    .source(ALL_KINGS)
-    .narrated(true);
-
-/// The textbook term for each rule.
-pub(super) const TERMS: &[(&str, &str)] = &[
-    ("late", "Round deadline"),
-    ("expose", "Proof of equivocation"),
-    ("propose", "Phase king proposal"),
-    ("obey-king", "Tie-break by the king"),
-];
+    pub(crate) const OBEY_KING: &Rule = Rule::new(text!("obey-king"), View)
+        .description(
+            "{Who} {who:has|have} no strong majority and {who:adopts|adopt} the king's value.",
+        )
+        .source(ALL_KINGS)
+        .narrated(true)
+        .term("Tie-break by the king");
+);

@@ -3,19 +3,21 @@
 mod behaviours;
 mod metrics;
 pub(crate) mod properties;
-mod settings;
+pub(crate) mod settings;
+pub(crate) mod stages;
 pub(crate) mod vector;
 
 use super::path::{MAX_GENERALS, Path};
 use super::{General, kinds, rules};
+use crate::stage::{VALUES, schematic};
+pub(super) use metrics::ALL as METRICS;
 pub(crate) use metrics::CLOSED_FORMS;
 pub(crate) use properties::faulty;
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
 use quorumscope_engine::{t, text};
-
-pub(super) use metrics::ALL as METRICS;
 pub(crate) use settings::is_signed;
 pub(super) use settings::read as settings;
 pub use settings::{Algorithm, Settings, Tie, messages};
@@ -33,7 +35,7 @@ pub const SPEC: &Spec = &Spec::bare::<General>("generals")
     .message_kinds(kinds::KINDS)
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("round")),
         leads: Some(text!("commander")),
@@ -64,7 +66,14 @@ pub const SPEC: &Spec = &Spec::bare::<General>("generals")
             ),
         })
     })
-    .decision(Some(&DECISION));
+    .decision(Some(&DECISION))
+    .with_garbled_messages()
+    .assumptions(faulty::count_faulty)
+    .phrases(crate::spec::PHRASES)
+    .values(&VALUES)
+    .schematic(Schematic::Arrows(schematic::build))
+    .summary_rows(|card| card.rows.len())
+    .labels(LABELS);
 
 /// Measures the cost of OM(m) with the largest tolerable m. It stops at ten generals, since the
 /// next m takes over 100,000 messages.
@@ -94,22 +103,6 @@ const ROLES: &[Role] = &[Role {
     bounds: (3, MAX_GENERALS),
     ..Role::SERVES
 }];
-
-const STAGES: &[Stage] = &[
-    Stage::new("begins with ATTACK").description("{Who} {who:starts|start} with the value ATTACK."),
-    Stage::new("begins with RETREAT")
-        .description("{Who} {who:starts|start} with the value RETREAT."),
-    Stage::new("obeys ATTACK")
-        .description("{Who} {who:decides|decide} to obey ATTACK.")
-        .is_final(true),
-    Stage::new("obeys RETREAT")
-        .description("{Who} {who:decides|decide} to obey RETREAT.")
-        .is_final(true),
-    Stage::new("begins with HOLD").description("{Who} {who:starts|start} with the value HOLD."),
-    Stage::new("obeys HOLD")
-        .description("{Who} {who:decides|decide} to obey HOLD.")
-        .is_final(true),
-];
 
 const SENTENCES: Sentences = Sentences {
     slot: "{slot}",
@@ -141,4 +134,11 @@ pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("retreat", text!("RETREAT for {value}")),
     ("hold", text!("HOLD for {value}")),
     ("from_round", text!("from round {value}")),
+];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("close", text!("end-of-round")),
+    ("weigh", text!("majority vote")),
+    ("out", text!("not participating")),
 ];

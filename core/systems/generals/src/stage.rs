@@ -4,22 +4,19 @@ mod cards;
 pub(crate) mod conclusion;
 mod logs;
 mod received;
-mod schematic;
+pub(crate) mod schematic;
 mod state;
-
-pub(super) use logs::LOG_FORMAT;
-
-pub(super) use cards::principal;
 
 use super::algorithms::phase_king::{self, Step};
 use super::order::{Msg, Order};
 use super::{Algorithm, General, Setup};
-use crate::spec::faulty;
+use crate::spec::settings::{ALGORITHM, M, ORDER};
+use crate::spec::{faulty, properties};
+pub(super) use cards::principal;
+pub(super) use logs::LOG_FORMAT;
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, MessageLabel, NodeDecision, Observer, Staging,
     Text, Values,
@@ -39,17 +36,8 @@ pub(super) const STAGING: Staging<General> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A card has a third row only for the vector of interactive consistency.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    .with_garbled_messages()
-    .assumptions(faulty::count_faulty)
-    .phrases(crate::spec::PHRASES)
-    .values(&VALUES)
-    .schematic(Schematic::Arrows(schematic::build))
-    .summary_rows(|card| card.rows.len());
-
 /// A value is the index of an order, which is also the kind of the messages that carry it.
-const VALUES: Values = Values {
+pub(crate) const VALUES: Values = Values {
     stated: |_, kind, _| Some(kind.into()),
     name: |_, index| (index, named(Order::ALL[index as usize])),
     fixed: Some([Order::Attack as u64, Order::Retreat as u64]),
@@ -65,9 +53,9 @@ pub(crate) const OPENING: Opening = Opening {
         "generals",
         "byzantine",
         "latency",
-        "algorithm",
-        "order",
-        "m",
+        ALGORITHM.name,
+        ORDER.name,
+        M.name,
     ],
 };
 
@@ -90,7 +78,8 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     let value = Order::named(&witness.values[index])?;
     let order = t(value.name());
     // A witness of validity names the commander first.
-    let mut validity = (world.properties().iter()).filter(|status| status.promise.name == "IC2");
+    let mut validity =
+        (world.properties().iter()).filter(|status| status.promise.name == properties::IC2.name);
     let text = match index == 0 && validity.any(|it| it.witnesses.contains(witness)) {
         true => t!("orders {order}", order),
         false => t!("decides {order}", order),

@@ -1,6 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::node::Node;
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
@@ -9,10 +10,10 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     let has = |node, value: &str| fact(node, t!("has {value}", value)).or(value);
     Some(match violation.property {
-        "strong-convergence" => {
+        properties::name::STRONG_CONVERGENCE => {
             has(node, violation.value(0)?).but(has(violation.node(1)?, violation.value(1)?))
         }
-        "eventual-delivery" => {
+        properties::name::EVENTUAL_DELIVERY => {
             // It is checked on the present state.
             let (world, nodes) = (violation.world, violation.world.node_states::<Node>()?);
             let live = nodes

@@ -6,42 +6,47 @@
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
 mod state;
 mod value;
 
 pub use node::Node;
+use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::declarations::timeline::Timeline;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 
 quorumscope_engine::include_presets!();
 
-/// Gossip and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
-    opening: overview::OPENING,
-    overview: overview::OVERVIEW,
-    accounts: overview::ACCOUNTS,
     points: presets::POINTS,
+    metrics: spec::metrics::ALL,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::PeerToPeer,
+    figures: Some(["rounds", "traffic"]),
+    opening: overview::OPENING,
+    accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
     closed_forms: spec::closed_forms::ALL,
     comparable: spec::comparable::COMPARABLE,
@@ -54,12 +59,11 @@ pub const EXTRAS: Extras = Extras {
         ("lww-register", "data_type=lww-register"),
         ("or-set", "data_type=or-set"),
     ],
-    rule_terms: rules::TERMS,
     after_edit: spec::data_type::reconcile,
     facts: facts::of,
     timeline: Timeline {
         step_actions: &["gossip"],
         ..Timeline::PLAIN
     },
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

@@ -1,9 +1,7 @@
 //! The messages of anti-entropy and rumour mongering.
 
 use crate::state::State;
-use quorumscope_engine::model::protocol::About::Number;
-use quorumscope_engine::model::protocol::{Kind, Label, Message};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::{Map, Value};
 use std::rc::Rc;
 
@@ -53,42 +51,3 @@ impl Message for Msg {
             .map_or_else(|| Map::new().into(), |state| state.to_json())
     }
 }
-
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("push"),
-        'P',
-        Number,
-        "carries the caller's whole state",
-    )
-    .with_article("a push"),
-    Kind::new(text!("pull"), 'L', Number, "asks a peer for its state").with_article("a pull"),
-    Kind::new(
-        text!("push-pull"),
-        'X',
-        Number,
-        "carries the caller's whole state, and asks for the peer's",
-    )
-    .with_article("a push-pull message"),
-    Kind::new(
-        text!("reply"),
-        'R',
-        Number,
-        "returns the peer's whole state to the caller",
-    )
-    .with_article("a reply"),
-    Kind::new(
-        text!("rumour"),
-        'M',
-        Number,
-        "carries the state of a node that is still spreading an update",
-    )
-    .with_article("a rumour"),
-    Kind::new(
-        text!("known"),
-        'K',
-        Number,
-        "tells the caller that its rumour brought no news",
-    )
-    .with_article("a known message"),
-];

@@ -2,12 +2,11 @@
 
 use crate::message::Msg;
 use crate::spec::settings::{Settings, Spread};
-use crate::spec::{EXTENSIONS, MERGED, RECOVERED, UPDATED};
+use crate::spec::stages::index::{MERGED, RECOVERED, UPDATED};
 use crate::state::{Operation, State, UpdateId};
 use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -80,7 +79,6 @@ impl Protocol for Node {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Settings {
         Settings::read(args, membership)

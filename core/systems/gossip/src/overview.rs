@@ -2,13 +2,12 @@
 
 mod accounts;
 
+use crate::spec::settings;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_time_left, is_at_start, last_uncrashed,
 };
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};
@@ -18,32 +17,13 @@ pub(super) const OPENING: Opening = Opening {
     speed: Some(200.0),
     thumbnail_ms: 1230,
     panel: Panel::SpaceTime,
-    settings: &["nodes", "spread", "data_type", "k", "period_ms"],
-};
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["rounds", "traffic"]),
-    violations: &[
-        ("strong-convergence", text!("Replicas diverged")),
-        ("right-count", text!("Wrong count")),
-        ("right-value", text!("Wrong value")),
-        ("eventual-delivery", text!("Missed update")),
+    settings: &[
+        "nodes",
+        settings::SPREAD.name,
+        settings::DATA_TYPE.name,
+        settings::K.name,
+        settings::PERIOD_MS.name,
     ],
-    briefs: &[
-        Brief::new(
-            &["stage:updated"],
-            text!("{Who} {who:applies|apply} an update, and now {who:has|have} {value}."),
-        ),
-        Brief::new(
-            &["stage:merged"],
-            text!("{Who} {who:merges|merge} a peer's state, and now {who:has|have} {value}."),
-        ),
-        Brief::new(
-            &["rule:lose-interest"],
-            text!("{Who} {who:stops|stop} spreading the rumour."),
-        ),
-    ],
-    ..Overview::of(Topic::PeerToPeer)
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
@@ -84,6 +64,6 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 fn has_rounds(scenario: &Scenario) -> bool {
     scenario
         .settings
-        .span("period_ms")
+        .span(settings::PERIOD_MS.name)
         .is_some_and(|span| span.0 > 0)
 }

@@ -1,4 +1,4 @@
-//! The specification of gossip: its node role, reported steps and engine extensions.
+//! The specification of gossip: its node role and optional features.
 
 mod actions;
 pub(crate) mod closed_forms;
@@ -7,17 +7,16 @@ pub(crate) mod convergence;
 pub(crate) mod data_type;
 pub(crate) mod delivery;
 pub(crate) mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod right_value;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use crate::stage::illustration::illustrate;
 use crate::value::Value;
-use crate::{Node, message, rules};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::{Node, kinds, rules};
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::text;
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
 
 /// Epidemic replication of a conflict-free replicated data type.
 pub const SPEC: &Spec = &Spec::bare::<Node>("gossip")
@@ -35,9 +34,9 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("gossip")
         bounds: (2, settings::MAX_NODES),
         ..Role::SERVES.default_count(16)
     }])
-    .message_kinds(message::KINDS)
+    .message_kinds(kinds::KINDS)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         done: "updates seen",
         ..Words::NONE
@@ -50,9 +49,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("gossip")
     .validator(settings::check)
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     .assumptions(|world, faults| {
         faults.count_silence_as_crash(world);
     })
@@ -64,24 +61,3 @@ pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
     .summary_rows(|card| card.rows.len())
     .value_name(Value::name_in)
     .mark(|_, label| Value::name_in(label.digest));
-
-/// The steps that nodes report, as indices into [`STAGES`]. The label holds the node's new value.
-pub(crate) const UPDATED: u8 = 0;
-pub(crate) const MERGED: u8 = 1;
-pub(crate) const RECOVERED: u8 = 2;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("updated"))
-        .description(
-            "{Who} {who:applies|apply} an update locally, and now {who:has|have} the value \
-             {value}.",
-        )
-        .is_final(true),
-    Stage::new(text!("merged"))
-        .description(
-            "{Who} {who:merges|merge} a peer's state, and now {who:has|have} the value {value}.",
-        )
-        .is_final(true),
-    Stage::new(text!("recovered"))
-        .description("{Who} {who:recovers|recover} the value {value} from disk."),
-];

@@ -7,6 +7,7 @@ use super::content::WORDS;
 use super::spec::settings;
 use super::{DATANODES, stages};
 use crate::namenode::datanodes::rack;
+use crate::spec::properties;
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::chart::{
@@ -143,7 +144,7 @@ fn blocks(world: &dyn World) -> Plot {
 /// blocks that a NameNode lists without a replica are added.
 fn lost_blocks(world: &dyn World) -> Vec<u64> {
     let properties = world.properties().iter();
-    let durable = properties.filter(|property| property.promise.name == "durable");
+    let durable = properties.filter(|property| property.promise.name == properties::DURABLE.name);
     let witnesses = durable.flat_map(|property| &property.witnesses);
     let mut blocks: Vec<u64> = witnesses.map(|witness| witness.sequence).collect();
     if blocks.is_empty() {

@@ -2,6 +2,7 @@
 
 use crate::names::{block_in, task_in};
 use crate::node::stages::{ACKNOWLEDGED, COMMITTED, DELETED};
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::model::stage::Text;
@@ -11,9 +12,11 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let slot = violation.witness.sequence;
     match violation.property {
-        "durable" | "readable" => missing_block(violation),
-        "counts" => violation.at_each(Text::from(t!("read wrong word counts")).or(t!("wrong"))),
-        "counted-once" => {
+        properties::name::DURABLE | properties::name::READABLE => missing_block(violation),
+        properties::name::COUNTS => {
+            violation.at_each(Text::from(t!("read wrong word counts")).or(t!("wrong")))
+        }
+        properties::name::COUNTED_ONCE => {
             let (node, label) = violation.cause_label()?;
             let mut earlier = violation.reached(COMMITTED);
             let (first, _) = earlier.find(|it| task_in(&it.1) == task_in(&label))?;
@@ -21,7 +24,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let again = fact(node, t!("committed it again")).or(t!("again"));
             Some(fact(first.node, text).or(t!("committed")).and(again))
         }
-        "one-master" => {
+        properties::name::ONE_MASTER => {
             let block = t!("block {slot}", slot);
             let allocated = |node| fact(node, t!("allocated block {slot}", slot)).or(&block);
             Some(allocated(violation.node(0)?).and(allocated(violation.node(1)?)))

@@ -13,7 +13,6 @@ mod charts;
 mod client;
 pub mod content;
 mod datanode;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
@@ -21,57 +20,51 @@ pub(crate) mod ledger;
 pub mod message;
 mod namenode;
 pub mod names;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 mod word_counts;
 
 pub use message::Msg;
 use node::{DATANODES, NAMENODES, NodeContext, STANDBYS, stages};
 pub use node::{Hadoop, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// Hadoop, with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Scaling,
+    phases: overview::PHASES,
+    demos: overview::demos::ALL,
+    figures: Some(["finished_ms", "copies"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     aliases: &[("mapreduce hdfs", "")],
-    rule_terms: rules::TERMS,
     facts: facts::of,
     after_edit: spec::standby::reconcile,
-    meanings: &[
-        ("ack_ms", Meaning::Timeout),
-        ("fetch_ms", Meaning::Timeout),
-        ("dead_after_ms", Meaning::Timeout),
-        ("job_timeout_ms", Meaning::Timeout),
-        ("failover_ms", Meaning::Timeout),
-        ("fifteen-words", Meaning::OpeningSpeed),
-        ("finished_ms", Meaning::MainMetric),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

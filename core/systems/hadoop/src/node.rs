@@ -4,9 +4,8 @@ use crate::client::Client;
 use crate::datanode::DataNode;
 use crate::message::Msg;
 use crate::namenode::NameNode;
-use crate::spec::{SPEC, Settings};
-use crate::{spec, stage};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::spec::{self, SPEC, Settings};
+use crate::stage;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -73,7 +72,6 @@ impl Protocol for Hadoop {
     };
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         Rc::new(spec::settings(args, membership))

@@ -3,76 +3,23 @@
 mod accounts;
 pub(crate) mod demos;
 
+use crate::rules;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{Experiment, is_named, is_scripted, on_spare};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Phase, Topic};
+use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::Value;
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["finished_ms", "copies"]),
-    demos: demos::ALL,
-    phases: &[
-        Phase::new(text!("phase" | "Store"), &["rule:write"]),
-        Phase::new(text!("phase" | "Map"), &["rule:map"]),
-        Phase::new(text!("Shuffle"), &["rule:reduce"]),
-        Phase::new(text!("Reduce"), &["rule:shuffled"]),
-        Phase::new(text!("Result"), &["rule:finish"]),
-    ],
-    violations: &[
-        ("one-master", text!("Split brain")),
-        ("durable", text!("Block lost")),
-        ("readable", text!("Block unavailable")),
-        ("counts", text!("Wrong output")),
-    ],
-    briefs: &[
-        // Other steps tell these.
-        Brief::new(&["stage:acknowledged", "stage:counted", "rule:split"], ""),
-        Brief::new(
-            &["rule:write"],
-            text!("Store: the input file goes into HDFS."),
-        ),
-        Brief::new(
-            &["stage:placed"],
-            text!("Store: the NameNode places each block."),
-        ),
-        Brief::new(
-            &["stage:stored"],
-            text!("Store: DataNodes store the copies of each block."),
-        ),
-        Brief::new(
-            &["rule:submit"],
-            text!("Submit: {who} {who:asks|ask} for a word count."),
-        ),
-        Brief::new(
-            &["rule:map"],
-            text!("Map: each task counts one block's words."),
-        ),
-        Brief::new(
-            &["rule:mapped"],
-            text!("Map: {who} {who:has|have} counted a block."),
-        ),
-        Brief::new(&["fetch"], text!("Shuffle: reduce tasks fetch the counts.")),
-        Brief::new(
-            &["rule:shuffled"],
-            text!("Reduce: {who} {who:sums|sum} the counts into an output file."),
-        ),
-        Brief::new(
-            &["rule:finish"],
-            text!("Result: all reduce tasks have finished."),
-        ),
-        Brief::new(&["event:suspects"], text!("{Who} declares {node} dead.")),
-        Brief::new(
-            &["rule:back-up"],
-            text!("Speculation: a slow task gets a second attempt."),
-        ),
-    ],
-    ..Overview::of(Topic::Scaling)
-};
+pub(super) const PHASES: &[Phase] = &[
+    Phase::of_work(text!("phase" | "Store"), rules::WRITE),
+    Phase::of_work(text!("phase" | "Map"), rules::MAP),
+    Phase::of_work(text!("Shuffle"), rules::REDUCE),
+    Phase::of_work(text!("Reduce"), rules::SHUFFLED),
+    Phase::of_work(text!("Result"), rules::FINISH),
+];
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a DataNode"), |scenario| {

@@ -1,22 +1,24 @@
 //! The specification of Hadoop: roles, message kinds, settings and properties.
 
 pub(crate) mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
+pub(crate) mod stages;
 pub(crate) mod standby;
 
 use super::{DATANODES, Hadoop, kinds, rules};
+use crate::stage::schematic;
+pub(super) use metrics::ALL as METRICS;
 use quorumscope_engine::fault::behaviours::{DELAY, REPLAY, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::{Place, Role};
+use quorumscope_engine::model::membership::{Place, Role, RoleName};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Stage, Uses, Words};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Uses, Words};
+use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
-
-pub(super) use metrics::ALL as METRICS;
 pub use settings::Settings;
-pub(super) use settings::read as settings;
-pub(super) use settings::{Backups, Placement, Standby};
+pub(super) use settings::{Backups, Placement, Standby, read as settings};
 
 /// The specification of the `hadoop` system.
 pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
@@ -34,13 +36,14 @@ pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
     .message_kinds(kinds::KINDS)
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("task")),
         slot: Some(text!("block")),
         leads: Some(text!("active NameNode")),
         follows: None,
         done: "done",
+        jobs: true,
     })
     .narration(SENTENCES)
     .parameters(settings::PARAMETERS)
@@ -56,7 +59,16 @@ pub const SPEC: &Spec = &Spec::bare::<Hadoop>("hadoop")
         work: true,
         ..Uses::MESSAGES
     })
-    .machine(machine);
+    .machine(machine)
+    .with_garbled_messages()
+    .schematic(Schematic::Job(schematic::build))
+    // Colours stand for words, or on cards for blocks.
+    .value_hue(|_, _, _| None)
+    .summary_rows(|card| {
+        let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
+        card.rows.iter().take_while(is_shown).count()
+    })
+    .labels(LABELS);
 
 /// Whether a given text, and no generated one, is the input file.
 pub(crate) fn has_input_text(scenario: &Scenario) -> bool {
@@ -73,6 +85,11 @@ const ROLES: &[Role] = &[
         letter: 'M',
         place: Place::Tier(1),
         bounds: (1, 1),
+        shown: Some(RoleName {
+            one: text!("NameNode"),
+            many: text!("NameNodes"),
+            prefix: "NN",
+        }),
         ..Role::SERVES.default_count(1)
     },
     Role {
@@ -82,6 +99,11 @@ const ROLES: &[Role] = &[
         letter: 'Y',
         place: Place::Tier(1),
         bounds: (0, 1),
+        shown: Some(RoleName {
+            one: text!("standby NameNode"),
+            many: text!("standby NameNodes"),
+            prefix: "SB",
+        }),
         ..Role::SERVES.default_count(0)
     },
     Role {
@@ -91,25 +113,17 @@ const ROLES: &[Role] = &[
         letter: 'W',
         place: Place::Tier(2),
         bounds: (1, 1000),
+        shown: Some(RoleName {
+            one: text!("DataNode"),
+            many: text!("DataNodes"),
+            prefix: "DN",
+        }),
         ..Role::SERVES
     },
     Role {
         place: Place::Tier(0),
         ..Role::CLIENT
     },
-];
-
-/// The stages of a block, indexed by the constants in `stages`.
-const STAGES: &[Stage] = &[
-    Stage::new(text!("placed")).description("{Who} {who:allocates|allocate} block {slot}."),
-    Stage::new(text!("stored")).description("{Who} {who:stores|store} block {slot}."),
-    Stage::new(text!("acknowledged"))
-        .description("{Who} {who:receives|receive} the acknowledgement for block {slot}.")
-        .is_final(true),
-    Stage::new(text!("counted"))
-        .description("{Who} commits block {slot} as the output of a reduce task.")
-        .is_final(true),
-    Stage::new(text!("deleted")).description("{Who} no longer {who:has|have} block {slot}."),
 ];
 
 const SENTENCES: Sentences = Sentences {
@@ -137,3 +151,25 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
         },
     }
 }
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("beat", text!("heartbeat")),
+    ("store", text!("disk write")),
+    ("work", text!("task")),
+    ("entered-round", text!("epoch")),
+    ("workers that live", text!("live DataNodes")),
+    ("blocks short of copies", text!("under-replicated blocks")),
+    ("copies on their way", text!("pending replications")),
+    ("tasks that count", text!("completed tasks")),
+    ("tasks run again", text!("extra task attempts")),
+    ("backups", text!("speculative attempts")),
+    ("maps away from their block", text!("non-local map tasks")),
+    ("taken for dead", text!("DataNodes declared dead")),
+    ("changes written", text!("edit log entries")),
+    ("maps kept for reduces", text!("stored map outputs")),
+    ("tasks done", text!("completed tasks")),
+    ("written after, µs", text!("input write time, µs")),
+    ("counted after, µs", text!("job completion time, µs")),
+    ("shown after, µs", text!("end-to-end time, µs")),
+];

@@ -5,7 +5,7 @@ pub(crate) mod conclusion;
 mod datanode;
 mod labels;
 mod namenode;
-mod schematic;
+pub(crate) mod schematic;
 mod stall;
 mod state;
 
@@ -14,14 +14,13 @@ use super::namenode::datanodes::rack;
 use super::names::{Attempt, Block};
 use super::word_counts::{SHOWN_LENGTH, WordCounts};
 use super::{DATANODES, Hadoop, STANDBYS, Settings};
+use crate::spec::settings::{BACKUPS, BLOCKS, RACKS, REPLICATION};
 use quorumscope_engine::declarations::demo;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{
-    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Principal, Row, Staging, Text, Tone,
+    Arrangement, Figure, Flow, Group, Headline, Link, Observer, Principal, Staging, Text, Tone,
 };
 use quorumscope_engine::t;
 use quorumscope_engine::text::lines::elided;
@@ -41,24 +40,18 @@ pub(super) const STAGING: Staging<Hadoop> = Staging {
     state: state::state,
 };
 
-/// Task progress bars appear only when a node's card is expanded.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    .with_garbled_messages()
-    .jobs(true)
-    .schematic(Schematic::Job(schematic::build))
-    // Colours stand for words, or on cards for blocks.
-    .value_hue(|_, _, _| None)
-    .summary_rows(|card| {
-        let is_shown = |row: &&Row| !matches!(row, Row::Meter { .. });
-        card.rows.iter().take_while(is_shown).count()
-    });
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("parallelism"),
     speed: Some(100.0),
     thumbnail_ms: 3010,
     panel: Panel::Chart(1),
-    settings: &["workers", "replication", "blocks", "backups", "racks"],
+    settings: &[
+        "workers",
+        REPLICATION.name,
+        BLOCKS.name,
+        BACKUPS.name,
+        RACKS.name,
+    ],
 };
 
 /// No row lists more cells than this, and no search looks at more tasks or clients.

@@ -1,14 +1,11 @@
 //! Deliberate bugs of HotStuff. At most one is enabled in a run.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
+//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
 
-use quorumscope_engine::model::parameter::Parameter;
-use quorumscope_engine::model::removable::{self, RemovableRule};
+use crate::spec::properties;
+use quorumscope_engine::declare;
+use quorumscope_engine::model::removable::RemovableRule;
 
-/// A replica votes whatever its lock.
-pub const NO_LOCK: &str = "no-lock";
-/// A block's first QC commits it.
-pub const COMMITS_EARLY: &str = "commits-early";
 /// Any three QCs on a branch commit, even if their views are not consecutive.
 pub const IGNORES_GAPS: &str = "ignores-gaps";
 /// A replica votes more than once in a phase.
@@ -37,9 +34,45 @@ pub const ALL: &[&str] = &[
     EXECUTES_TWICE,
 ];
 
-/// The bugs that users can choose, with their descriptions.
-pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+declare!(
+    /// The bugs that users can choose, with their descriptions.
+    pub const REMOVABLE: &[RemovableRule];
 
-/// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.
-pub(super) const SETTING: Parameter =
-    removable::parameter(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));
+    /// A replica votes whatever its lock.
+    pub const NO_LOCK: RemovableRule = RemovableRule::new("no-lock", properties::AGREEMENT)
+        .term("Locking rule")
+        .counterexample(include_str!("../counterexamples/no-lock.json"))
+        .title("Vote whatever the lock")
+        .rule(
+            "A replica votes only for a block that extends its lock, or whose parent's QC is newer \
+             than its lock.",
+        )
+        .omission(
+            "{Who} votes for the block of view {view}, although it abandons the block of view \
+             {lock}, on which the replica is locked.",
+        )
+        .source("Yin et al., PODC 2019, Algorithm 1, lines 25 to 27")
+        .hint(
+            "Let only one replica commit a block. Then let a Byzantine leader propose on an older \
+             QC, so that the others commit another block at the same height.",
+        )
+        .setup(r#"{ "settings": { "variant": "basic" } }"#);
+
+    /// A block's first QC commits it.
+    pub const COMMITS_EARLY: RemovableRule =
+        RemovableRule::new("commits-early", properties::AGREEMENT)
+            .term("Commit rule")
+            .counterexample(include_str!("../counterexamples/commits-early.json"))
+            .title("Commit a block on its first QC")
+            .rule("A replica commits a block only on a QC that proves a quorum to be locked on it.")
+            .omission(
+                "{Who} commits the block of view {view} on its first QC, before any quorum is \
+                 locked on it.",
+            )
+            .source("Yin et al., PODC 2019, Algorithm 2, lines 27 to 34")
+            .hint(
+                "With two clients, let only the leader learn a QC, and cut it off. The next leader \
+                 must propose the other request first.",
+            )
+            .setup(r#"{ "clients": 2, "settings": { "variant": "basic" } }"#);
+);

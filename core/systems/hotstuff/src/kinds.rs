@@ -1,14 +1,10 @@
 //! The message kinds of HotStuff, as the page, reports and narration name them.
 
 use crate::block::Phase;
+use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::model::protocol::About::{Number, Request, View};
 use quorumscope_engine::model::protocol::Kind;
-
-pub(crate) const REQUEST: usize = 0;
-pub(crate) const DECIDE: usize = 3;
-pub(crate) const REPLY: usize = 4;
-pub(crate) const NEW_VIEW: usize = 5;
-pub(crate) const TIMEOUT: usize = 6;
+use quorumscope_engine::{declare, t, text};
 
 /// The kind of the leader's message that asks for votes of this type.
 #[inline]
@@ -28,19 +24,24 @@ pub(crate) const fn vote(phase: Phase) -> usize {
 }
 
 /// The message kinds of a request in chained HotStuff without faults.
-pub(crate) const PATH: &[&str] = &["request", "proposal", "vote", "reply"];
+pub(crate) const PATH: &[&str] = &[REQUEST.name, PROPOSAL.name, VOTE.name, REPLY.name];
 
-/// All kinds, in the order of `Message::kind`.
-pub(crate) const KINDS: &[Kind] = &[
-    Kind::new(
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = usize;
+
+    pub(crate) const REQUEST: Kind = Kind::new(
         "request",
         'R',
         Request,
         "asks the service to execute an operation",
     )
     .titled("REQUEST")
-    .with_article("a REQUEST"),
-    Kind::new(
+    .with_article("a REQUEST")
+    .caption(Brief::REQUEST);
+
+    pub(crate) const PROPOSAL: Kind = Kind::new(
         "proposal",
         'B',
         Number,
@@ -51,8 +52,20 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
          request}, together with the QC of its parent: PROPOSAL.",
-    ),
-    Kind::new(
+    )
+    .speech(Speech::Proposal, PREPARE_CAPTION)
+    .caption(PRE_COMMIT_CAPTION)
+    .caption(COMMIT_CAPTION)
+    .caption(DECIDE_CAPTION)
+    .purpose(|_| {
+        t!(
+            "Each proposal carries the QC of the block before it. So one round of votes is the \
+             first phase of one block, and a later phase of its ancestors."
+        )
+        .into()
+    });
+
+    pub(crate) const VOTE: Kind = Kind::new(
         "vote",
         'V',
         Number,
@@ -63,18 +76,32 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:votes|vote} for the block of view {round}, and {who:tells|tell} only {to|the \
          next leader}: VOTE.",
-    ),
-    Kind::new("decide", 'D', Number, "carries the QC that commits a block")
-        .titled("DECIDE")
-        .with_article("a DECIDE")
-        .narration(
-            "{Who} {who:sends|send} {to|all others} the QC of view {round}, which commits a block: \
-             DECIDE.",
-        ),
-    Kind::new("reply", 'A', Request, "tells the client the result")
+    )
+    .speech(Speech::Vote, VOTE_CAPTION)
+    .purpose(|run| {
+        t!(
+            "Votes go to one collector, not to everybody. It combines {quorum} of them into a \
+             quorum certificate (QC), which proves to the others that a quorum has voted.",
+            quorum = run.votes().quorum
+        )
+    });
+
+    pub(crate) const DECIDE: Kind =
+        Kind::new("decide", 'D', Number, "carries the QC that commits a block")
+            .titled("DECIDE")
+            .with_article("a DECIDE")
+            .narration(
+                "{Who} {who:sends|send} {to|all others} the QC of view {round}, which commits a \
+                 block: DECIDE.",
+            )
+            .caption(DECIDE_CAPTION);
+
+    pub(crate) const REPLY: Kind = Kind::new("reply", 'A', Request, "tells the client the result")
         .titled("REPLY")
-        .with_article("a REPLY"),
-    Kind::new(
+        .with_article("a REPLY")
+        .caption(text!("{who:a replica sends|replicas send} the result."));
+
+    pub(crate) const NEW_VIEW: Kind = Kind::new(
         "new-view",
         'N',
         View,
@@ -84,8 +111,9 @@ pub(crate) const KINDS: &[Kind] = &[
     .with_article("a NEW-VIEW")
     .narration(
         "{Who} {who:sends|send} {who:its|their} high QC to the leader of view {round}: NEW-VIEW.",
-    ),
-    Kind::new(
+    );
+
+    pub(crate) const TIMEOUT: Kind = Kind::new(
         "timeout",
         'T',
         View,
@@ -96,8 +124,12 @@ pub(crate) const KINDS: &[Kind] = &[
     .with_article("a TIMEOUT")
     .narration(
         "{Who} {who:asks|ask} {to|all others} for view {round}, under another leader: TIMEOUT.",
-    ),
-    Kind::new(
+    )
+    .caption(text!(
+        "{who:a replica calls|replicas call} for a new leader."
+    ));
+
+    pub(crate) const PREPARE: Kind = Kind::new(
         "prepare",
         'P',
         Number,
@@ -108,8 +140,10 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
          request}: PREPARE.",
-    ),
-    Kind::new(
+    )
+    .speech(Speech::Proposal, PREPARE_CAPTION);
+
+    pub(crate) const PREPARE_VOTE: Kind = Kind::new(
         "prepare-vote",
         'p',
         Number,
@@ -120,8 +154,10 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:finds|find} the block of view {round} safe, and {who:tells|tell} only the \
          leader: PREPARE vote.",
-    ),
-    Kind::new(
+    )
+    .speech(Speech::Vote, VOTE_CAPTION);
+
+    pub(crate) const PRE_COMMIT: Kind = Kind::new(
         "pre-commit",
         'Q',
         Number,
@@ -129,8 +165,10 @@ pub(crate) const KINDS: &[Kind] = &[
     )
     .titled("PRE-COMMIT")
     .with_article("a PRE-COMMIT")
-    .narration("{Who} {who:sends|send} {to|all others} the first QC of view {round}: PRE-COMMIT."),
-    Kind::new(
+    .narration("{Who} {who:sends|send} {to|all others} the first QC of view {round}: PRE-COMMIT.")
+    .caption(PRE_COMMIT_CAPTION);
+
+    pub(crate) const PRE_COMMIT_VOTE: Kind = Kind::new(
         "pre-commit-vote",
         'q',
         Number,
@@ -141,8 +179,10 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:holds|hold} the first QC of view {round}, and {who:tells|tell} the leader: \
          PRE-COMMIT vote.",
-    ),
-    Kind::new(
+    )
+    .speech(Speech::Confirmation, PRE_COMMIT_VOTE_CAPTION);
+
+    pub(crate) const COMMIT: Kind = Kind::new(
         "commit",
         'C',
         Number,
@@ -150,8 +190,10 @@ pub(crate) const KINDS: &[Kind] = &[
     )
     .titled("COMMIT")
     .with_article("a COMMIT")
-    .narration("{Who} {who:sends|send} {to|all others} the QC of view {round} to lock on: COMMIT."),
-    Kind::new(
+    .narration("{Who} {who:sends|send} {to|all others} the QC of view {round} to lock on: COMMIT.")
+    .caption(COMMIT_CAPTION);
+
+    pub(crate) const COMMIT_VOTE: Kind = Kind::new(
         "commit-vote",
         'c',
         Number,
@@ -162,5 +204,13 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:is|are} locked on the block of view {round}, and {who:tells|tell} the leader: \
          COMMIT vote.",
-    ),
-];
+    )
+    .speech(Speech::Confirmation, PRE_COMMIT_VOTE_CAPTION);
+);
+
+const PREPARE_CAPTION: &str = text!("the leader proposes {first}.");
+const PRE_COMMIT_CAPTION: &str = text!("the leader sends the first quorum certificate.");
+const COMMIT_CAPTION: &str = text!("the leader sends the next certificate.");
+const DECIDE_CAPTION: &str = text!("the last certificate commits the block.");
+const VOTE_CAPTION: &str = text!("{who:a vote goes|votes go} to the leader alone.");
+const PRE_COMMIT_VOTE_CAPTION: &str = text!("{who:a vote goes|votes go} to the leader alone.");

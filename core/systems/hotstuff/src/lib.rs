@@ -11,21 +11,18 @@
 mod audit;
 mod block;
 mod comparable;
-mod display;
 pub mod flaw;
 mod kinds;
 mod message;
-mod needs;
 mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod removable;
 mod replica;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 #[cfg(test)]
 quorumscope_testkit::register!();
@@ -34,32 +31,37 @@ pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::COST;
 use quorumscope_engine::declarations::facts::common;
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::{Bound, Topic};
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// HotStuff and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
     charts: &[&COST],
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: |scenario| Some(Bound::byzantine(scenario, 3, 1)),
+    votings: overview::voting::ALL,
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     attacks: overview::ATTACKS,
     log_format: stage::LOG_FORMAT,
     comparable: comparable::COMPARABLE,
@@ -74,11 +76,6 @@ pub const EXTRAS: Extras = Extras {
         ("chained-hotstuff", ""),
         ("basic-hotstuff", "variant=basic"),
     ],
-    rule_terms: rules::TERMS,
     facts: common::facts,
-    meanings: &[
-        ("quorum", Meaning::MovesBound),
-        ("view_timeout_ms", Meaning::FailoverTimeout),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

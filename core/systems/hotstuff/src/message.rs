@@ -92,13 +92,13 @@ impl Message for Msg {
     #[inline]
     fn kind(&self) -> usize {
         match self {
-            Self::Request(_) => kinds::REQUEST,
+            Self::Request(_) => kinds::index::REQUEST,
             Self::Propose(phase, _) | Self::Advance(phase, _) => kinds::asking_for(*phase),
             Self::Vote(phase, ..) => kinds::vote(*phase),
-            Self::Decide(_) => kinds::DECIDE,
-            Self::Reply(..) => kinds::REPLY,
-            Self::NewView(..) => kinds::NEW_VIEW,
-            Self::TimedOut(_) => kinds::TIMEOUT,
+            Self::Decide(_) => kinds::index::DECIDE,
+            Self::Reply(..) => kinds::index::REPLY,
+            Self::NewView(..) => kinds::index::NEW_VIEW,
+            Self::TimedOut(_) => kinds::index::TIMEOUT,
         }
     }
 

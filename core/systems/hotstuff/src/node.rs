@@ -2,13 +2,11 @@
 
 use crate::message::Msg;
 use crate::replica::{Replica, attacks};
+use crate::spec::SPEC;
 use crate::spec::settings::{self, Settings};
-use crate::spec::{PHRASES, SPEC, properties};
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::extensions::Extensions;
-use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -40,17 +38,6 @@ pub enum Timer {
     /// A client waits for its reply.
     Retry,
 }
-
-const EXTENSIONS: Extensions = Extensions::NONE
-    .with_garbled_messages()
-    .with_votings()
-    .numbers_requests(true)
-    .value_hue(quorumscope_bft::stage::message_hue)
-    .view_schedules(true)
-    .assumptions(properties::note_leaders)
-    .phrases(PHRASES)
-    .node_panel(NodePanel::Chain(stage::chain))
-    .values(&stage::VALUES);
 
 impl Node {
     /// Its state, if it is a replica.
@@ -85,7 +72,6 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const EXTENSIONS: &'static Extensions = &EXTENSIONS;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;

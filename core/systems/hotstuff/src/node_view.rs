@@ -3,7 +3,7 @@
 use crate::block::Block;
 use crate::kinds::{self, KINDS};
 use crate::replica::Replica;
-use crate::spec::{CERTIFIED, COMMITTED, LOCKED, PROPOSED};
+use crate::spec::stages::index::{CERTIFIED, COMMITTED, LOCKED, PROPOSED};
 use crate::stage::EMPTY;
 use quorumscope_bft::request::hex;
 use quorumscope_engine::model::protocol::{
@@ -47,12 +47,12 @@ fn collected(replica: &Replica) -> Option<Votes> {
     };
     let asked = replica.pacemaker.asked;
     if asked > replica.pacemaker.view() && replica.is_busy() {
-        return votes(kinds::TIMEOUT, replica.pacemaker.askers.1.count());
+        return votes(kinds::index::TIMEOUT, replica.pacemaker.askers.1.count());
     }
     let senders = replica.new_views.iter().find(|it| it.0 == view);
     let senders = senders.filter(|_| replica.proposed < view && !replica.knows_highest_qc());
     if let Some((_, senders)) = senders {
-        return votes(kinds::NEW_VIEW, senders.count());
+        return votes(kinds::index::NEW_VIEW, senders.count());
     }
     let is_current = |block: &Block| match replica.is_chained() {
         true => block.view + 1 >= view && block.view > replica.high_qc.view(),

@@ -4,6 +4,7 @@ mod defences;
 mod fork;
 
 use crate::replica::Replica;
+use crate::spec::settings;
 use crate::stage::VALUES;
 use crate::{Node, rules};
 use quorumscope_engine::check::condition::Condition;
@@ -38,8 +39,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 /// A request takes nine delays. So can a view of basic HotStuff, from the first `decide` of the
 /// view before.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
-    Timeout::new("view_timeout_ms", 9).after_first(),
-    Timeout::new("client_timeout_ms", 9),
+    Timeout::new(settings::VIEW_TIMEOUT_MS.name, 9).after_first(),
+    Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 9),
 ];
 
 fn replicas(world: &dyn World) -> impl Iterator<Item = &Replica> {

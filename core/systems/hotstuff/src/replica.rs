@@ -13,8 +13,8 @@ pub(crate) mod tally;
 
 use crate::block::{Block, Phase, Qc};
 use crate::message::{Certificate, Msg};
-use crate::spec::LOCKED;
 use crate::spec::settings::Settings;
+use crate::spec::stages::index::LOCKED;
 use crate::{Node, flaw, rules};
 use attacks::Attack;
 use history::History;

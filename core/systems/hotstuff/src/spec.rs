@@ -4,28 +4,20 @@ mod closed_forms;
 pub(crate) mod metrics;
 pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
-use crate::{Node, kinds, rules};
+use crate::{Node, kinds, rules, stage};
 pub(crate) use closed_forms::ALL as CLOSED_FORMS;
 use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
 use quorumscope_engine::fault::Behaviour;
+pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
-use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
 use quorumscope_engine::{audit, text};
-
-pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
-
-/// A replica has seen a block.
-pub(crate) const PROPOSED: u8 = 0;
-/// A replica has a QC for it.
-pub(crate) const CERTIFIED: u8 = 1;
-/// A replica is locked on it.
-pub(crate) const LOCKED: u8 = 2;
-/// A replica has committed and executed it.
-pub(crate) const COMMITTED: u8 = 3;
 
 /// HotStuff.
 pub const SPEC: &Spec = &Spec::bare::<Node>("hotstuff")
@@ -54,13 +46,14 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("hotstuff")
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
     .timeouts(&["view", "retry"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("view")),
         slot: Some(text!("height")),
         leads: Some(text!("leader")),
         follows: None,
         done: "executed",
+        ..Words::NONE
     })
     .narration(SENTENCES)
     .workload(quorumscope_bft::spec::WORKLOAD)
@@ -71,7 +64,17 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("hotstuff")
     .properties(properties::ALL)
     .response_bound(properties::answers_within)
     .byzantine_choices(CHOICES)
-    .decision(Some(&DECISION));
+    .decision(Some(&DECISION))
+    .with_garbled_messages()
+    .with_votings()
+    .numbers_requests(true)
+    .value_hue(quorumscope_bft::stage::message_hue)
+    .view_schedules(true)
+    .assumptions(properties::note_leaders)
+    .phrases(PHRASES)
+    .node_panel(NodePanel::Chain(stage::chain))
+    .values(&stage::VALUES)
+    .labels(LABELS);
 
 /// The argument of [`FORK`].
 pub(crate) const DEPTH: &str = "depth";
@@ -124,19 +127,6 @@ const DECISION: Decision = Decision {
     formula: "10n − 8",
 };
 
-const STAGES: &[Stage] = &[
-    Stage::new(text!("proposed"))
-        .description("{Who} {who:has|have} seen the block of view {round}."),
-    Stage::new(text!("certified")).description(
-        "{Who} {who:combines|combine} {votes:one vote|# votes} into a quorum certificate (QC) for \
-         the block of view {round}.",
-    ),
-    Stage::new(text!("locked")).description("{Who} {who:locks|lock} on the block of view {round}."),
-    Stage::new(text!("committed"))
-        .description("{Who} {who:has|have} committed the block of view {round}.")
-        .is_final(true),
-];
-
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
     applied: "{Who} {who:commits|commit} the block of view {round}, and {who:executes|execute} {value} \
@@ -162,3 +152,6 @@ const CHOICES: &[Choice] = &[
     Choice::new("other-digest", "a vote for another digest"),
     Choice::new("false-result", "a false result"),
 ];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[("state", text!("state digest"))];

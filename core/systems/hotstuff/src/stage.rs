@@ -7,15 +7,13 @@ mod illustration;
 mod logs;
 mod values;
 
-pub(crate) use illustration::chain;
-pub(crate) use logs::LOG_FORMAT;
-pub(crate) use values::VALUES;
-
-pub(super) use cards::principal;
-
 use crate::Node;
 use crate::block::Block;
 use crate::message::Msg;
+use crate::spec::settings;
+pub(super) use cards::principal;
+pub(crate) use illustration::chain;
+pub(crate) use logs::LOG_FORMAT;
 use quorumscope_bft::stage::{batch_hue, batch_name};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::Opening;
@@ -26,6 +24,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
 use serde_json::Value;
+pub(crate) use values::VALUES;
 
 pub(crate) const STAGING: Staging<Node> = Staging {
     arrangement: |run| ring(run.membership(), 152, 152),
@@ -43,9 +42,9 @@ pub(crate) const OPENING: Opening = Opening {
         "replicas",
         "byzantine",
         "latency",
-        "variant",
-        "phases",
-        "view_timeout_ms",
+        settings::VARIANT.name,
+        settings::PHASES.name,
+        settings::VIEW_TIMEOUT_MS.name,
     ],
     ..Opening::DEFAULT
 };

@@ -2,6 +2,7 @@
 
 use crate::labels::StampedEvent;
 use crate::message::format_vector;
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
@@ -11,7 +12,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let (node, claim) = violation.cause()?;
     let event = StampedEvent::in_claim(claim)?;
     match violation.property {
-        "clock-condition" => not_rising(violation, node, &event),
+        properties::name::CONDITION => not_rising(violation, node, &event),
         _ => wrong_vector(violation, node, &event),
     }
 }

@@ -9,18 +9,15 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod charts;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod reasons;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
 mod state;
@@ -30,31 +27,35 @@ pub use message::Msg;
 use message::format_vector;
 pub use node::Process;
 use node::{Event, EventType, Origin};
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// Logical clocks, with their presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Time,
+    figures: Some(["ordered", "concurrent"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     attacks: overview::ATTACKS,
     aliases: &[("logical-clocks lamport-clocks vector-clocks", "")],
     facts: facts::of,
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

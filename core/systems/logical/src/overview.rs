@@ -3,36 +3,13 @@
 mod accounts;
 
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, is_scripted, last_uncrashed};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["ordered", "concurrent"]),
-    briefs: &[
-        // Other steps tell these.
-        Brief::new(&["action:event", "event:happened"], ""),
-        Brief::new(
-            &["stage:own event"],
-            text!("Local event: {who} {who:counts|count} to {round}."),
-        ),
-        Brief::new(
-            &["stage:sent"],
-            text!("Send: {who} {who:attaches|attach} Lamport time {round}."),
-        ),
-        Brief::new(
-            &["stage:received"],
-            text!("Receive: {who} {who:moves|move} to Lamport time {round}."),
-        ),
-    ],
-    ..Overview::of(Topic::Time)
-};
 
 /// The traitors are the first nodes, because a script gives the last ones nothing to send.
 pub(super) const ATTACKS: Attacks = Attacks {

@@ -1,16 +1,16 @@
 //! The specification of logical clocks: roles, message kinds, settings and properties.
 
 mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::{Process, kinds, rules};
+pub(super) use metrics::{ALL as METRICS, pairs};
 use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Uses, Words};
+use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 use quorumscope_engine::text;
-
-pub(super) use metrics::{ALL as METRICS, pairs};
 pub use settings::Settings;
 pub(super) use settings::read as settings;
 
@@ -27,7 +27,7 @@ pub const SPEC: &Spec = &Spec::bare::<Process>("logical")
     .message_kinds(kinds::KINDS)
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("clock")),
         done: "events",
@@ -49,7 +49,8 @@ pub const SPEC: &Spec = &Spec::bare::<Process>("logical")
     .features(Uses {
         events: true,
         ..Uses::MESSAGES
-    });
+    })
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[Role {
     name: "node",
@@ -60,11 +61,5 @@ const ROLES: &[Role] = &[Role {
     ..Role::SERVES
 }];
 
-const STAGES: &[Stage] = &[
-    Stage::new("own event")
-        .description("{Who} {who:has|have} a local event at Lamport time {round}."),
-    Stage::new(text!("sent"))
-        .description("{Who} {who:sends|send} a message at Lamport time {round}."),
-    Stage::new(text!("received"))
-        .description("{Who} {who:receives|receive} a message at Lamport time {round}."),
-];
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[("next", text!("next event"))];

@@ -3,6 +3,7 @@
 pub(crate) mod conclusion;
 
 use super::{Event, EventType, Msg, Process, format_vector, state};
+use crate::spec::settings;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{
@@ -28,7 +29,12 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(4.0),
     thumbnail_ms: 26,
     panel: Panel::LargeSpaceTime,
-    settings: &["nodes", "events", "latency", "gap_ms"],
+    settings: &[
+        "nodes",
+        settings::EVENTS.name,
+        "latency",
+        settings::GAP_MS.name,
+    ],
 };
 
 /// A longer vector does not fit on a message, or on one line of a card.

@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::stage::duration;
@@ -9,14 +10,14 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let (first, last) = (violation.node(0)?, violation.last_node()?);
     Some(match violation.property {
-        "mutual-exclusion" => {
+        properties::name::MUTUAL_EXCLUSION => {
             // The facts stay on the stage after both have left, so each names its instant.
             let time = duration(violation.witness.at.since(Time::ZERO));
             let inside = fact(first, t!("still inside at {time}", time));
             let entered = fact(last, t!("entered at {time}", time));
             inside.or(t!("inside")).and(entered.or(t!("inside")))
         }
-        "fairness" => {
+        properties::name::FAIRNESS => {
             let asked = fact(
                 last,
                 t!("asked first, with {value}", value = violation.value(1)?),
@@ -26,7 +27,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
                 .or(t!("asked first"))
                 .but(fact(first, entered).or(t!("entered first")))
         }
-        "fenced-writes" => {
+        properties::name::FENCED_WRITES => {
             let (highest, token) = (violation.value(0)?, violation.value(1)?);
             let accepted = fact(first, t!("accepted token {token}", token = highest)).or(highest);
             accepted.and(fact(first, t!("then token {token}", token)).or(token))

@@ -6,47 +6,48 @@
 
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 mod voting_sets;
 
 pub use message::Msg;
 pub use node::{Node, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// Mutual exclusion and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
-    metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
-    opening: stage::OPENING,
-    overview: overview::OVERVIEW,
-    accounts: overview::ACCOUNTS,
     points: presets::POINTS,
+    metrics: spec::metrics::ALL,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Coordination,
+    figures: Some(["mean_wait_ms", "messages_per_entry"]),
+    opening: stage::OPENING,
+    accounts: overview::ACCOUNTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: spec::metrics::CLOSED_FORMS,
     aliases: &[
         ("mutual-exclusion", ""),
@@ -57,12 +58,7 @@ pub const EXTRAS: Extras = Extras {
         ("maekawa", "algorithm=maekawa"),
         ("lease", "algorithm=lease"),
     ],
-    rule_terms: rules::TERMS,
     starter_fault: Some("slow"),
     facts: facts::of,
-    meanings: &[
-        (voting_sets::SETTING, Meaning::PerNode(2)),
-        (voting_sets::SETTING, Meaning::Quorums),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

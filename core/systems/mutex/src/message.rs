@@ -2,9 +2,7 @@
 
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::About::{Number, State, View};
-use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use serde_json::Value;
 
 /// A request for the critical section. The lower of two requests precedes the other [1].
@@ -101,82 +99,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// All message kinds, indexed by [`Msg::kind`].
-pub(crate) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("request"),
-        'R',
-        View,
-        "asks for permission to enter the critical section",
-    )
-    .with_article("a request"),
-    Kind::new(
-        text!("grant"),
-        'G',
-        State,
-        "gives the recipient the lock, a lease, or the sender's vote",
-    )
-    .with_article("a grant")
-    .narration("{Who} {who:grants|grant} the request of {to}."),
-    Kind::new(
-        text!("release"),
-        'L',
-        State,
-        "says that the sender has left the critical section",
-    )
-    .with_article("a release"),
-    Kind::new(
-        text!("token"),
-        'T',
-        State,
-        "passes the right to enter to the next node in the ring",
-    )
-    .with_article("the token")
-    .narration("{Who} {who:passes|pass} the token to {to}."),
-    Kind::new(
-        text!("reply"),
-        'Y',
-        State,
-        "gives the sender's permission to enter",
-    )
-    .with_article("a reply")
-    .narration("{Who} {who:gives|give} {to} permission to enter."),
-    Kind::new(
-        text!("ack"),
-        'A',
-        State,
-        "shows that the sender's clock has passed the timestamp of a request",
-    )
-    .with_article("an acknowledgement"),
-    Kind::new(
-        text!("failed"),
-        'F',
-        State,
-        "says that another request comes first at this voter",
-    )
-    .with_article("a failed message")
-    .narration("{Who} {who:tells|tell} {to} that another request comes first."),
-    Kind::new(
-        text!("inquire"),
-        'I',
-        State,
-        "asks for a vote back, because an earlier request has arrived",
-    )
-    .with_article("an inquiry")
-    .narration("{Who} {who:asks|ask} {to} to return the vote, for an earlier request."),
-    Kind::new(
-        text!("relinquish"),
-        'Q',
-        State,
-        "returns a vote that the sender cannot use yet",
-    )
-    .with_article("a relinquish message"),
-    Kind::new(
-        text!("write"),
-        'W',
-        Number,
-        "updates the storage, and carries the writer's fencing token",
-    )
-    .with_article("a write"),
-];

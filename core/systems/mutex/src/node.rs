@@ -9,10 +9,9 @@ mod token_ring;
 
 use crate::message::{Body, Msg, Request, label};
 use crate::spec::settings::{self, Algorithm, Role, Settings};
-use crate::spec::{ENTERED, EXITED, EXTENSIONS, FORGOT, REQUESTED};
+use crate::spec::stages::index::{ENTERED, EXITED, FORGOT, REQUESTED};
 use crate::{SPEC, rules, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -97,7 +96,6 @@ impl Protocol for Node {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         settings::read(args, membership).into()

@@ -1,24 +1,25 @@
-//! The specification of mutual exclusion: its node role, reported steps and engine extensions.
+//! The specification of mutual exclusion: its node role and optional features.
 
-mod action;
+pub(crate) mod action;
 mod guarantees;
 pub(crate) mod metrics;
 pub(crate) mod occupancy;
 pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use crate::message::number_in;
 use crate::node::Node;
 use crate::spec::settings::Algorithm;
+use crate::spec::stages::index::{ACCEPTED, ENTERED, EXITED, REJECTED, REQUESTED};
 use crate::stage::illustration::illustrate;
-use crate::{message, rules, voting_sets};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::{kinds, rules, voting_sets};
 use quorumscope_engine::model::illustration::Stays;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// Six algorithms for distributed mutual exclusion.
 pub const SPEC: &Spec = &Spec::bare::<Node>("mutex")
@@ -33,11 +34,11 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("mutex")
         bounds: (3, 64),
         ..Role::SERVES.default_count(5)
     }])
-    .message_kinds(message::KINDS)
-    .normal_path(&["request"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[kinds::REQUEST.name])
     .rules(rules::ALL)
     .timeouts(&["lease"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         done: "entered",
         ..Words::NONE
@@ -52,9 +53,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("mutex")
     .validator(voting_sets::check)
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     .actions(&[&action::ACQUIRE])
     .check_action_settings(action::check)
     .is_recipient(|scenario, from, to| {
@@ -82,28 +81,3 @@ fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
     };
     (0..nodes).map(name).map(String::from).collect()
 }
-
-/// The steps that nodes report to the checkers, as indices into [`STAGES`].
-pub(crate) const REQUESTED: u8 = 0;
-pub(crate) const ENTERED: u8 = 1;
-pub(crate) const EXITED: u8 = 2;
-pub(crate) const ACCEPTED: u8 = 3;
-pub(crate) const REJECTED: u8 = 4;
-pub(crate) const FORGOT: u8 = 5;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("requested"))
-        .description("{Who} {who:wants|want} to enter the critical section."),
-    Stage::new(text!("entered"))
-        .description("{Who} {who:enters|enter} the critical section.")
-        .is_final(true),
-    Stage::new(text!("exited")).description("{Who} {who:leaves|leave} the critical section."),
-    Stage::new(text!("accepted"))
-        .description("{Who} {who:accepts|accept} a write with token {round}.")
-        .is_final(true),
-    Stage::new(text!("rejected"))
-        .description("{Who} {who:rejects|reject} a write with the old token {round}.")
-        .is_final(true),
-    Stage::new(text!("reset"))
-        .description("{Who} {who:has|have} lost all requests, grants and tokens."),
-];

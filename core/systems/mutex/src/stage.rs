@@ -5,10 +5,11 @@ pub(crate) mod conclusion;
 pub(crate) mod illustration;
 mod wait_for;
 
-use crate::message::{Body, KINDS, Msg};
+use crate::kinds::KINDS;
+use crate::message::{Body, Msg};
 use crate::node::Node;
 use crate::spec::metrics::{messages_per_entry, record};
-use crate::spec::settings::{Algorithm, Role};
+use crate::spec::settings::{self, Algorithm, Role};
 use quorumscope_engine::base::json::ms;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
@@ -39,11 +40,11 @@ pub(crate) const OPENING: Opening = Opening {
     thumbnail_ms: 75,
     panel: Panel::SpaceTime,
     settings: &[
-        "algorithm",
+        settings::ALGORITHM.name,
         "nodes",
-        "hold_ms",
-        "entries",
-        "gap_ms",
+        settings::HOLD_MS.name,
+        settings::ENTRIES.name,
+        settings::GAP_MS.name,
         "latency",
     ],
 };

@@ -1,6 +1,6 @@
 //! Blocks, and the chains that they end.
 
-use crate::spec::REORGANIZED;
+use crate::spec::stages::index::REORGANIZED;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use std::fmt;
 use std::rc::Rc;

@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::t;
 
@@ -9,7 +10,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let confirmed = |node, block: &str| fact(node, t!("confirmed {block}", block)).or(block);
     let first = confirmed(node, violation.value(0)?);
     Some(first.but(match violation.property {
-        "finality" => fact(node, t!("dropped it")),
+        properties::name::FINALITY => fact(node, t!("dropped it")),
         _ => confirmed(violation.node(1)?, violation.value(1)?),
     }))
 }

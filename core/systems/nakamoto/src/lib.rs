@@ -10,43 +10,47 @@ mod attacker;
 mod block;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod message;
 mod miner;
-mod needs;
 mod node;
 mod overview;
-mod removable;
 mod rules;
 mod spec;
 mod stage;
 mod store;
-mod story;
 
+use crate::spec::stages;
 pub use node::Node;
-use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::declarations::timeline::Timeline;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 
 quorumscope_engine::include_presets!();
 
-/// Nakamoto consensus and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    bound: |scenario| Some(overview::honest_majority(scenario)),
+    figures: Some(["attacker_share", "stale_rate"]),
     opening: overview::OPENING,
     scenario_opening: overview::scenario_opening,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     comparable: spec::comparable::COMPARABLE,
     counterparts: spec::comparable::COUNTERPARTS,
     closed_forms: spec::closed_forms::ALL,
@@ -54,16 +58,13 @@ pub const EXTRAS: Extras = Extras {
         "bitcoin blockchain proof-of-work pow nakamoto-consensus",
         "",
     )],
-    rule_terms: rules::TERMS,
     attacks: overview::ATTACKS,
-    needs: needs::ALL,
     facts: facts::of,
-    meanings: &[("power", Meaning::PerNode(2)), ("power", Meaning::Weights)],
     timeline: Timeline {
         rules: rules::ATTACKS,
-        stages: &[spec::REORGANIZED],
-        scripted_stages: &[spec::FOUND],
+        stages: &[stages::index::REORGANIZED],
+        scripted_stages: &[stages::index::FOUND],
         step_actions: &["mine"],
     },
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

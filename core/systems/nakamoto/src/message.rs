@@ -2,9 +2,7 @@
 
 use crate::block::{Block, BlockId};
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::Number;
-use quorumscope_engine::model::protocol::{Kind, Label, Message};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message};
 use serde_json::Value;
 
 #[derive(Clone, Debug)]
@@ -44,20 +42,3 @@ impl Message for Msg {
         }
     }
 }
-
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("block"),
-        'B',
-        Number,
-        "carries a block, which names its parent",
-    )
-    .with_article("a block"),
-    Kind::new(
-        text!("get-block"),
-        'G',
-        Number,
-        "asks for a missing ancestor of a block",
-    )
-    .with_article("a get-block request"),
-];

@@ -4,7 +4,7 @@ use crate::block::{Block, Reorganization};
 use crate::message::Msg;
 use crate::node::Node;
 use crate::spec::settings::Settings;
-use crate::spec::{EXTENDED, FOUND};
+use crate::spec::stages::index::{EXTENDED, FOUND};
 use crate::store::Store;
 use crate::{flaw, rules};
 use quorumscope_engine::base::rng::happens;

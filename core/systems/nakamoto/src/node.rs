@@ -4,11 +4,10 @@ use crate::attacker::Attacker;
 use crate::message::Msg;
 use crate::miner::Miner;
 use crate::spec::settings::Settings;
-use crate::spec::{EXTENSIONS, strategy};
+use crate::spec::strategy;
 use crate::{SPEC, stage};
 use quorumscope_engine::base::rng::{mix, unit};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -36,7 +35,6 @@ impl Protocol for Node {
     const SPEC: &'static Spec = SPEC;
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         Settings::read(args, membership).into()

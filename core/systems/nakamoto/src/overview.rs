@@ -2,14 +2,13 @@
 
 mod accounts;
 
+use crate::spec::settings::{self, Settings, attackers_miner};
 pub(super) use accounts::ACCOUNTS;
-
-use crate::spec::settings::{Settings, attackers_miner};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_time_left};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic};
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
@@ -21,56 +20,20 @@ pub(super) const OPENING: Opening = Opening {
     panel: Panel::SpaceTime,
     settings: &[
         "miners",
-        "attacker_percent",
+        settings::ATTACKER_PERCENT.name,
         "latency",
-        "confirmations",
-        "block_ms",
+        settings::CONFIRMATIONS.name,
+        settings::BLOCK_MS.name,
     ],
 };
 
 /// The initial view of a run in which only the script finds blocks, so that power decides nothing.
 pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
-    (scenario.settings.span("block_ms") == Some(Span::ZERO)).then_some(Opening {
+    (scenario.settings.span(settings::BLOCK_MS.name) == Some(Span::ZERO)).then_some(Opening {
         settings: &["miners"],
         ..OPENING
     })
 }
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["attacker_share", "stale_rate"]),
-    bound: |scenario| Some(honest_majority(scenario)),
-    violations: &[
-        ("finality", text!("Confirmed block dropped")),
-        ("agreement", text!("Conflicting confirmed blocks")),
-    ],
-    briefs: &[
-        Brief::new(
-            &["rule:keep-tip"],
-            text!("Fork: block {value} does not extend the chain."),
-        ),
-        Brief::new(
-            &["rule:begin-attack"],
-            text!("Attack: {who} {who:tries|try} to spend a coin twice."),
-        ),
-        Brief::new(
-            &["rule:double-spend"],
-            text!("Double spend: a longer branch omits the payment."),
-        ),
-        Brief::new(
-            &["rule:abandon-branch"],
-            text!("{Who} {who:abandons|abandon} the secret branch."),
-        ),
-        Brief::new(
-            &["rule:start-race"],
-            text!("Race: {who} {who:publishes|publish} the secret block {value}."),
-        ),
-        Brief::new(
-            &["rule:publish-branch"],
-            text!("Attack: {who} {who:publishes|publish} a longer branch."),
-        ),
-    ],
-    ..Overview::of(Topic::Consensus)
-};
 
 pub(super) const ATTACKS: Attacks = Attacks {
     leading: STRATEGIES,
@@ -92,7 +55,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         // One attempt can last a hundred blocks, so the attacker gets time and an impatient payee.
         let long_enough = fields["settings"]["block_ms"].as_f64()? * 120.0;
         fields["until_ms"] = it.until.ms().max(long_enough).into();
-        fields["settings"]["confirmations"] = it.settings.number("confirmations")?.min(2).into();
+        fields["settings"]["confirmations"] = it.settings.number(settings::CONFIRMATIONS.name)?.min(2).into();
         Some(fields)
     })
     .promises("double_spends > 0 and violated(finality)"),
@@ -117,7 +80,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             and stale_rate > before.stale_rate",
     ),
     Experiment::rerun(text!("Mine five times as fast"), |scenario| {
-        Some(json!({ "settings": { "block_ms": scenario.settings.span("block_ms")?.ms() / 5.0 } }))
+        Some(json!({ "settings": { "block_ms": scenario.settings.span(settings::BLOCK_MS.name)?.ms() / 5.0 } }))
     })
     .promises("blocks > 3 * before.blocks and stale_rate > before.stale_rate"),
 ];
@@ -125,13 +88,16 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 /// The fields of a run with random mining, whose only fault is this attacker.
 fn attack(scenario: &Scenario, behaviour: &str, percent: u32) -> Value {
     let node = attackers_miner(scenario).0;
-    let interval = scenario.settings.span("block_ms").filter(|span| span.0 > 0);
+    let interval = scenario
+        .settings
+        .span(settings::BLOCK_MS.name)
+        .filter(|span| span.0 > 0);
     let block_ms = interval.unwrap_or(Span::from_ms(1000)).ms();
     json!({ "settings": { "attacker_percent": percent, "block_ms": block_ms },
         "script": [{ "do": "corrupt", "node": node, "behaviour": behaviour }] })
 }
 
-fn honest_majority(scenario: &Scenario) -> Bound {
+pub(crate) fn honest_majority(scenario: &Scenario) -> Bound {
     let attackers = || scenario.byzantine_by(scenario.until);
     let share = Settings::of(scenario).share(attackers());
     let holds = share < 0.5;

@@ -3,21 +3,22 @@
 pub(crate) mod closed_forms;
 pub(crate) mod comparable;
 pub(crate) mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use crate::attacker::Strategy;
 use crate::block::name_in;
 use crate::node::Node;
+use crate::spec::stages::index::{FOUND, REORGANIZED};
 use crate::stage::illustration::illustrate;
-use crate::{message, rules};
+use crate::{kinds, rules};
 use quorumscope_engine::fault::{Behaviour, Fault};
-use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, NodeFilter, Parameter, ParameterType,
 };
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Words};
 use quorumscope_engine::{t, text};
 
 /// Proof of work and the longest chain.
@@ -37,10 +38,10 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("nakamoto")
         bounds: (2, settings::MAX_MINERS),
         ..Role::SERVES.default_count(5)
     }])
-    .message_kinds(message::KINDS)
-    .normal_path(&["block"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[kinds::BLOCK.name])
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         slot: Some(text!("height")),
         done: "blocks in the chain",
@@ -56,13 +57,11 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("nakamoto")
     .behaviours(&[&DOUBLE_SPEND, &SELFISH])
     .why_no_false_messages("every miner can verify a block and its proof of work")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     // Selfish mining is about the share of the blocks. Reorganizations are its means.
     .trade_off(|run| {
         matches!(&run.script[..], [only] if only.args.name("behaviour") == Some("selfish"))
-            .then_some("finality")
+            .then_some(properties::FINALITY.name)
     })
     .value_hue(|_, _, it| {
         Some(crate::stage::block_hue(crate::block::BlockId::in_label(
@@ -115,19 +114,3 @@ pub(crate) fn strategy(behaviour: &str, args: &Args) -> Strategy {
         },
     }
 }
-
-/// The steps that miners report, as indices into [`STAGES`]. These two name the new tip.
-pub(super) const FOUND: u8 = 0;
-pub(super) const EXTENDED: u8 = 1;
-/// Its label names the lowest dropped block, and its `votes` are the number of dropped blocks.
-pub(super) const REORGANIZED: u8 = 2;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("found"))
-        .description("{Who} {who:finds|find} block {value} at height {slot}."),
-    Stage::new(text!("extended")).description("{Who} {who:mines|mine} on top of block {value}."),
-    Stage::new(text!("reorganized")).description(
-        "{Who} {who:switches|switch} branches and {who:drops|drop} {votes:block|# blocks, starting \
-         with} {value}.",
-    ),
-];

@@ -3,8 +3,9 @@
 use crate::history::{Event, Operation, Outcome};
 use crate::message::{Msg, address, parsed};
 use crate::node::{self, Context, Node};
+use crate::spec::scripted;
+use crate::spec::stages::index::COMPLETED;
 use crate::spec::workload::{Choices, Workload};
-use crate::spec::{COMPLETED, scripted};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::{Span, Time};

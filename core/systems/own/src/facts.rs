@@ -2,7 +2,7 @@
 
 use crate::delivery::{Instance, delivered};
 use crate::history::{Operation, Outcome, quoted};
-use crate::spec::properties::operations;
+use crate::spec::properties::{self, operations};
 use crate::spec::workload::Workload;
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::stage::Text;
@@ -10,7 +10,7 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    if violation.property == "no-errors" {
+    if violation.property == properties::NO_ERRORS.name {
         return violation.at_each(Text::from(t!("stopped with an error")).or(t!("error")));
     }
     let (clash, workload) = (
@@ -23,15 +23,15 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         _ => answer(operation, workload),
     };
     Some(match (violation.property, earlier) {
-        ("exclusion", Some(holder)) => {
+        (properties::name::EXCLUSION, Some(holder)) => {
             let second = fact(last.node, t!("got it too"));
             fact(holder.node, t!("held the lock")).and(second)
         }
-        ("convergence", Some(update)) if workload.is_set() => {
+        (properties::name::CONVERGENCE, Some(update)) if workload.is_set() => {
             let missing = fact(last.server, t!("a later read lacked it")).or(t!("missing"));
             answer(update).but(missing)
         }
-        ("progress", _) | (_, None) => answer(last).alone(),
+        (properties::name::PROGRESS, _) | (_, None) => answer(last).alone(),
         (_, Some(earlier)) => answer(earlier).but(answer(last)),
     })
 }

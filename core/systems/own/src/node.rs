@@ -5,11 +5,10 @@ use crate::message::{Msg, parsed};
 use crate::server::Server;
 use crate::service::ServiceNode;
 use crate::spec::settings::Settings;
-use crate::spec::{EXTENSIONS, SPEC, behaviours};
+use crate::spec::{SPEC, behaviours};
 use crate::stage;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -77,7 +76,6 @@ impl Protocol for Node {
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, _: &Membership) -> Settings {
         Settings::read(args)

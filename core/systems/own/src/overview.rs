@@ -2,28 +2,20 @@
 
 mod accounts;
 
-pub(super) use accounts::ACCOUNTS;
-
 use crate::spec::settings::tolerates_traitors;
+pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_requests_left, on_spare};
-use quorumscope_engine::declarations::overview::{Bound, Overview, Topic};
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::json;
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["latency_mean_ms", "messages_per_op"]),
-    violations: &[
-        ("no-errors", text!("Program error")),
-        ("unique", text!("Duplicate ID")),
-    ],
-    bound: |scenario| {
-        tolerates_traitors(&scenario.settings).then(|| Bound::byzantine(scenario, 3, 1))
-    },
-    ..Overview::of(Topic::Scaling)
-};
+pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
+    tolerates_traitors(&scenario.settings).then(|| Bound::byzantine(scenario, 3, 1))
+}
 
 pub(super) const ATTACKS: Attacks = Attacks {
     leading: &["two-faced", "silent", "program"],

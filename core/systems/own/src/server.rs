@@ -5,7 +5,7 @@ use crate::history::Event;
 use crate::message::{Msg, node_at, parsed};
 use crate::node::{Context, Node, Timer};
 use crate::rates::Rates;
-use crate::spec::STOPPED;
+use crate::spec::stages::index::STOPPED;
 use crate::spec::workload::Workload;
 use crate::stage::console::{LogLine, ProgramError};
 use crate::stage::story::Change;

@@ -5,7 +5,7 @@ pub(crate) mod store;
 
 use crate::message::{Msg, node_at};
 use crate::node::{Context, Node};
-use crate::spec::STALE;
+use crate::spec::stages::index::STALE;
 use quorumscope_engine::model::protocol::{Claim, Input, Label, Moment, NodeId, Out};
 use quorumscope_sandbox::{Address, Service};
 use request::{Reply, Request};

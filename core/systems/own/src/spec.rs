@@ -8,18 +8,17 @@ pub(crate) mod no_errors;
 pub(crate) mod properties;
 pub(crate) mod scripted;
 pub(crate) mod settings;
+pub(crate) mod stages;
 pub(crate) mod workload;
 
+use crate::kinds;
 use crate::node::Node;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::extensions::{ACTION, Extensions};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::{NodeFilter, Parameter, ParameterType};
 use quorumscope_engine::model::programmable::Programmable;
-use quorumscope_engine::model::protocol::{About, Kind};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Uses};
-use quorumscope_engine::text;
+use quorumscope_engine::model::spec::{ACTION, Sentences, Spec, Uses};
 use quorumscope_engine::world::World;
 
 /// Servers that run the user's JavaScript.
@@ -32,8 +31,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("own")
     .question("Does your own code survive the faults?")
     .source("Kingsbury, Maelstrom: protocol and workloads")
     .roles(ROLES)
-    .message_kinds(KINDS)
-    .stages(STAGES)
+    .message_kinds(kinds::KINDS)
+    .stages(stages::STAGES)
     .narration(Sentences {
         asked: "{Who} {who:issues|issue} a request.",
         answered: "{Who} {who:receives|receive} a reply.",
@@ -47,9 +46,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("own")
     .features(Uses {
         clock: true,
         ..Uses::MESSAGES
-    });
-
-pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    })
     .actions(&[&CALL])
     .check_scenario(behaviours::check_files)
     .node_settings(scripted::node_settings)
@@ -92,23 +89,6 @@ const ROLES: &[Role] = &[
         letter: 'c',
         ..Role::CLIENT.default_count(3)
     },
-];
-
-/// The kinds of the default scenario. Each run lists its own.
-const KINDS: &[Kind] = &[
-    Kind::new("echo", 'E', About::View, "asks a server to return a value"),
-    Kind::new("echo_ok", 'e', About::View, "answers a request"),
-];
-
-/// The indices of [`STAGES`].
-pub(crate) const COMPLETED: u8 = 0;
-pub(crate) const STOPPED: u8 = 1;
-pub(crate) const STALE: u8 = 2;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("completed")).description("{Who} {who:completes|complete} a request."),
-    Stage::new(text!("stopped")).description("{Who} {who:stops|stop} with an error."),
-    Stage::new(text!("stale reply")).description("{Who} {who:answers|answer} from a stale state."),
 ];
 
 const CALL: Fault = ACTION

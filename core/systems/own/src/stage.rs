@@ -7,13 +7,12 @@ pub(crate) mod console;
 pub(crate) mod services;
 pub(crate) mod story;
 
-pub(super) use cards::principal;
-
 use crate::message::{Msg, fields_in_order, parsed};
 use crate::node::{Node, Role};
 use crate::server::{Fields, Server};
-use crate::spec::settings::tolerates_traitors;
+use crate::spec::settings::{self, tolerates_traitors};
 use crate::stage::console::RECENT_LINES;
+pub(super) use cards::principal;
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::{Facts, NodeId};
@@ -49,14 +48,26 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("own-set"),
     thumbnail_ms: 70,
-    settings: &["servers", "loss", "type", "latency", "tolerates"],
+    settings: &[
+        "servers",
+        "loss",
+        "type",
+        "latency",
+        settings::TOLERATES.name,
+    ],
     ..Opening::DEFAULT
 };
 
 /// A program that claims to tolerate traitors has n, f and the latency on the first screen.
 pub(crate) fn byzantine_opening(scenario: &Scenario) -> Option<Opening> {
     tolerates_traitors(&scenario.settings).then_some(Opening {
-        settings: &["servers", "byzantine", "latency", "type", "tolerates"],
+        settings: &[
+            "servers",
+            "byzantine",
+            "latency",
+            "type",
+            settings::TOLERATES.name,
+        ],
         ..OPENING
     })
 }

@@ -2,8 +2,9 @@
 
 use super::message::Table;
 use super::node::Context;
-use super::spec::{ACCEPTED, LEARNERS, PROMISED};
+use super::spec::LEARNERS;
 use super::{Ballot, Msg, Node, Proposal, flaw};
+use crate::spec::stages::index::{ACCEPTED, PROMISED};
 use quorumscope_engine::model::protocol::{DiskState, NodeId, Out, To};
 use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::shared::stages::reached;

@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::t;
 
@@ -12,9 +13,13 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         "agreement" if violation.node(1).is_none() => {
             return Some(chose(value(0)?).but(chose(value(1)?)));
         }
-        "validity" => t!("accepted {value}, which nobody proposed", value = value(0)?),
-        "learned-chosen" => t!("decided {value} without a quorum", value = value(0)?),
-        "progress" => return common::undecided(violation),
+        properties::name::VALIDITY => {
+            t!("accepted {value}, which nobody proposed", value = value(0)?)
+        }
+        properties::name::LEARNED_CHOSEN => {
+            t!("decided {value} without a quorum", value = value(0)?)
+        }
+        properties::name::PROGRESS => return common::undecided(violation),
         _ => return None,
     };
     Some(fact(node, text).or(value(0)?).alone())

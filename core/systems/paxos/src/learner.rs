@@ -1,9 +1,9 @@
 //! A learner, and the decided values that it and a proposer keep.
 
 use super::node::Context;
-use super::spec::LEARNED;
 use super::votes::Votes;
 use super::{Msg, Node, Proposal, Value};
+use crate::spec::stages::index::LEARNED;
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Out};
 use quorumscope_engine::shared::stages::reached;

@@ -8,54 +8,59 @@
 
 mod acceptor;
 mod comparable;
-mod display;
 mod facts;
 pub mod flaw;
+mod kinds;
 mod learner;
 mod message;
-mod needs;
 mod node;
 mod outcome;
 mod overview;
 mod proposer;
 mod quorums;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 mod value;
 mod votes;
 
 pub use message::{Ballot, Msg, Proposal, Table};
 pub use node::Node;
 use quorumscope_engine::declarations::common_charts::COST;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 pub use value::Value;
 
 quorumscope_engine::include_presets!();
 
-/// Paxos and its presets.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
     charts: &[&COST],
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: overview::bound,
+    votings: overview::voting::ALL,
+    figures: Some(["first_chosen_ms", "messages"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     comparable: comparable::COMPARABLE,
     counterparts: comparable::COUNTERPARTS,
     explainer: Some(&outcome::EXPLAINER),
@@ -64,7 +69,6 @@ pub const EXTRAS: Extras = Extras {
         ("synod basic-paxos single-decree-paxos", ""),
         ("multi-paxos", "multi=true"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

@@ -4,9 +4,7 @@ use super::Value;
 use litemap::LiteMap;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::model::membership::Membership;
-use quorumscope_engine::model::protocol::About::{Number, View};
-use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use serde_json::Value as Json;
 use std::rc::Rc;
 
@@ -135,51 +133,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// In the order of [`Msg::kind`].
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("prepare"),
-        'P',
-        View,
-        "asks an acceptor to promise a ballot",
-    )
-    .with_article("a prepare message"),
-    Kind::new(
-        text!("promise"),
-        'R',
-        View,
-        "says that the sender will accept no lower ballot, and reports what it has accepted",
-    )
-    .with_article("a promise"),
-    Kind::new(
-        text!("accept"),
-        'A',
-        Number,
-        "asks an acceptor to accept a value in a ballot",
-    )
-    .with_article("an accept request")
-    .narration("{Who} {who:asks|ask} the acceptors to accept {value} in ballot {round}."),
-    Kind::new(
-        text!("accepted"),
-        'K',
-        Number,
-        "says that the sender has accepted a value in a ballot",
-    )
-    .with_article("an acceptance"),
-    Kind::new(
-        text!("nack"),
-        'N',
-        View,
-        "says that the sender has already promised a ballot at least as high",
-    )
-    .with_article("a refusal")
-    .narration("{Who} {who:has|have} promised ballot {round}, and {who:refuses|refuse}."),
-    Kind::new(
-        text!("decided"),
-        'D',
-        Number,
-        "tells a learner the chosen value",
-    )
-    .with_article("a decision"),
-];

@@ -3,10 +3,8 @@
 use super::acceptor::Acceptor;
 use super::learner::{Decisions, Learner};
 use super::proposer::{Proposer, Request};
-use super::spec::settings;
-use super::spec::{ACCEPTORS, EXTENSIONS, PROPOSERS};
+use super::spec::{ACCEPTORS, PROPOSERS, settings};
 use super::{Msg, SPEC, Settings, stage};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -52,7 +50,6 @@ impl Protocol for Node {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Settings {
         settings::read(args, membership)

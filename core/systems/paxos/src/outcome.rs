@@ -3,7 +3,8 @@
 use crate::node::Role;
 use crate::quorums::Quorums;
 use crate::spec::properties::Agreement;
-use crate::spec::{ACCEPTED, ACCEPTORS, PREPARING, PROPOSERS, settings};
+use crate::spec::stages::index::{ACCEPTED, PREPARING};
+use crate::spec::{ACCEPTORS, PROPOSERS, settings};
 use crate::{Node, Proposal, rules};
 use quorumscope_engine::check::common_properties::AGREEMENT;
 use quorumscope_engine::check::condition::Condition;
@@ -41,7 +42,7 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 };
 
 /// A ballot takes two round trips.
-pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new("retry_ms", 4)];
+pub(crate) const TIMEOUTS: &[Timeout] = &[Timeout::new(settings::RETRY_MS.name, 4)];
 
 fn quorums(world: &dyn World) -> Quorums {
     Quorums::of(&world.scenario().settings, &world.scenario().membership)

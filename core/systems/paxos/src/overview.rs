@@ -3,55 +3,28 @@
 mod accounts;
 pub(crate) mod voting;
 
-pub(super) use accounts::ACCOUNTS;
-
+use crate::kinds;
 use crate::quorums::Quorums;
 use crate::spec::properties::Agreement;
 use crate::spec::{ACCEPTORS, PROPOSERS};
+pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::experiment::{Experiment, on_spare, spare_awaits};
-use quorumscope_engine::declarations::overview::{Brief, Overview, Phase, Topic};
+use quorumscope_engine::declarations::overview::{Bound, Phase};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::json;
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["first_chosen_ms", "messages"]),
-    demos: &[],
-    phases: &[
-        Phase::new(text!("phase" | "Prepare"), &["prepare"]),
-        Phase::new(text!("Promise"), &["promise"]),
-        Phase::new(text!("Accept"), &["accept"]),
-        Phase::new(text!("Accepted"), &["accepted"]),
-        Phase::new(text!("Learn"), &["decided"]),
-    ],
-    votings: voting::ALL,
-    briefs: &[
-        Brief::new(
-            &["prepare"],
-            text!("{who} {who:opens|open} ballot {round}."),
-        ),
-        Brief::new(
-            &["promise"],
-            text!("{who:an acceptor promises|acceptors promise} ballot {round}."),
-        ),
-        Brief::new(&["accept"], text!("{who} {who:proposes|propose} {value}.")),
-        Brief::new(
-            &["accepted"],
-            text!("{who:an acceptor accepts|acceptors accept} {value}."),
-        ),
-        Brief::new(&["decided"], text!("the learners are told {value}.")),
-        Brief::new(
-            &["rule:adopt"],
-            text!("{who} must adopt {value}, accepted earlier."),
-        ),
-        Brief::new(
-            &["action:propose"],
-            text!("{Node} wants the value {value}."),
-        ),
-    ],
-    bound: |scenario| Some(Quorums::of(&scenario.settings, &scenario.membership).bound()),
-    violations: &[("learned-chosen", text!("Unchosen value learned"))],
-    ..Overview::of(Topic::Consensus)
-};
+pub(super) const PHASES: &[Phase] = &[
+    Phase::new(text!("phase" | "Prepare"), &[kinds::PREPARE.name]),
+    Phase::new(text!("Promise"), &[kinds::PROMISE.name]),
+    Phase::new(text!("Accept"), &[kinds::ACCEPT.name]),
+    Phase::new(text!("Accepted"), &[kinds::ACCEPTED.name]),
+    Phase::new(text!("Learn"), &[kinds::DECIDED.name]),
+];
+
+pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
+    Some(Quorums::of(&scenario.settings, &scenario.membership).bound())
+}
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Propose another value"), |scenario| {

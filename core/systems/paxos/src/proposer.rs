@@ -1,11 +1,13 @@
 //! A proposer: it runs ballots until its values are decided, and leads in Multi-Paxos.
 
 use super::learner::Decisions;
-use super::message::{KINDS, Table, accepted};
+use super::message::{Table, accepted};
 use super::node::Context;
 use super::quorums::Quorums;
-use super::spec::{ACCEPTORS, DECIDED, LEARNERS, PREPARING, PROPOSED, PROPOSERS};
+use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value, flaw, rules};
+use crate::kinds::KINDS;
+use crate::spec::stages::index::{DECIDED, PREPARING, PROPOSED};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::Args;
@@ -14,8 +16,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::shared::stages::reached;
-use quorumscope_engine::skips;
-use quorumscope_engine::text;
+use quorumscope_engine::{skips, text};
 use std::collections::VecDeque;
 
 const ALL_ACCEPTORS: To = To::Role(ACCEPTORS as u8);

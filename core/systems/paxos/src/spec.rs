@@ -4,13 +4,15 @@ pub(super) mod action;
 pub(super) mod metrics;
 pub(super) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
-use super::{Node, Proposal, Value, message, rules};
+use super::{Node, Proposal, Value, rules};
+use crate::kinds;
+use crate::spec::stages::index::{ACCEPTED, DECIDED, LEARNED, PROMISED};
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::{Place, Role};
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// Single-decree Paxos and Multi-Paxos.
 pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
@@ -22,11 +24,17 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
     .question("How can a value be chosen before any node knows it?")
     .source(rules::PAPER)
     .roles(ROLES)
-    .message_kinds(message::KINDS)
-    .normal_path(&["prepare", "promise", "accept", "accepted", "decided"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[
+        kinds::PREPARE.name,
+        kinds::PROMISE.name,
+        kinds::ACCEPT.name,
+        kinds::ACCEPTED.name,
+        kinds::DECIDED.name,
+    ])
     .rules(rules::ALL)
     .timeouts(&["retry"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some("ballot"),
         slot: Some("slot"),
@@ -45,9 +53,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
     .why_no_false_messages("Paxos tolerates only crashes and network faults")
     .properties(properties::ALL)
     .workload(&[])
-    .decision(Some(&DECISION));
-
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .decision(Some(&DECISION))
     .with_votings()
     .actions(&[&action::PROPOSE])
     .check_action(action::check)
@@ -102,31 +108,6 @@ const ROLES: &[Role] = &[
         bounds: (0, 64),
         ..Role::SERVES.default_count(1)
     },
-];
-
-/// The indices of [`STAGES`].
-pub(super) const PROPOSED: u8 = 0;
-pub(super) const PREPARING: u8 = 1;
-pub(super) const PROMISED: u8 = 2;
-pub(super) const ACCEPTED: u8 = 3;
-pub(super) const DECIDED: u8 = 4;
-pub(super) const LEARNED: u8 = 5;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("proposed")).description("{Who} {who:proposes|propose} {value}."),
-    Stage::new(text!("preparing"))
-        .description("{Who} {who:asks|ask} for promises for ballot {round}."),
-    Stage::new(text!("promised")).description("{Who} {who:promises|promise} ballot {round}."),
-    Stage::new(text!("accepted"))
-        .description("{Who} {who:accepts|accept} {value} in ballot {round}."),
-    Stage::new(text!("decided"))
-        .description(
-            "{Who} {who:has|have} acceptances from a quorum, and {who:decides|decide} {value}.",
-        )
-        .is_final(true),
-    Stage::new(text!("learned"))
-        .description("{Who} {who:learns|learn} that {value} is chosen.")
-        .is_final(true),
 ];
 
 /// The run that measures the message cost of a decision: one ballot with one learner.

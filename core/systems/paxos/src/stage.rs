@@ -3,14 +3,15 @@
 mod cards;
 pub(crate) mod conclusion;
 
-pub(super) use cards::principal;
-
-use super::message::{KINDS, accepted};
+use super::message::accepted;
 use super::node::Role;
 use super::quorums::Quorums;
 use super::spec::properties::Agreement;
 use super::spec::{ACCEPTORS, LEARNERS, PROPOSERS};
 use super::{Ballot, Msg, Node, Proposal, Value};
+use crate::kinds::KINDS;
+use crate::spec::settings;
+pub(super) use cards::principal;
 use quorumscope_engine::analysis::voters::shortage;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::base::time::Time;
@@ -44,9 +45,9 @@ pub(crate) const OPENING: Opening = Opening {
         "acceptors",
         "loss",
         "latency",
-        "multi",
-        "starters",
-        "backoff_ms",
+        settings::MULTI.name,
+        settings::STARTERS.name,
+        settings::BACKOFF_MS.name,
     ],
 };
 

@@ -36,7 +36,7 @@ pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
         &NO_FALSE_ACCUSATION,
         &ACCOUNTABLE_SAFETY.guarantee(with_signatures),
     ],
-    is_signed: |settings| !settings.flag(spec::MACS),
+    is_signed: |settings| !settings.flag(spec::MACS.name),
     read: reading::read,
     value_name: wording::value_name,
     describe: wording::describe,
@@ -98,7 +98,7 @@ fn does_not_follow(statement: &Statement, quorums: Quorums, settings: &Args) -> 
 }
 
 fn with_signatures(assumptions: &FaultAssumptions) -> Guarantee {
-    match assumptions.settings.flag(spec::MACS) {
+    match assumptions.settings.flag(spec::MACS.name) {
         true => Guarantee::Never(
             t!("A MAC convinces only its recipient, so nothing can be proved to others.").into(),
         ),

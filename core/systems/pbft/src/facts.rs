@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
@@ -7,9 +8,9 @@ use quorumscope_engine::t;
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
-        "committed-local" => unprepared(violation),
-        "unmoved" => forced(violation),
-        "reads" => {
+        properties::name::COMMITTED_LOCAL => unprepared(violation),
+        properties::name::UNMOVED => forced(violation),
+        properties::name::READS => {
             let text = t!("got a newer state first");
             let newer = fact(violation.node(0)?, text).or(t!("newer"));
             let older = fact(violation.node(1)?, t!("read an older state")).or(t!("older"));

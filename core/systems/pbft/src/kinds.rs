@@ -1,23 +1,35 @@
 //! The message kinds of pBFT, as the page, reports and narration name them.
 
+use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::model::protocol::About::{Number, Request, State, View};
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of a request in the normal case (§4.2).
-pub(super) const PATH: &[&str] = &["request", "pre-prepare", "prepare", "commit", "reply"];
+pub(super) const PATH: &[&str] = &[
+    REQUEST.name,
+    PRE_PREPARE.name,
+    PREPARE.name,
+    COMMIT.name,
+    REPLY.name,
+];
 
-/// All kinds, in the order of [`Message::kind`].
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = u8;
+
+    pub(crate) const REQUEST: Kind = Kind::new(
         text!("request"),
         'R',
         Request,
         "asks the service to execute an operation",
     )
     .titled("REQUEST")
-    .with_article("a REQUEST"),
-    Kind::new(
+    .with_article("a REQUEST")
+    .caption(Brief::REQUEST);
+
+    pub(crate) const PRE_PREPARE: Kind = Kind::new(
         text!("pre-prepare"),
         'P',
         Number,
@@ -28,8 +40,18 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who}, the primary, {who:proposes|propose} {value|a request} as number {slot} and \
          {who:tells|tell} {to|all others}: PRE-PREPARE.",
-    ),
-    Kind::new(
+    )
+    .speech(Speech::Proposal, text!("the primary proposes {first}."))
+    .purpose(|_| {
+        t!(
+            "The primary assigns the request a sequence number and proposes it to all backups. Why \
+             does nobody execute it yet? A Byzantine primary could send each backup a different \
+             proposal."
+        )
+        .into()
+    });
+
+    pub(crate) const PREPARE: Kind = Kind::new(
         text!("prepare"),
         'p',
         Number,
@@ -40,8 +62,23 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:accepts|accept} {value|a request} as number {slot} and {who:tells|tell} \
          {to|all others}: PREPARE.",
-    ),
-    Kind::new(
+    )
+    .speech(
+        Speech::Vote,
+        text!("{who:a backup votes|backups vote} for {first}."),
+    )
+    .purpose(|run| {
+        let votes = run.votes();
+        t!(
+            "First round of votes: each backup tells the others which proposal it got; the \
+             proposal is the primary's own vote. Once {some} of {all} match, no other request can \
+             get this sequence number in this view.",
+            some = votes.quorum,
+            all = votes.n
+        )
+    });
+
+    pub(crate) const COMMIT: Kind = Kind::new(
         text!("commit"),
         'C',
         Number,
@@ -52,19 +89,42 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:tells|tell} {to|all others} that {who:it is|they are} prepared for number \
          {slot}: COMMIT.",
-    ),
-    Kind::new(text!("reply"), 'A', Request, "tells the client the result")
-        .titled("REPLY")
-        .with_article("a REPLY"),
-    Kind::new(
+    )
+    .speech(
+        Speech::Confirmation,
+        text!("replicas confirm that {first|a request} got a quorum."),
+    )
+    .purpose(|run| {
+        t!(
+            "Why a second round? A prepared replica does not know whether the others are prepared \
+             too. Only after {quorum} COMMITs is the request sure to survive a view change.",
+            quorum = run.votes().quorum
+        )
+    });
+
+    pub(crate) const REPLY: Kind =
+        Kind::new(text!("reply"), 'A', Request, "tells the client the result")
+            .titled("REPLY")
+            .with_article("a REPLY")
+            .caption(text!("{who:a replica sends|replicas send} the result."))
+            .purpose(|run| {
+                t!(
+                    "Each replica executes the request and replies. The client accepts a result \
+                     once {some} of them report it: at least one of those is honest.",
+                    some = run.votes().weak()
+                )
+            });
+
+    pub(crate) const CHECKPOINT: Kind = Kind::new(
         text!("checkpoint"),
         'K',
         State,
         "states the digest of its state",
     )
     .titled("CHECKPOINT")
-    .with_article("a CHECKPOINT"),
-    Kind::new(
+    .with_article("a CHECKPOINT");
+
+    pub(crate) const VIEW_CHANGE: Kind = Kind::new(
         text!("view-change"),
         'V',
         View,
@@ -75,8 +135,12 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:gives|give} up on the primary and {who:calls|call} for the next one, in view \
          {round}: VIEW-CHANGE.",
-    ),
-    Kind::new(
+    )
+    .caption(text!(
+        "{who:a replica calls|replicas call} for a new primary."
+    ));
+
+    pub(crate) const NEW_VIEW: Kind = Kind::new(
         text!("new-view"),
         'N',
         View,
@@ -87,8 +151,10 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who}, the new primary, {who:opens|open} view {round} and {who:proves|prove}[ to {to}] \
          what carries over: NEW-VIEW.",
-    ),
-    Kind::new(
+    )
+    .caption(text!("{who} takes over."));
+
+    pub(crate) const STATE_REQUEST: Kind = Kind::new(
         text!("state-request"),
         'S',
         State,
@@ -99,24 +165,28 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:asks|ask} {to|all others} whether {who:it|they} missed anything[ after number \
          {slot}]: STATE-REQUEST.",
-    ),
-    Kind::new(
+    );
+
+    pub(crate) const STATE_REPLY: Kind = Kind::new(
         text!("state-reply"),
         's',
         State,
         "carries the missing state or log entries, with certificates",
     )
     .titled("STATE-REPLY")
-    .with_article("a STATE-REPLY"),
-    Kind::new(
+    .with_article("a STATE-REPLY");
+
+    pub(crate) const RELAY: Kind = Kind::new(
         text!("relay"),
         'r',
         Request,
         "forwards a client's request to the primary",
     )
     .titled("RELAY")
-    .with_article("a RELAY"),
-    Kind::new(text!("status"), 'T', State, "reports the sender's progress")
-        .titled("STATUS")
-        .with_article("a STATUS"),
-];
+    .with_article("a RELAY");
+
+    pub(crate) const STATUS: Kind =
+        Kind::new(text!("status"), 'T', State, "reports the sender's progress")
+            .titled("STATUS")
+            .with_article("a STATUS");
+);

@@ -76,53 +76,54 @@ mod cases;
 mod certificate;
 mod client;
 mod comparable;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod message;
-mod needs;
 mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod reasons;
-mod removable;
 mod replica;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Pbft, Timer};
 use quorumscope_engine::declarations::common_charts::{COST, HISTORY};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::{Bound, Topic};
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// pBFT with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
-    spec: SPEC,
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: &[&HISTORY, &COST],
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: |scenario| Some(Bound::byzantine(scenario, 3, 1)),
+    votings: overview::voting::ALL,
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     attacks: overview::ATTACKS,
     cases: cases::CASES,
     log_format: stage::LOG_FORMAT,
@@ -134,10 +135,8 @@ pub const EXTRAS: Extras = Extras {
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
     aliases: &[("bft practical-bft practical-byzantine-fault-tolerance", "")],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[("quorum", Meaning::MovesBound)],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

@@ -2,11 +2,10 @@
 
 use crate::client::Client;
 use crate::message::Msg;
-use crate::replica::Replica;
-use crate::spec::{SPEC, Settings};
-use crate::{node_view, replica, spec, stage};
+use crate::replica::{self, Replica};
+use crate::spec::{self, SPEC, Settings};
+use crate::{node_view, stage};
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -63,13 +62,6 @@ impl Protocol for Pbft {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const EXTENSIONS: &'static Extensions = &Extensions::NONE
-        .with_garbled_messages()
-        .with_votings()
-        .numbers_requests(true)
-        .value_hue(quorumscope_bft::stage::message_hue)
-        .phrases(crate::spec::PHRASES)
-        .values(&stage::VALUES);
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;

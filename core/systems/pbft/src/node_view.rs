@@ -4,6 +4,7 @@ use super::message::hex;
 use super::replica::log::{Slot, Stage, Tally};
 use super::replica::{Replica, primary};
 use super::spec;
+use crate::spec::stages;
 use quorumscope_engine::model::node_view::{Cell, NodeDetails, NodeSummary, Votes, value_name};
 use quorumscope_engine::model::protocol::{NodeId, counted};
 use quorumscope_engine::{t, text};
@@ -114,12 +115,12 @@ pub(super) fn details(replica: &Replica) -> NodeDetails {
 fn cell(replica: &Replica, sequence: u64, slot: &Slot) -> Cell {
     let executed = sequence <= replica.last_executed;
     let stage = match slot.stage {
-        _ if executed => Some(spec::EXECUTED),
-        _ if slot.committed.is_some() => Some(spec::COMMITTED),
+        _ if executed => Some(stages::index::EXECUTED),
+        _ if slot.committed.is_some() => Some(stages::index::COMMITTED),
         Stage::Empty => None,
-        Stage::PrePrepared => Some(spec::PRE_PREPARED),
-        Stage::Prepared => Some(spec::PREPARED),
-        Stage::Committed => Some(spec::COMMITTED),
+        Stage::PrePrepared => Some(stages::index::PRE_PREPARED),
+        Stage::Prepared => Some(stages::index::PREPARED),
+        Stage::Committed => Some(stages::index::COMMITTED),
     };
     let committed = slot.committed.as_ref();
     let accepted = slot

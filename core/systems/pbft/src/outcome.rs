@@ -5,6 +5,7 @@ mod fork;
 
 use crate::Pbft;
 use crate::replica::{Replica, primary};
+use crate::spec::settings;
 use crate::stage::VALUES;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
@@ -27,8 +28,8 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 /// A backup's timer runs from the PRE-PREPARE to the last COMMIT, and a client's over all five
 /// phases.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
-    Timeout::new("view_timeout_ms", 3).after_first(),
-    Timeout::new("client_timeout_ms", 5),
+    Timeout::new(settings::VIEW_TIMEOUT_MS.name, 3).after_first(),
+    Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 5),
 ];
 
 /// The name of the kind of message with this index.

@@ -2,29 +2,22 @@
 
 mod behaviours;
 mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::{Pbft, kinds, rules};
-use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
-use quorumscope_engine::text;
-
+use crate::stage;
 pub(super) use metrics::ALL as METRICS;
 pub(crate) use metrics::CLOSED_FORMS;
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
+use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
+use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::{MACS, read as settings};
 
-/// A replica has accepted a proposal.
-pub(super) const PRE_PREPARED: u8 = 0;
-/// A replica holds a prepared certificate.
-pub(super) const PREPARED: u8 = 1;
-/// A replica holds a committed certificate.
-pub(super) const COMMITTED: u8 = 2;
-/// A replica has executed the request.
-pub(super) const EXECUTED: u8 = 3;
 /// The key of the stable checkpoint in a replica's details (§4.3).
 pub(super) const STABLE: &str = "stable checkpoint";
 
@@ -54,13 +47,14 @@ pub const SPEC: &Spec = &Spec::bare::<Pbft>("pbft")
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
     .timeouts(&["view", "repeat", "catch-up", "retry"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("view")),
         slot: Some(text!("sequence number")),
         leads: Some(text!("primary")),
         follows: Some(text!("backup")),
         done: "executed",
+        ..Words::NONE
     })
     .narration(SENTENCES)
     .parameters(settings::PARAMETERS)
@@ -76,7 +70,14 @@ pub const SPEC: &Spec = &Spec::bare::<Pbft>("pbft")
         name: "checkpoint",
         title: "Its last checkpoint",
     }])
-    .decision(Some(&DECISION));
+    .decision(Some(&DECISION))
+    .with_garbled_messages()
+    .with_votings()
+    .numbers_requests(true)
+    .value_hue(quorumscope_bft::stage::message_hue)
+    .phrases(crate::spec::PHRASES)
+    .values(&stage::VALUES)
+    .labels(LABELS);
 
 /// A run that measures the cost of one request (OSDI 1999, section 4).
 const DECISION: Decision = Decision {
@@ -92,24 +93,6 @@ const DECISION: Decision = Decision {
     },
     formula: "2n² − n + 1",
 };
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("pre-prepared"))
-        .description("{Who} {who:has|have} accepted a proposal for number {slot}."),
-    Stage::new(text!("prepared")).description(
-        "{Who} {who:is|are} prepared for number {slot}: {votes:one replica has|# replicas have} \
-         accepted the same request.",
-    ),
-    Stage::new(text!("committed"))
-        .description(
-            "{Who} {who:has|have} committed number {slot}: {votes:one replica is|# replicas are} \
-             prepared.",
-        )
-        .is_final(true),
-    Stage::new(text!("executed"))
-        .description("{Who} {who:has|have} executed number {slot}.")
-        .is_final(true),
-];
 
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
@@ -162,4 +145,12 @@ pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("unverified_by", text!("unverified by {value}")),
     ("wrong-state", text!("wrong state")),
     ("old-state", text!("old state")),
+];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("repeat", text!("retransmission")),
+    ("state", text!("state digest")),
+    ("view timeout", text!("view-change timeout")),
+    ("messages set aside", text!("buffered messages")),
 ];

@@ -7,18 +7,18 @@ mod logs;
 mod state;
 mod values;
 
-pub(super) use cards::principal;
-pub(super) use logs::LOG_FORMAT;
-pub(super) use values::VALUES;
-
 use super::Pbft;
 use super::message::{Msg, NULL};
+use crate::spec::settings;
+pub(super) use cards::principal;
+pub(super) use logs::LOG_FORMAT;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
+pub(super) use values::VALUES;
 
 pub(super) const STAGING: Staging<Pbft> = Staging {
     arrangement: |run| ring(run.membership(), 152, 152),
@@ -31,7 +31,12 @@ pub(super) const STAGING: Staging<Pbft> = Staging {
 
 pub(crate) const OPENING: Opening = Opening {
     thumbnail_ms: 100,
-    settings: &["replicas", "byzantine", "latency", "view_timeout_ms"],
+    settings: &[
+        "replicas",
+        "byzantine",
+        "latency",
+        settings::VIEW_TIMEOUT_MS.name,
+    ],
     ..Opening::DEFAULT
 };
 

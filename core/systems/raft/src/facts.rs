@@ -1,6 +1,7 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::server::WRITTEN;
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::t;
@@ -13,14 +14,18 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         Some(fact(violation.node(0)?, text).or(t!("deleted")))
     };
     match violation.property {
-        "election-safety" | "one-vote" | "terms-rise" => of_election(violation),
-        "leader-append-only" => Some(fact(violation.node(0)?, t!("was leader")).and(deleted()?)),
-        "log-matching" => mismatch(violation),
-        "leader-completeness" => {
+        properties::name::ONE_LEADER
+        | properties::name::ONE_VOTE
+        | properties::name::MONOTONIC_TERMS => of_election(violation),
+        properties::name::APPENDS_ONLY => {
+            Some(fact(violation.node(0)?, t!("was leader")).and(deleted()?))
+        }
+        properties::name::MATCHING => mismatch(violation),
+        properties::name::COMPLETENESS => {
             let leader = fact(violation.node(0)?, t!("was elected without it"));
             Some(committed(violation)?.but(leader.or(t!("lacked it"))))
         }
-        "committed-stays" => Some(committed(violation)?.but(deleted()?)),
+        properties::name::COMMITTED_STAYS => Some(committed(violation)?.but(deleted()?)),
         _ => common::facts(violation),
     }
 }
@@ -52,8 +57,8 @@ fn of_election(violation: &Violation<'_>) -> Option<Facts> {
     };
     let reached = |round: u32| fact(node, t!("term {round}", round));
     Some(match violation.property {
-        "election-safety" => led(first).and(led(second)),
-        "one-vote" => voted(first).but(voted(second)),
+        properties::name::ONE_LEADER => led(first).and(led(second)),
+        properties::name::ONE_VOTE => voted(first).but(voted(second)),
         _ => {
             let mut own = violation.claims().filter(|claim| claim.0.node == node);
             let back = fact(node, t!("back in term {round}", round));

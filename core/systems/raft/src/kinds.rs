@@ -1,35 +1,28 @@
 //! The message kinds of Raft, as the page, reports and narration name them.
 
+use quorumscope_engine::declarations::overview::Brief;
 use quorumscope_engine::model::protocol::About::{Number, Request, View};
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::text;
-
-pub(super) const REQUEST: usize = 0;
-pub(super) const APPEND: usize = 1;
-pub(super) const APPENDED: usize = 2;
-pub(super) const REPLY: usize = 3;
-pub(super) const HEARTBEAT: usize = 4;
-pub(super) const REQUEST_VOTE: usize = 5;
-pub(super) const VOTE: usize = 6;
-pub(super) const ELSEWHERE: usize = 7;
-pub(super) const PRE_VOTE_REQUEST: usize = 8;
-pub(super) const PRE_VOTE_REPLY: usize = 9;
-pub(super) const INSTALL: usize = 10;
-pub(super) const TIMEOUT_NOW: usize = 11;
+use quorumscope_engine::{declare, t, text};
 
 /// The message kinds of a request in the normal case.
-pub(super) const PATH: &[&str] = &["request", "append", "appended", "reply"];
+pub(super) const PATH: &[&str] = &[REQUEST.name, APPEND.name, APPENDED.name, REPLY.name];
 
-/// All kinds, in the order of the constants above.
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = usize;
+
+    pub(crate) const REQUEST: Kind = Kind::new(
         text!("request"),
         'R',
         Request,
         "asks the leader to execute a command",
     )
-    .with_article("a request"),
-    Kind::new(
+    .with_article("a request")
+    .caption(Brief::REQUEST);
+
+    pub(crate) const APPEND: Kind = Kind::new(
         text!("append"),
         'E',
         Number,
@@ -40,78 +33,119 @@ pub(super) const KINDS: &[Kind] = &[
     .narration(
         "{Who}, the leader, {who:appends|append} {value|an entry} at index {slot} and \
          {who:replicates|replicate} it to {to|all followers}.",
-    ),
-    Kind::new(
+    )
+    .caption(text!("the leader sends {value|its entries}."))
+    .purpose(|_| {
+        t!(
+            "Only the leader orders commands, so all logs get the same order. It replicates an \
+             entry before committing it, so the entry survives if the leader crashes."
+        )
+        .into()
+    });
+
+    pub(crate) const APPENDED: Kind = Kind::new(
         text!("appended"),
         'a',
         Number,
         "reports how far the follower's log matches the leader's, or rejects the entries",
     )
     .titled(text!("AppendEntries reply"))
-    .with_article("an AppendEntries reply"),
-    Kind::new(
+    .with_article("an AppendEntries reply")
+    .caption(text!(
+        "{who:a follower answers|followers answer} the leader."
+    ))
+    .purpose(|scenario| {
+        let votes = scenario.votes();
+        t!(
+            "The entry is committed once {some} of {all} servers store it, including the leader. A \
+             later leader needs as many votes, and any two majorities overlap, so one of its \
+             voters has the entry.",
+            some = votes.quorum,
+            all = votes.n
+        )
+    });
+
+    pub(crate) const REPLY: Kind = Kind::new(
         text!("reply"),
         'A',
         Request,
         "returns the result to the client",
     )
-    .with_article("a reply"),
-    Kind::new(
+    .with_article("a reply")
+    .caption(text!("the leader sends the result."))
+    .purpose(|_| {
+        t!(
+            "The client trusts a single reply, because Raft assumes that servers fail only by \
+             crashing."
+        )
+        .into()
+    });
+
+    pub(crate) const HEARTBEAT: Kind = Kind::new(
         text!("heartbeat"),
         'H',
         View,
         "is an AppendEntries without entries: it resets the follower's election timer",
     )
-    .with_article("a heartbeat"),
-    Kind::new(
+    .with_article("a heartbeat");
+
+    pub(crate) const REQUEST_VOTE: Kind = Kind::new(
         text!("request-vote"),
         'V',
         View,
         "asks a server to vote for the candidate in its term",
     )
     .titled("RequestVote")
-    .with_article("a RequestVote"),
-    Kind::new(text!("vote"), 'v', View, "grants or denies the vote")
+    .with_article("a RequestVote")
+    .caption(text!("{who} {who:asks|ask} for votes."));
+
+    pub(crate) const VOTE: Kind = Kind::new(text!("vote"), 'v', View, "grants or denies the vote")
         .titled(text!("RequestVote reply"))
-        .with_article("a RequestVote reply"),
-    Kind::new(
+        .with_article("a RequestVote reply")
+        .caption(text!("{who:a server answers|servers answer} {to}."));
+
+    pub(crate) const ELSEWHERE: Kind = Kind::new(
         text!("elsewhere"),
         'W',
         Request,
         "refers the client to the leader, if one is known",
     )
     .titled(text!("redirect"))
-    .with_article("a redirect"),
-    Kind::new(
+    .with_article("a redirect");
+
+    pub(crate) const PRE_VOTE_REQUEST: Kind = Kind::new(
         text!("ask-first"),
         'P',
         View,
         "asks whether the sender would get a vote, without starting a new term",
     )
     .titled(text!("PreVote"))
-    .with_article("a PreVote"),
-    Kind::new(
+    .with_article("a PreVote");
+
+    pub(crate) const PRE_VOTE_REPLY: Kind = Kind::new(
         text!("would-vote"),
         'p',
         View,
         "says whether the server would grant its vote",
     )
     .titled(text!("PreVote reply"))
-    .with_article("a PreVote reply"),
-    Kind::new(
+    .with_article("a PreVote reply");
+
+    pub(crate) const INSTALL: Kind = Kind::new(
         text!("install-snapshot"),
         'S',
         Number,
         "sends the leader's snapshot to a follower that needs entries already compacted",
     )
     .titled("InstallSnapshot")
-    .with_article("an InstallSnapshot"),
-    Kind::new(
+    .with_article("an InstallSnapshot");
+
+    pub(crate) const TIMEOUT_NOW: Kind = Kind::new(
         text!("timeout-now"),
         'T',
         View,
         "tells the target of a leadership transfer to start an election at once",
     )
     .titled("TimeoutNow")
-    .with_article("a TimeoutNow"),
-];
+    .with_article("a TimeoutNow");
+);

@@ -20,72 +20,64 @@
 mod charts;
 mod client;
 mod comparable;
-mod display;
 mod facts;
 pub mod flaw;
 mod history;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod reasons;
-mod removable;
 mod rules;
 mod server;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 use labels::{label, term_label};
 pub use message::Msg;
 use node::NodeContext;
 pub use node::{Raft, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// Raft with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: overview::bound,
+    votings: overview::voting::ALL,
+    figures: Some(["latency_mean_ms", "messages"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     attacks: overview::ATTACKS,
     comparable: comparable::COMPARABLE,
     failover: Some(comparable::FAILOVER),
     explainer: Some(&outcome::EXPLAINER),
     timeouts: outcome::TIMEOUTS,
-    // A shorter list leaves the other default servers as they are.
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("timeouts_ms", Meaning::PerNode(6)),
-        ("logs", Meaning::PerNode(6)),
-        ("terms", Meaning::PerNode(6)),
-        ("votes", Meaning::PerNode(6)),
-        ("election_min_ms", Meaning::FailoverTimeout),
-        ("election_max_ms", Meaning::FailoverTimeout),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

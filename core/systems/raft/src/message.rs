@@ -113,24 +113,24 @@ pub enum Msg {
 impl Message for Msg {
     fn kind(&self) -> usize {
         match self {
-            Self::Request(_) => kinds::REQUEST,
+            Self::Request(_) => kinds::index::REQUEST,
             Self::AppendEntries(append) if append.log.last_index() > append.prev_log_index => {
-                kinds::APPEND
+                kinds::index::APPEND
             }
-            Self::AppendEntriesReply(_) => kinds::APPENDED,
-            Self::Reply(..) => kinds::REPLY,
-            Self::AppendEntries(_) => kinds::HEARTBEAT,
-            Self::Redirect(..) => kinds::ELSEWHERE,
+            Self::AppendEntriesReply(_) => kinds::index::APPENDED,
+            Self::Reply(..) => kinds::index::REPLY,
+            Self::AppendEntries(_) => kinds::index::HEARTBEAT,
+            Self::Redirect(..) => kinds::index::ELSEWHERE,
             Self::RequestVote(RequestVote {
                 pre_vote: false, ..
-            }) => kinds::REQUEST_VOTE,
+            }) => kinds::index::REQUEST_VOTE,
             Self::RequestVoteReply(RequestVoteReply {
                 pre_vote: false, ..
-            }) => kinds::VOTE,
-            Self::RequestVote(_) => kinds::PRE_VOTE_REQUEST,
-            Self::RequestVoteReply(_) => kinds::PRE_VOTE_REPLY,
-            Self::InstallSnapshot { .. } => kinds::INSTALL,
-            Self::TimeoutNow { .. } => kinds::TIMEOUT_NOW,
+            }) => kinds::index::VOTE,
+            Self::RequestVote(_) => kinds::index::PRE_VOTE_REQUEST,
+            Self::RequestVoteReply(_) => kinds::index::PRE_VOTE_REPLY,
+            Self::InstallSnapshot { .. } => kinds::index::INSTALL,
+            Self::TimeoutNow { .. } => kinds::index::TIMEOUT_NOW,
         }
     }
 

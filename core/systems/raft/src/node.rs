@@ -2,11 +2,10 @@
 
 use crate::client::Client;
 use crate::message::Msg;
-use crate::server::Server;
-use crate::spec::{SPEC, Settings};
-use crate::{server, spec, stage};
+use crate::server::{self, Server};
+use crate::spec::{self, SPEC, Settings};
+use crate::stage;
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -53,7 +52,6 @@ impl Protocol for Raft {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         spec::settings(args, membership).into()

@@ -1,6 +1,7 @@
 //! Why a run of Raft ended as it did.
 
 use crate::server::WRITTEN;
+use crate::spec::{properties, settings};
 use crate::{Raft, kinds};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::check::condition::Condition;
@@ -28,10 +29,10 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 
 /// A candidate's timer runs for one round trip. The other timeouts only keep their proportion to it.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
-    Timeout::new("election_min_ms", 2),
-    Timeout::new("election_max_ms", 0),
-    Timeout::new("timeouts_ms", 0),
-    Timeout::new("client_timeout_ms", 0),
+    Timeout::new(settings::ELECTION_MIN_MS.name, 2),
+    Timeout::new(settings::ELECTION_MAX_MS.name, 0),
+    Timeout::new(settings::TIMEOUTS_MS.name, 0),
+    Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 0),
 ];
 
 /// Each configuration in use; during joint consensus there are two.
@@ -66,7 +67,7 @@ fn awaited(world: &dyn World) -> Option<String> {
         let is_traitor = !world.node_status(leader).honest;
         return is_traitor.then(|| say(template, &fields(world).node("who", leader)).text);
     }
-    let timeout = scenario.settings.span("election_min_ms")?;
+    let timeout = scenario.settings.span(settings::ELECTION_MIN_MS.name)?;
     // A traitor can prevent elections at any latency.
     let is_attacked = scenario.byzantine_by(world.now()).next().is_some();
     let round_trip =
@@ -82,8 +83,8 @@ fn awaited(world: &dyn World) -> Option<String> {
 async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> Option<Reason> {
     let nodes: [NodeId; 2] = witness.nodes[..].try_into().ok()?;
     let table = match property.name {
-        "election-safety" => two_leaders(world, property, nodes).await?,
-        "state-machine-safety" => two_entries(world, property, nodes, witness.sequence).await?,
+        properties::name::ONE_LEADER => two_leaders(world, property, nodes).await?,
+        properties::name::SAFETY => two_entries(world, property, nodes, witness.sequence).await?,
         _ => return None,
     };
     let fact = t!("{What}.", what = Operations::of(world).witness(witness));
@@ -117,7 +118,7 @@ async fn two_leaders(
         EventKind::Claimed(Claim::Voted { round, candidate }) if leaders.contains(&candidate) => {
             granted.insert((round, event.node, candidate));
         }
-        EventKind::Delivered(it) if usize::from(it.kind) == kinds::VOTE => {
+        EventKind::Delivered(it) if usize::from(it.kind) == kinds::index::VOTE => {
             let vote = (it.label.view, it.from, it.to);
             counted.extend((it.forged || granted.contains(&vote)).then_some(vote));
         }
@@ -170,7 +171,7 @@ async fn two_entries(
             stored.push((it.label.digest, it.from));
         }
         // An acknowledgement counts for the entry that the leader has, whatever its sender stores.
-        EventKind::Delivered(it) if usize::from(it.kind) == kinds::APPENDED => {
+        EventKind::Delivered(it) if usize::from(it.kind) == kinds::index::APPENDED => {
             let own = stored.iter().rfind(|(_, node)| *node == it.to);
             let vote = own.map(|(digest, _)| (*digest, it.from));
             let vote = vote.filter(|vote| it.label.sequence >= index && !stored.contains(vote));

@@ -3,59 +3,35 @@
 mod accounts;
 mod attacks;
 
-pub(super) use attacks::ATTACKS;
-pub(crate) mod voting;
-
+use crate::kinds;
 pub(super) use accounts::ACCOUNTS;
-
+pub(super) use attacks::ATTACKS;
 use quorumscope_engine::declarations::experiment::Experiment;
-use quorumscope_engine::declarations::overview::{Bound, Brief, Occurs, Overview, Phase, Topic};
+use quorumscope_engine::declarations::overview::{Bound, Occurs, Phase};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
+pub(crate) mod voting;
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["latency_mean_ms", "messages"]),
-    demos: &[],
-    phases: &[
-        Phase::new(text!("Request"), &["request"]),
-        Phase::new(text!("Replicate"), &["append"]),
-        Phase::new(text!("Acknowledge"), &["appended"]),
-        Phase::new(text!("Reply"), &["reply"]),
-        Phase::new(text!("Election"), &["request-vote", "vote"]).occurs(Occurs::LeaderChange),
-    ],
-    votings: voting::ALL,
-    briefs: &[
-        Brief::REQUEST,
-        Brief::new(&["append"], text!("the leader sends {value|its entries}.")),
-        Brief::new(
-            &["appended"],
-            text!("{who:a follower answers|followers answer} the leader."),
-        ),
-        Brief::new(&["reply"], text!("the leader sends the result.")),
-        Brief::new(&["request-vote"], text!("{who} {who:asks|ask} for votes.")),
-        Brief::new(
-            &["vote"],
-            text!("{who:a server answers|servers answer} {to}."),
-        ),
-        // The reply tells this.
-        Brief::new(&["event:applied"], ""),
-    ],
-    bound: |scenario| {
-        let votes = scenario.quorums()?;
-        Some(Bound::quorum("servers", votes.quorum, votes.n))
-    },
-    violations: &[
-        ("election-safety", text!("Two leaders in one term")),
-        ("one-vote", text!("Two votes in one term")),
-        ("committed-stays", text!("Committed entry lost")),
-        ("exactly-once", text!("Duplicate execution")),
-        ("answer", text!("Wrong reply")),
-    ],
-    ..Overview::of(Topic::Consensus)
-};
+pub(super) const PHASES: &[Phase] = &[
+    Phase::new(text!("Request"), &[kinds::REQUEST.name]),
+    Phase::new(text!("Replicate"), &[kinds::APPEND.name]),
+    Phase::new(text!("Acknowledge"), &[kinds::APPENDED.name]),
+    Phase::new(text!("Reply"), &[kinds::REPLY.name]),
+    Phase::new(
+        text!("Election"),
+        &[kinds::REQUEST_VOTE.name, kinds::VOTE.name],
+    )
+    .occurs(Occurs::LeaderChange),
+];
+
+pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
+    let votes = scenario.quorums()?;
+    Some(Bound::quorum("servers", votes.quorum, votes.n))
+}
 
 /// A fault of the leader. Another server is elected, unless that fault is the third among five.
 const fn of_leader(experiment: Experiment) -> Experiment {

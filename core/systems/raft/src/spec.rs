@@ -2,23 +2,23 @@
 
 mod behaviours;
 mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::server::snapshot;
 use super::{Raft, kinds, rules};
+pub(super) use metrics::ALL as METRICS;
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Uses, Words};
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Uses, Words};
+use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::model::workload::{
     ARRIVALS, CONCURRENCY, GAP, KEYS, RATE, READS, REQUEST_BYTES, REQUESTS, ZIPF,
 };
 use quorumscope_engine::text;
-
-pub(super) use metrics::ALL as METRICS;
-pub(super) use settings::Reads;
 pub use settings::Settings;
-pub(super) use settings::read as settings;
+pub(super) use settings::{Reads, read as settings};
 
 /// Raft.
 pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
@@ -37,13 +37,14 @@ pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
     .timeouts(&["election", "majority", "retry"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("term")),
         slot: Some(text!("index")),
         leads: Some(text!("leader")),
         follows: Some(text!("follower")),
         done: "applied",
+        ..Words::NONE
     })
     .narration(SENTENCES)
     .parameters(settings::PARAMETERS)
@@ -72,7 +73,14 @@ pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
     .disk_images(&[Choice {
         name: snapshot::NO_VOTE,
         title: "Everything except its vote",
-    }]);
+    }])
+    .with_votings()
+    .members_setting(Some("voters"))
+    .labels_positions(true)
+    .value_hue(|_, _, it| (it.label.view > 0).then(|| Hue::nth(it.label.view.into())))
+    .phrases(crate::spec::PHRASES)
+    .summary_rows(|card| card.rows.len())
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[
     Role {
@@ -105,14 +113,6 @@ const DECISION: Decision = Decision {
     formula: "2n",
 };
 
-const STAGES: &[Stage] = &[
-    Stage::new(text!("written"))
-        .description("{Who} {who:has|have} appended the entry at index {slot}."),
-    Stage::new(text!("applied"))
-        .description("{Who} {who:has|have} applied the entry at index {slot}.")
-        .is_final(true),
-];
-
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
     applied: "{Who} {who:applies|apply} {value}, committed at index {slot}.",
@@ -128,6 +128,10 @@ const SENTENCES: Sentences = Sentences {
     state: "[up to index {slot}]",
     round: "term {round}",
     null: "a no-op entry",
+    elected: Some(text!("{Who} becomes leader of term {round}.")),
+    applied_no_op: Some(text!(
+        "{Who} {who:applies|apply} the committed entry at index {slot}, which changes no data."
+    )),
     ..Sentences::PLAIN
 };
 
@@ -145,3 +149,14 @@ const CHOICES: &[Choice] = &[
 
 /// How sentences word the arguments of its Byzantine behaviours.
 pub(crate) const PHRASES: &[(&str, &str)] = &[("every_ms", text!("every {value}"))];
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("majority", text!("CheckQuorum")),
+    ("last index", text!("last log index")),
+    ("snapshot up to", text!("snapshot index")),
+    ("members", text!("configuration")),
+    ("follows", text!("follower")),
+    ("asks first", text!("pre-candidate")),
+    ("leads", text!("leader")),
+];

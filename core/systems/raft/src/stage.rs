@@ -6,16 +6,14 @@ mod headline;
 mod labels;
 mod state;
 
-pub(super) use cards::principal;
-
 use super::Raft;
 use super::server::Server;
+use crate::spec::settings;
+pub(super) use cards::principal;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Observer, Staging};
+use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::shared::stage::{followed, ring};
-use quorumscope_engine::text;
 
 pub(super) const STAGING: Staging<Raft> = Staging {
     arrangement: |run| ring(run.membership(), 182, 118),
@@ -26,20 +24,6 @@ pub(super) const STAGING: Staging<Raft> = Staging {
     ..Staging::DEFAULT
 };
 
-/// Raft's display and narration options. A server's status card has a third row only if the cluster
-/// configuration can change.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    .with_votings()
-    .members_setting(Some("voters"))
-    .labels_positions(true)
-    .value_hue(|_, _, it| (it.label.view > 0).then(|| Hue::nth(it.label.view.into())))
-    .phrases(crate::spec::PHRASES)
-    .summary_rows(|card| card.rows.len())
-    .elected(Some(text!("{Who} becomes leader of term {round}.")))
-    .applied_no_op(Some(text!(
-        "{Who} {who:applies|apply} the committed entry at index {slot}, which changes no data."
-    )));
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("raft-failover"),
     speed: Some(70.0),
@@ -49,9 +33,9 @@ pub(crate) const OPENING: Opening = Opening {
         "servers",
         "loss",
         "latency",
-        "election_min_ms",
-        "election_max_ms",
-        "heartbeat_ms",
+        settings::ELECTION_MIN_MS.name,
+        settings::ELECTION_MAX_MS.name,
+        settings::HEARTBEAT_MS.name,
     ],
 };
 

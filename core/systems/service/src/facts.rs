@@ -1,5 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
+use crate::spec::properties;
 use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::stage::Text;
@@ -8,17 +9,17 @@ use quorumscope_engine::t;
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
-        "once" => {
+        properties::name::ONCE => {
             let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
             let again = fact(node, t!("completed it again")).or(t!("again"));
             Some(fact(node, t!("completed {op}", op)).or(op).and(again))
         }
-        "done-once" => processed_twice(violation),
-        "recovery" => {
+        properties::name::DONE_ONCE => processed_twice(violation),
+        properties::name::RECOVERY => {
             let text = Text::from(t!("requests still failed after the faults"));
             violation.at_each(text.or(t!("no recovery")))
         }
-        "no-single-point" => {
+        properties::name::NO_SINGLE_POINT => {
             let crashed = fact(violation.node(0)?, t!("single point of failure"));
             Some(crashed.or(t!("single point")).alone())
         }

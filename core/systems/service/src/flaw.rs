@@ -1,16 +1,14 @@
 //! Deliberate bugs of the load-balanced service. At most one is enabled in a run.
 //!
-//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `removable.rs`.
+//! Tests inject any of them (feature `flaws`); the setting `broken` offers those in `REMOVABLE`.
 
-use quorumscope_engine::model::parameter::Parameter;
-use quorumscope_engine::model::removable::{self, RemovableRule};
+use crate::spec::{properties, settings};
+use quorumscope_engine::declarations::needs::Condition::When;
+use quorumscope_engine::model::removable::RemovableRule;
+use quorumscope_engine::{declare, text};
 
-/// A client accepts every response to a request, not only the first.
-pub const COUNTS_TWICE: &str = "counts-twice";
 /// A client abandons a request without counting it as failed.
 pub const FORGETS: &str = "forgets";
-/// A server processes a duplicated request again.
-pub const TAKES_COPIES: &str = "takes-copies";
 /// A client fails over on any timeout, even of an attempt sent to the other load balancer.
 pub const ANY_TIMEOUT: &str = "any-timeout";
 /// A server that left the rotation never returns to it.
@@ -34,9 +32,38 @@ pub const ALL: &[&str] = &[
     DROPS_LATE,
 ];
 
-/// The bugs that users can choose, with their descriptions.
-pub const REMOVABLE: &[RemovableRule] = super::removable::RULES;
+declare!(
+    /// The bugs that users can choose, with their descriptions.
+    pub const REMOVABLE: &[RemovableRule];
 
-/// The setting `broken`, with which a user enables one of the bugs in `REMOVABLE`.
-pub(super) const SETTING: Parameter =
-    removable::parameter(&removable::values::<{ REMOVABLE.len() + 1 }>(REMOVABLE));
+    /// A server processes a duplicated request again.
+    pub const TAKES_COPIES: RemovableRule =
+        RemovableRule::new("takes-copies", properties::DONE_ONCE)
+            .term("At-most-once execution")
+            .counterexample(include_str!("../counterexamples/takes-copies.json"))
+            .title("Process duplicated requests")
+            .rule(
+                "A server recognizes a duplicated message by its sequence number, and processes it \
+                 only once.",
+            )
+            .omission(
+                "{Who} receives a second copy of {op} from {from}, with the same sequence number \
+                 {number}, and processes it again.",
+            )
+            .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
+            .hint("Duplicate the messages from the load balancer to a server.")
+            .needs(&[When(
+                |it| it.settings.name(settings::POLICY.name) != Some("by-name"),
+                text!("No effect: it needs a policy with a load balancer."),
+            )]);
+
+    /// A client accepts every response to a request, not only the first.
+    pub const COUNTS_TWICE: RemovableRule = RemovableRule::new("counts-twice", properties::ONCE)
+        .term("Duplicate reply filtering")
+        .counterexample(include_str!("../counterexamples/counts-twice.json"))
+        .title("Accept every response to a request")
+        .rule("A client completes a request on its first response, and discards later ones.")
+        .omission("{Who} has already completed {op}, and accepts another response to it.")
+        .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
+        .hint("Duplicate the responses to a client.");
+);

@@ -13,68 +13,58 @@ mod balancer;
 mod charts;
 mod client;
 mod cores;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod overview;
 mod provider;
-mod reasons;
-mod removable;
 mod rules;
 mod server;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 
 use labels::{NO_LABEL, label};
 pub use message::Msg;
 use node::{BALANCERS, NodeContext, PROVIDERS, SERVERS, random_bits, result_of};
 pub use node::{Service, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The service, with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Scaling,
+    bound: overview::demos::capacity_bound,
+    demos: overview::demos::ALL,
+    figures: Some(["failed", "latency_mean_ms"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     closed_forms: charts::CLOSED_FORMS,
     aliases: &[("load-balancing load-balancer rpc", "")],
-    rule_terms: rules::TERMS,
     scenario_opening: overview::scenario_opening,
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("drop_after_ms", Meaning::Timeout),
-        ("call_timeout_ms", Meaning::Timeout),
-        // A health check is missed if it is unanswered when the next one is sent.
-        ("probe_ms", Meaning::Timeout),
-        ("servers", Meaning::Capacity),
-        ("one-slow-server", Meaning::OpeningSpeed),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };
 
 #[cfg(test)]

@@ -5,10 +5,9 @@ use crate::client::Client;
 use crate::message::Msg;
 use crate::provider::Provider;
 use crate::server::Server;
-use crate::spec::{SPEC, Settings};
-use crate::{spec, stage};
+use crate::spec::{self, SPEC, Settings};
+use crate::stage;
 use quorumscope_engine::base::rng::mix;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -71,7 +70,6 @@ impl Protocol for Service {
         Self::Client(client) => client.timeout_left(run.local_time(node)),
     };
     const STAGING: Staging<Self> = stage::STAGING;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         spec::settings(args, membership).into()

@@ -3,56 +3,23 @@
 mod accounts;
 pub(crate) mod demos;
 
-pub(super) use accounts::ACCOUNTS;
-
+use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
+pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_requests_left, is_scripted, is_under_way, on_spare,
 };
 use quorumscope_engine::declarations::opening::Opening;
-use quorumscope_engine::declarations::overview::{Brief, Overview, Topic};
 use quorumscope_engine::fault::names::DUPLICATE;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::{Value, json};
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["failed", "latency_mean_ms"]),
-    demos: demos::ALL,
-    bound: demos::capacity_bound,
-    violations: &[
-        ("done-once", text!("Duplicate work")),
-        ("recovery", text!("Metastable failure")),
-        ("no-single-point", text!("Single point of failure")),
-    ],
-    briefs: &[
-        Brief::new(
-            &["event:asked"],
-            text!("Request: {who} {who:calls|call} the service."),
-        ),
-        Brief::new(
-            &["event:worked"],
-            text!("Work: {who} {who:finishes|finish} a request."),
-        ),
-        Brief::new(
-            &["event:answered"],
-            text!("Response: {who} {who:gets|get} a result."),
-        ),
-        Brief::new(
-            &["event:failed"],
-            text!("Failure: {who} {who:gives|give} up."),
-        ),
-        Brief::new(&["rule:again"], text!("Retry: {who} {who:asks|ask} again.")),
-        Brief::new(
-            &["rule:out"],
-            text!("Health check: a server leaves the rotation."),
-        ),
-    ],
-    ..Overview::of(Topic::Scaling)
-};
-
 fn is_rpc(scenario: &Scenario) -> bool {
-    matches!(scenario.settings.name("procedure"), Some("add" | "set"))
+    matches!(
+        scenario.settings.name(settings::PROCEDURE.name),
+        Some("add" | "set")
+    )
 }
 
 /// The initial view of a run that is not about load balancing: one with remote procedure calls, or
@@ -61,7 +28,7 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     if is_rpc(scenario) {
         // The table has nothing to recognize until a request can arrive twice.
         let mut actions = scenario.script.iter();
-        let has_duplicates = scenario.settings.number("attempts") > Some(1)
+        let has_duplicates = scenario.settings.number(settings::ATTEMPTS.name) > Some(1)
             || actions.any(|action| action.fault.name == DUPLICATE);
         return Some(Opening {
             settings: match has_duplicates {
@@ -81,7 +48,7 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
 fn retried(scenario: &Scenario, procedure: &str, table: &str) -> Option<Value> {
     let attempts = scenario
         .settings
-        .number("attempts")
+        .number(settings::ATTEMPTS.name)
         .filter(|number| *number > 1);
     is_rpc(scenario).then(|| {
         json!({ "settings": { "attempts": attempts.unwrap_or(3), "procedure": procedure,

@@ -3,17 +3,20 @@
 mod behaviours;
 mod load;
 pub(crate) mod metrics;
-mod properties;
-mod settings;
+pub(crate) mod properties;
+pub(crate) mod settings;
 
 use super::{SERVERS, Service, kinds, rules};
-use quorumscope_engine::model::membership::{Place, Role};
+use crate::server::Procedure;
+use crate::stage::schematic;
+pub(super) use metrics::{ALL as METRICS, RENTED};
+use quorumscope_engine::model::membership::{Place, Role, RoleName};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::spec::{Machine, Sentences, Spec, Uses, Words};
+use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::{Focus, Machine, Sentences, Spec, Uses, Words};
 use quorumscope_engine::model::workload;
 use quorumscope_engine::scenario::Scenario;
-
-pub(super) use metrics::{ALL as METRICS, RENTED};
+use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::read as settings;
 
@@ -51,7 +54,23 @@ pub const SPEC: &Spec = &Spec::bare::<Service>("service")
         work: true,
         ..Uses::MESSAGES
     })
-    .machine(machine);
+    .machine(machine)
+    // A second execution does harm only if the procedure is not idempotent.
+    .trade_off(|run| {
+        (run.settings.name(settings::PROCEDURE.name) != Some("add"))
+            .then_some(properties::DONE_ONCE.name)
+    })
+    .focus(
+        |world| match world.scenario().settings.name(settings::PROCEDURE.name) {
+            Some("add") => Focus::Property(properties::DONE_ONCE.name),
+            _ => Focus::Requests,
+        },
+    )
+    .summary_rows(|card| card.rows.len() - usize::from(card.central))
+    .schematic(Schematic::Queues(schematic::build))
+    // A request keeps its colour and shape from hop to hop, and so does its response.
+    .check_argument(Procedure::check_argument)
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[
     Role {
@@ -61,6 +80,11 @@ const ROLES: &[Role] = &[
         letter: 'B',
         place: Place::Tier(1),
         bounds: (0, 2),
+        shown: Some(RoleName {
+            one: text!("load balancer"),
+            many: text!("load balancers"),
+            prefix: "LB",
+        }),
         ..Role::SERVES.default_count(1)
     },
     Role {
@@ -79,6 +103,11 @@ const ROLES: &[Role] = &[
         letter: 'P',
         place: Place::Tier(3),
         bounds: (0, 2),
+        shown: Some(RoleName {
+            one: text!("external provider"),
+            many: text!("external providers"),
+            prefix: "P",
+        }),
         ..Role::SERVES.default_count(0)
     },
     Role {
@@ -112,3 +141,29 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
         },
     }
 }
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("external provider", text!("provider")),
+    ("external providers", text!("providers")),
+    ("probe", text!("health check")),
+    ("scale", text!("autoscaling")),
+    ("worked", text!("processed")),
+    ("servers in", text!("servers in rotation")),
+    ("under way by server", text!("outstanding per server")),
+    ("in the queue", text!("queue length")),
+    ("refused", text!("rejected")),
+    ("hedges", text!("hedged requests")),
+    ("wasted", text!("wasted responses")),
+    ("rented", text!("provisioned servers")),
+    ("looks", text!("autoscaling checks")),
+    ("paid, µs", text!("billed server time, µs")),
+    ("asks", text!("sends requests to")),
+    ("degraded", text!("fallbacks received")),
+    ("open", text!("outstanding")),
+    ("too old", text!("queue timeouts")),
+    ("calls", text!("outstanding calls")),
+    ("calls without an answer", text!("provider timeouts")),
+    ("defaults", text!("fallbacks sent")),
+    ("breakers", text!("circuit breakers")),
+];

@@ -5,27 +5,23 @@ mod clients;
 mod headline;
 mod machines;
 mod rpc;
-mod schematic;
+pub(crate) mod schematic;
 mod state;
 mod uptime;
 
-pub(super) use headline::recent_rates;
-pub(super) use uptime::outages;
-
 use super::balancer::Policy;
 use super::{BALANCERS, Msg, PROVIDERS, SERVERS, Service, Settings};
-use crate::server::Procedure;
+use crate::spec::settings::{ATTEMPTS, POLICY, QUEUE, TIMEOUT_MS};
+pub(super) use headline::recent_rates;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT, Extensions, Focus};
-use quorumscope_engine::model::extensions::{PENTAGON, STAR, TRIANGLE_DOWN, TRIANGLE_UP};
 use quorumscope_engine::model::protocol::{NodeId, Op};
-use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Fill, Flow, Group, Hue, Link, MessageLabel, Observer,
     Principal, Slot, Staging, Text, Tone,
 };
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
+pub(super) use uptime::outages;
 
 type Run<'a> = Observer<'a, Service>;
 
@@ -38,48 +34,6 @@ pub(super) const STAGING: Staging<Service> = Staging {
     state: state::state,
 };
 
-/// Display options. The compact form of a load balancer's status card omits the policy, which the
-/// headline already shows.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    // A second execution does harm only if the procedure is not idempotent.
-    .trade_off(|run| (run.settings.name("procedure") != Some("add")).then_some("done-once"))
-    .focus(|world| match world.scenario().settings.name("procedure") {
-        Some("add") => Focus::Property("done-once"),
-        _ => Focus::Requests,
-    })
-    .summary_rows(|card| card.rows.len() - usize::from(card.central))
-    .schematic(Schematic::Queues(schematic::build))
-    // A request keeps its colour and shape from hop to hop, and so does its response.
-    .hues(&[
-        FIRST,    // request
-        FIRST,    // dispatch
-        FIRST,    // result
-        FIRST,    // response
-        Hue::RED, // rejection
-        ROUTINE,  // health check
-        ROUTINE,  // its reply
-        FIRST,    // provider call
-        FIRST,    // its reply
-        UPDATE,   // state update
-        ROUTINE,  // scale-out
-        ROUTINE,  // ready
-    ])
-    .shapes(&[
-        DOT,           // request
-        DOT,           // dispatch
-        DIAMOND,       // result
-        DIAMOND,       // response
-        CROSS,         // rejection
-        PENTAGON,      // health check
-        STAR,          // its reply
-        DOT,           // provider call
-        DIAMOND,       // its reply
-        DOT,           // state update
-        TRIANGLE_UP,   // scale-out
-        TRIANGLE_DOWN, // ready
-    ])
-    .check_argument(Procedure::check_argument);
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("scaling"),
     speed: Some(100.0),
@@ -88,10 +42,10 @@ pub(crate) const OPENING: Opening = Opening {
     settings: &[
         "servers",
         "rate_per_s",
-        "policy",
-        "attempts",
-        "timeout_ms",
-        "queue",
+        POLICY.name,
+        ATTEMPTS.name,
+        TIMEOUT_MS.name,
+        QUEUE.name,
     ],
 };
 
@@ -102,11 +56,11 @@ const SERVER_WIDTH: u16 = 200;
 const PROVIDER_WIDTH: u16 = 140;
 
 /// The colours of first attempts and retries, both in flight and in queues.
-const FIRST: Hue = Hue::BLUE;
+pub(crate) const FIRST: Hue = Hue::BLUE;
 const RETRY: Hue = Hue::ORANGE;
 /// The colours of state updates, and of all that serves no waiting client.
-const UPDATE: Hue = Hue::PURPLE;
-const ROUTINE: Hue = Hue::SLATE;
+pub(crate) const UPDATE: Hue = Hue::PURPLE;
+pub(crate) const ROUTINE: Hue = Hue::SLATE;
 
 /// The maximum number of queue entries drawn on a node's status card.
 const MAX_CELLS: usize = 40;

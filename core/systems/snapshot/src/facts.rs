@@ -1,7 +1,8 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
-use crate::spec::{IN_CHANNEL, RECEIVED, RECORDED, money};
+use crate::spec::stages::index::{IN_CHANNEL, RECEIVED, RECORDED};
+use crate::spec::{money, properties};
 use litemap::LiteMap;
 use quorumscope_engine::declarations::facts::{Fact, Facts, Violation, fact};
 use quorumscope_engine::model::protocol::NodeId;
@@ -13,12 +14,12 @@ use quorumscope_engine::trace::{EventKind, Recipients};
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
-        "consistent-cut" => {
+        properties::name::CONSISTENT_CUT => {
             let (sender, some) = (violation.node(0)?, violation.value(0)?);
             let received = fact(violation.node(1)?, t!("received it before recording"));
             Some(sent_late(sender, some).but(received.or(t!("received"))))
         }
-        "conservation" => miscounted(violation).or_else(|| {
+        properties::name::CONSERVATION => miscounted(violation).or_else(|| {
             let (node, some, last) = (
                 violation.cause()?.0,
                 violation.value(0)?,

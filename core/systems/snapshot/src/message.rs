@@ -1,9 +1,7 @@
 //! The messages of the snapshot algorithms.
 
 use quorumscope_engine::base::json::object::object;
-use quorumscope_engine::model::protocol::About::{Number, View};
-use quorumscope_engine::model::protocol::{Kind, Label, Message, NodeId};
-use quorumscope_engine::text;
+use quorumscope_engine::model::protocol::{Label, Message, NodeId};
 use serde_json::Value;
 
 /// A transfer, or a message of a snapshot algorithm.
@@ -82,31 +80,3 @@ impl Message for Msg {
         }
     }
 }
-
-/// All message kinds, indexed by [`Msg::kind`].
-pub(super) const KINDS: &[Kind] = &[
-    Kind::new(
-        text!("transfer"),
-        'T',
-        Number,
-        "moves money from the sender to the recipient",
-    )
-    .with_article("a transfer")
-    .narration("{Who} {who:sends|send} {value} to {to}."),
-    Kind::new(
-        text!("marker"),
-        'M',
-        View,
-        "separates the transfers that were sent before the sender recorded its state from later \
-         ones",
-    )
-    .with_article("a marker")
-    .narration("{Who} {who:sends|send} a marker on every outgoing channel."),
-    Kind::new(
-        text!("record"),
-        'R',
-        View,
-        "tells the recipient to record its balance now",
-    )
-    .with_article("a request to record"),
-];

@@ -2,12 +2,11 @@
 
 use super::message::{label, receipt_label};
 use super::spec::settings;
-use super::spec::{COMPLETE, EXTENSIONS, IN_CHANNEL, RECEIVED, RECORDED};
 use super::{Msg, SPEC, Settings, flaw, rules, stage};
+use crate::spec::stages::index::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED};
 use litemap::LiteMap;
 use quorumscope_engine::base::rng::below;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -18,8 +17,7 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
 use quorumscope_engine::shared::disk::Disk;
 use quorumscope_engine::shared::stages::reached;
-use quorumscope_engine::skips;
-use quorumscope_engine::text;
+use quorumscope_engine::{skips, text};
 use std::rc::Rc;
 
 /// The delay of the bug [`flaw::LATE_MARKER`].
@@ -81,7 +79,6 @@ impl Protocol for Node {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         settings::read(args, membership).into()

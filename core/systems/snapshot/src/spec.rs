@@ -1,16 +1,18 @@
-//! The specification of the snapshot system: its node role, reported steps and engine extensions.
+//! The specification of the snapshot system: its node role and optional features.
 
 pub(super) mod actions;
 pub(super) mod metrics;
 pub(super) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::message::amount_in;
-use super::{Node, message, rules};
-use quorumscope_engine::model::extensions::{Cuts, Extensions};
+use super::{Node, rules};
+use crate::kinds;
+use crate::spec::stages::index::{IN_CHANNEL, RECORDED};
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Words};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::model::spec::{Cuts, Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// The Chandy-Lamport algorithm over money transfers.
 pub const SPEC: &Spec = &Spec::bare::<Node>("snapshot")
@@ -25,10 +27,10 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("snapshot")
         bounds: (2, 20),
         ..Role::SERVES.default_count(3)
     }])
-    .message_kinds(message::KINDS)
-    .normal_path(&["transfer", "marker"])
+    .message_kinds(kinds::KINDS)
+    .normal_path(&[kinds::TRANSFER.name, kinds::MARKER.name])
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         done: "snapshots complete",
         ..Words::NONE
@@ -42,9 +44,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("snapshot")
     .validator(settings::check)
     .why_no_false_messages("the algorithm assumes that every node follows it")
     .properties(properties::ALL)
-    .workload(&[]);
-
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .workload(&[])
     .actions(&[&actions::TRANSFER, &actions::SNAPSHOT])
     .fifo(|_| true)
     .value_name(|amount| Some(money(amount)))
@@ -61,24 +61,3 @@ pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
 pub(super) fn money(amount: u64) -> String {
     format!("${amount}")
 }
-
-/// The steps that nodes report to the checkers, as indices into [`STAGES`]. For `RECEIVED`, the
-/// `Label` holds the sender's ID in place of a snapshot ID.
-pub(super) const RECEIVED: u8 = 0;
-pub(super) const RECORDED: u8 = 1;
-pub(super) const IN_CHANNEL: u8 = 2;
-pub(super) const COMPLETE: u8 = 3;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("received")).description("{Who} {who:receives|receive} {value}."),
-    Stage::new(text!("recorded"))
-        .description("{Who} {who:records|record} a balance of {value} for snapshot {round}.")
-        .is_final(true),
-    Stage::new(text!("in-channel")).description(
-        "{Who} {who:records|record} {value} as channel state: it arrived before that channel's \
-         marker.",
-    ),
-    Stage::new(text!("complete"))
-        .description("{Who} {who:has|have} finished recording for snapshot {round}.")
-        .is_final(true),
-];

@@ -7,6 +7,7 @@ use super::node::Recording;
 use super::spec::money;
 use super::spec::properties::Conservation;
 use super::{Msg, Node};
+use crate::spec::settings;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
@@ -36,7 +37,12 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(4.0),
     thumbnail_ms: 19,
     panel: Panel::SpaceTime,
-    settings: &["nodes", "algorithm", "transfers", "topology"],
+    settings: &[
+        "nodes",
+        settings::ALGORITHM.name,
+        settings::TRANSFERS.name,
+        settings::TOPOLOGY.name,
+    ],
 };
 
 /// A node's card lists up to this many recorded transfers per channel; beyond that, it shows their

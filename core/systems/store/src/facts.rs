@@ -1,6 +1,6 @@
 //! The facts of a violation, which the stage shows at their nodes.
 
-use crate::spec::stores;
+use crate::spec::{properties, stores};
 use quorumscope_engine::declarations::facts::{Facts, Violation, common, fact};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
@@ -9,7 +9,7 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let lacks = |node| fact(node, t!("does not store it")).or(t!("missing"));
     match violation.property {
-        "kept" => {
+        properties::name::KEPT => {
             let (world, write) = (violation.world, violation.op(0)?);
             // Only the replicas of the highest epoch count.
             let replicas = (0..world.scenario().servers()).rev().map(NodeId);
@@ -18,7 +18,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let written = fact(write.client, t!("wrote {value}", value)).or(value);
             Some(written.but(lacks(current)))
         }
-        "converges" => {
+        properties::name::CONVERGES => {
             let (write, mut nodes) = (violation.op(0)?, [violation.node(0)?, violation.node(1)?]);
             if !stores(violation.world, nodes[0], (write.client, write.number))? {
                 nodes.reverse();
@@ -27,7 +27,7 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             let stored = fact(nodes[0], t!("stores {value}", value)).or(value);
             Some(stored.but(lacks(nodes[1])))
         }
-        "available" => common::unanswered(violation),
+        properties::name::AVAILABLE => common::unanswered(violation),
         _ => common::facts(violation),
     }
 }

@@ -12,69 +12,62 @@
 
 mod charts;
 mod client;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod overview;
 mod primary;
-mod reasons;
-mod removable;
 mod replica;
 mod rules;
+mod shared;
 mod siblings;
 mod spec;
 mod stage;
-mod story;
 mod version;
 
 use labels::{epoch_label, label};
 pub use message::{Msg, Packet};
 use node::NodeContext;
 pub use node::{Store, Timer};
-use quorumscope_engine::declarations::meaning::Meaning;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings, Setup};
 pub use version::{Stored, Version};
 use version::{Table, Updates};
 
 quorumscope_engine::include_presets!();
 
-/// The store, with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Scaling,
+    bound: overview::bound,
+    figures: Some(["stale", "latency_mean_ms"]),
     opening: stage::OPENING,
     scenario_opening: stage::scenario_opening,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     aliases: &[
         ("kv key-value-store replicated-store", ""),
         ("dynamo quorum-replication", "mode=quorum"),
         ("primary-backup", "mode=primary"),
     ],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    meanings: &[
-        ("timeout_ms", Meaning::Timeout),
-        ("hint_ms", Meaning::Timeout),
-        ("failover_ms", Meaning::Timeout),
-    ],
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

@@ -3,9 +3,8 @@
 use crate::client::Client;
 use crate::message::Packet;
 use crate::replica::Replica;
-use crate::spec::{SPEC, Setup};
-use crate::{spec, stage};
-use quorumscope_engine::model::extensions::Extensions;
+use crate::spec::{self, SPEC, Setup};
+use crate::stage;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -58,7 +57,6 @@ impl Protocol for Store {
         Self::Client(client) => client.timeout_left(run.monotonic_time(node)),
     };
     const STAGING: Staging<Self> = stage::STAGING;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Setup> {
         spec::settings(args, membership).into()

@@ -2,13 +2,13 @@
 
 mod accounts;
 
+use crate::spec::settings;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::base::quorum::ReadWrite;
 use quorumscope_engine::declarations::experiment::{
     Experiment, has_requests_left, is_named, on_spare,
 };
-use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Topic};
+use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -17,31 +17,6 @@ use quorumscope_engine::trace::{Event, EventKind, Recipients};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
-
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["stale", "latency_mean_ms"]),
-    bound,
-    violations: &[
-        ("fresh", text!("Stale read")),
-        ("kept", text!("Acknowledged write lost")),
-    ],
-    briefs: &[
-        Brief::new(
-            &["value"],
-            text!("Read: {who} {who:returns its version|return their versions}."),
-        ),
-        Brief::new(
-            &["value"],
-            text!("Before writing, {to} {to:looks|look} up the latest version."),
-        )
-        .when(precede_writes),
-        Brief::new(
-            &["write"],
-            text!("Write: {who} {who:sends|send} the value."),
-        ),
-    ],
-    ..Overview::of(Topic::Scaling)
-};
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Crash a replica"), |scenario| {
@@ -68,7 +43,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 ];
 
 /// Whether these read replies are all for writes, which need a version to exceed.
-fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
+pub(crate) fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
     let request = |reply: &Event| {
         let EventKind::Sent {
             label,
@@ -98,16 +73,16 @@ fn asked_replica(world: &dyn World) -> Option<NodeId> {
 }
 
 /// Whether read and write quorums intersect; primary-backup replication has neither.
-fn bound(scenario: &Scenario) -> Option<Bound> {
+pub(crate) fn bound(scenario: &Scenario) -> Option<Bound> {
     let settings = &scenario.settings;
-    if settings.name("mode") != Some("quorum") {
+    if settings.name(settings::MODE.name) != Some("quorum") {
         return None;
     }
     let size = |name| match (scenario.spec.derived_default)(name, settings, &scenario.membership)? {
         Value::Number(size) => Some(size as u32),
         _ => None,
     };
-    let fallbacks = settings.number("sloppy").unwrap_or(0) as u32;
+    let fallbacks = settings.number(settings::SLOPPY.name).unwrap_or(0) as u32;
     let n = u32::from(scenario.servers())
         .saturating_sub(fallbacks)
         .max(1);

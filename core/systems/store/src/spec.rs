@@ -2,21 +2,20 @@
 
 mod behaviours;
 mod metrics;
-mod properties;
-
-pub(crate) use properties::stores;
-
-mod settings;
+pub(crate) mod properties;
 
 use super::{Store, kinds, rules};
+use crate::stage::{focus, schematic};
+pub(super) use metrics::ALL as METRICS;
+pub(crate) use properties::stores;
 use quorumscope_engine::model::membership::Role;
+use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 use quorumscope_engine::text;
-
-pub(super) use metrics::ALL as METRICS;
-pub(super) use settings::read as settings;
-pub(super) use settings::{Acks, Versioning};
+pub(super) use settings::{Acks, Versioning, read as settings};
 pub use settings::{Settings, Setup};
+
+pub(crate) mod settings;
 
 /// The spec of the replicated store.
 pub const SPEC: &Spec = &Spec::bare::<Store>("store")
@@ -50,7 +49,18 @@ pub const SPEC: &Spec = &Spec::bare::<Store>("store")
     .features(Uses {
         clock: true,
         ..Uses::MESSAGES
-    });
+    })
+    // Vector clocks keep concurrent writes instead of ordering them.
+    .trade_off(|run| {
+        (run.settings.name(settings::STAMP.name) == Some("vector"))
+            .then_some(properties::ATOMIC.name)
+    })
+    .focus(focus)
+    .schematic(Schematic::Quorums(schematic::build))
+    // Colours stand for versions, which only the labels of messages know.
+    .value_hue(|_, _, _| None)
+    .summary_rows(|card| card.rows.len())
+    .labels(LABELS);
 
 const ROLES: &[Role] = &[
     Role {
@@ -75,3 +85,17 @@ const SENTENCES: Sentences = Sentences {
     round: "epoch {round}",
     ..Sentences::PLAIN
 };
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[
+    ("compare", text!("anti-entropy")),
+    ("hand-over", text!("hinted handoff")),
+    ("beat", text!("heartbeat")),
+    ("ship", text!("replication")),
+    ("silence", text!("failover")),
+    ("entered-round", text!("epoch")),
+    ("answered", text!("completed")),
+    ("replicas brought up to date", text!("read repairs")),
+    ("kept for others", text!("hinted writes held")),
+    ("asks", text!("presumed primary")),
+];

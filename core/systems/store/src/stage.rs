@@ -13,14 +13,15 @@ mod state;
 use super::replica::Replica;
 use super::spec::{Acks, Versioning};
 use super::{Setup, Store, Stored};
+use crate::spec::properties;
+use crate::spec::settings::{ACK, MODE, R, STAMP, W};
 use quorumscope_engine::analysis::operations::{Operations, key_name};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::fault::names::READ;
-use quorumscope_engine::model::extensions::{Extensions, Focus};
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::schematic::Schematic;
+use quorumscope_engine::model::spec::Focus;
 use quorumscope_engine::model::stage::{
     Arrangement, Figure, Flow, Group, Headline, Hue, Observer, Principal, Staging, Text, Tone,
 };
@@ -44,23 +45,12 @@ pub(super) const STAGING: Staging<Store> = Staging {
     state: state::state,
 };
 
-/// Display options. A node's status card has a third row only for concurrent versions (siblings) or
-/// replication progress.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    // Vector clocks keep concurrent writes instead of ordering them.
-    .trade_off(|run| (run.settings.name("stamp") == Some("vector")).then_some("atomic"))
-    .focus(focus)
-    .schematic(Schematic::Quorums(schematic::build))
-    // Colours stand for versions, which only the labels of messages know.
-    .value_hue(|_, _, _| None)
-    .summary_rows(|card| card.rows.len());
-
 /// Freshness, once a read has been answered.
-fn focus(world: &dyn World) -> Focus {
+pub(crate) fn focus(world: &dyn World) -> Focus {
     let has_read =
         |node: &Store| matches!(node, Store::Client(client) if client.quorums[0].is_some());
     match Run::of(world).is_some_and(|run| run.nodes.iter().any(has_read)) {
-        true => Focus::Property("fresh"),
+        true => Focus::Property(properties::FRESH.name),
         false => Focus::Gravest,
     }
 }
@@ -70,7 +60,7 @@ pub(crate) const OPENING: Opening = Opening {
     speed: Some(35.0),
     thumbnail_ms: 260,
     panel: Panel::Chart(1),
-    settings: &["replicas", "r", "w", "mode", "ack"],
+    settings: &["replicas", R.name, W.name, MODE.name, ACK.name],
 };
 
 /// The initial view of a run that never asks a read quorum, not even before a write.
@@ -78,10 +68,10 @@ pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
     let reads = |action: &FaultInjection| action.fault.name == READ || action.args.flag("read");
     let number = |name| scenario.workload.number(name);
     let has_reads = number(READS.name) > Some(0) && number(REQUESTS.name) != Some(0)
-        || scenario.settings.name("stamp") == Some("read-first")
+        || scenario.settings.name(STAMP.name) == Some("read-first")
         || scenario.script.iter().any(reads);
     (!has_reads).then_some(Opening {
-        settings: &["replicas", "w"],
+        settings: &["replicas", W.name],
         ..OPENING
     })
 }

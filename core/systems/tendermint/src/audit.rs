@@ -14,18 +14,18 @@ use std::any::Any;
 
 /// The kind of statement for a kind of message.
 const fn of_message(kind: u8) -> u8 {
-    kind - kinds::PROPOSAL
+    kind - kinds::index::PROPOSAL
 }
 
-const PROPOSAL: u8 = of_message(kinds::PROPOSAL);
-const PREVOTE: u8 = of_message(kinds::PREVOTE);
-pub(crate) const PRECOMMIT: u8 = of_message(kinds::PRECOMMIT);
+const PROPOSAL: u8 = of_message(kinds::index::PROPOSAL);
+const PREVOTE: u8 = of_message(kinds::index::PREVOTE);
+pub(crate) const PRECOMMIT: u8 = of_message(kinds::index::PRECOMMIT);
 
 pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
     kinds: &[
-        kind(kinds::PROPOSAL),
-        kind(kinds::PREVOTE),
-        kind(kinds::PRECOMMIT),
+        kind(kinds::index::PROPOSAL),
+        kind(kinds::index::PREVOTE),
+        kind(kinds::index::PRECOMMIT),
     ],
     offences: OFFENCES,
     properties: &[&NO_FALSE_ACCUSATION, &ACCOUNTABLE_SAFETY],
@@ -119,7 +119,7 @@ fn proposal(signed: &Signed<Proposal>, out: &mut Statements<'_>) {
     out.name(value.digest, &value.batch);
     out.add(statement(
         signed.by(),
-        kinds::PROPOSAL,
+        kinds::index::PROPOSAL,
         signed.body().label(),
     ));
     if let Some((round, voters)) = polka {

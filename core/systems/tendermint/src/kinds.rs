@@ -1,25 +1,26 @@
 //! The message kinds of Tendermint, as the page, reports and narration name them.
 
+use quorumscope_engine::declarations::overview::{Brief, Speech};
 use quorumscope_engine::model::protocol::About::{Number, Request, State};
 use quorumscope_engine::model::protocol::Kind;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, t, text};
 
-/// The indices into [`KINDS`] of those whose label has a height, a round and a value.
-pub(crate) const PROPOSAL: u8 = 1;
-pub(crate) const PREVOTE: u8 = 2;
-pub(crate) const PRECOMMIT: u8 = 3;
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = u8;
 
-/// All kinds, in the order of `Message::kind`.
-pub(crate) const KINDS: &[Kind] = &[
-    Kind::new(
+    pub(crate) const REQUEST: Kind = Kind::new(
         text!("request"),
         'R',
         Request,
         "asks the service to execute an operation",
     )
     .titled("REQUEST")
-    .with_article("a REQUEST"),
-    Kind::new(
+    .with_article("a REQUEST")
+    .caption(Brief::REQUEST);
+
+    pub(crate) const PROPOSAL: Kind = Kind::new(
         text!("proposal"),
         'P',
         Number,
@@ -30,8 +31,20 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who}, the proposer, {who:proposes|propose} {value|a value} for height {slot} and \
          {who:tells|tell} {to|all others}: PROPOSAL.",
-    ),
-    Kind::new(
+    )
+    .speech(
+        Speech::Proposal,
+        text!("the proposer offers {first|a value}."),
+    )
+    .purpose(|_| {
+        t!(
+            "The validators take turns as proposer: each height and each round has the next one, \
+             whether or not the last has failed."
+        )
+        .into()
+    });
+
+    pub(crate) const PREVOTE: Kind = Kind::new(
         text!("prevote"),
         'p',
         Number,
@@ -42,8 +55,20 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:prevotes|prevote} for {value|another value} and {who:tells|tell} {to|all \
          others}: PREVOTE.",
-    ),
-    Kind::new(
+    )
+    .speech(
+        Speech::Vote,
+        text!("{who:a validator votes|validators vote} for {first|nil}."),
+    )
+    .purpose(|run| {
+        t!(
+            "Each validator prevotes for the proposal, or for nil. {quorum} prevotes for one value \
+             are a polka, and a round has at most one.",
+            quorum = run.votes().quorum
+        )
+    });
+
+    pub(crate) const PRECOMMIT: Kind = Kind::new(
         text!("precommit"),
         'C',
         Number,
@@ -54,19 +79,36 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:precommits|precommit} {value|another value} and {who:tells|tell} {to|all \
          others}: PRECOMMIT.",
-    ),
-    Kind::new(text!("reply"), 'A', Request, "tells the client the result")
-        .titled("REPLY")
-        .with_article("a REPLY"),
-    Kind::new(
+    )
+    .speech(
+        Speech::Confirmation,
+        text!("{who:a validator locks|validators lock} {first|no value}."),
+    )
+    .purpose(|run| {
+        t!(
+            "Why does a polka not decide? The others may not have seen it. Only {quorum} \
+             precommits show that enough validators are locked to protect the value in later \
+             rounds.",
+            quorum = run.votes().quorum
+        )
+    });
+
+    pub(crate) const REPLY: Kind =
+        Kind::new(text!("reply"), 'A', Request, "tells the client the result")
+            .titled("REPLY")
+            .with_article("a REPLY")
+            .caption(text!("{who:a validator sends|validators send} the result."));
+
+    pub(crate) const GOSSIP: Kind = Kind::new(
         text!("gossip"),
         'G',
         State,
         "passes on the votes of the sender's height, or a proposal that the recipient lacks",
     )
     .titled("GOSSIP")
-    .with_article("a GOSSIP message"),
-    Kind::new(
+    .with_article("a GOSSIP message");
+
+    pub(crate) const DECISION: Kind = Kind::new(
         text!("decision"),
         'D',
         State,
@@ -77,5 +119,5 @@ pub(crate) const KINDS: &[Kind] = &[
     .narration(
         "{Who} {who:sends|send} {to|a validator that is behind} what was decided from height \
          {slot} on: DECISION.",
-    ),
-];
+    );
+);

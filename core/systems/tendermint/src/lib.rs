@@ -11,21 +11,18 @@
 
 mod audit;
 mod comparable;
-mod display;
 pub mod flaw;
 mod kinds;
 mod log;
 mod message;
-mod needs;
 mod node;
 mod node_view;
 mod outcome;
 mod overview;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
-mod story;
 mod validator;
 
 #[cfg(test)]
@@ -35,33 +32,38 @@ pub use message::Msg;
 pub use node::{Node, Timer};
 use quorumscope_engine::declarations::common_charts::{COST, HISTORY};
 use quorumscope_engine::declarations::facts::common;
-use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::overview::{Bound, Topic};
 use quorumscope_engine::declarations::timeline::Timeline;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::SPEC;
 pub use spec::settings::Settings;
 
 quorumscope_engine::include_presets!();
 
-/// Tendermint with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: rules::REASONS,
+    points: presets::POINTS,
     metrics: spec::metrics::ALL,
     charts: &[&COST, &HISTORY],
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: |scenario| Some(Bound::byzantine(scenario, 3, 1)),
+    votings: overview::voting::ALL,
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
-    cues: story::CUES,
     attacks: overview::ATTACKS,
     log_format: stage::LOG_FORMAT,
     comparable: comparable::COMPARABLE,
@@ -72,12 +74,10 @@ pub const EXTRAS: Extras = Extras {
     accountability: Some(&audit::ACCOUNTABILITY),
     timeouts: outcome::TIMEOUTS,
     aliases: &[("cometbft", "")],
-    rule_terms: rules::TERMS,
     facts: common::facts,
-    meanings: &[("quorum", Meaning::MovesBound)],
     timeline: Timeline {
         rules: &[rules::REFUSE.name, rules::UNLOCK.name],
         ..Timeline::PLAIN
     },
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

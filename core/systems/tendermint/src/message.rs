@@ -96,8 +96,8 @@ impl VoteKind {
     /// Its index among the kinds of message.
     pub(crate) const fn index(self) -> u8 {
         match self {
-            Self::Prevote => kinds::PREVOTE,
-            Self::Precommit => kinds::PRECOMMIT,
+            Self::Prevote => kinds::index::PREVOTE,
+            Self::Precommit => kinds::index::PRECOMMIT,
         }
     }
 }
@@ -185,7 +185,7 @@ impl Message for Msg {
     fn kind(&self) -> usize {
         usize::from(match self {
             Self::Request(_) => 0,
-            Self::Proposal(_) => kinds::PROPOSAL,
+            Self::Proposal(_) => kinds::index::PROPOSAL,
             Self::Vote(kind, _) => kind.index(),
             Self::Reply(..) => 4,
             Self::Gossip(..) => 5,

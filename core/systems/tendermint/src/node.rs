@@ -1,13 +1,12 @@
 //! The state machine of a node: a validator or a client.
 
 use crate::message::Msg;
+use crate::spec::SPEC;
 use crate::spec::settings::{self, Settings};
-use crate::spec::{EXTENSIONS, SPEC};
 use crate::validator::Validator;
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
 use quorumscope_engine::base::copy_on_write::make_mut;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -91,7 +90,6 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
-    const EXTENSIONS: &'static Extensions = EXTENSIONS;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;

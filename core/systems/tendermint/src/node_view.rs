@@ -3,7 +3,7 @@
 use crate::kinds::KINDS;
 use crate::log::{Decided, Polka, Tally, WhyNil};
 use crate::message::{Value, VoteKind};
-use crate::spec::{DECIDED, LOCKED, PROPOSED};
+use crate::spec::stages::index::{DECIDED, LOCKED, PROPOSED};
 use crate::validator::{Step, Validator};
 use quorumscope_bft::request::hex;
 use quorumscope_engine::model::node_view::{Cell, NodeDetails, NodeSummary, Votes, value_name};

@@ -4,6 +4,7 @@ mod defences;
 mod fork;
 
 use crate::spec::metrics::highest_round;
+use crate::spec::settings;
 use crate::stage::VALUES;
 use crate::validator::{Step, Validator, proposer};
 use crate::{Node, rules};
@@ -36,10 +37,10 @@ pub(crate) const EXPLAINER: Explainer = Explainer {
 /// The propose timer runs from the request to the proposal, a vote timer from one vote to another,
 /// and a client's timer over all five phases.
 pub(crate) const TIMEOUTS: &[Timeout] = &[
-    Timeout::new("propose_timeout_ms", 2).after_first(),
-    Timeout::new("vote_timeout_ms", 1).after_first(),
-    Timeout::new("client_timeout_ms", 5),
-    Timeout::new("gossip_ms", 0),
+    Timeout::new(settings::PROPOSE_TIMEOUT_MS.name, 2).after_first(),
+    Timeout::new(settings::VOTE_TIMEOUT_MS.name, 1).after_first(),
+    Timeout::new(settings::CLIENT_TIMEOUT_MS.name, 5),
+    Timeout::new(settings::GOSSIP_MS.name, 0),
 ];
 
 /// The rank among conflicting values and the name that the stage gives to a digest. The run must

@@ -3,57 +3,24 @@
 mod accounts;
 mod attacks;
 
+use crate::kinds;
 pub(crate) use accounts::ACCOUNTS;
 pub(crate) use attacks::ATTACKS;
-pub(crate) mod voting;
-
 use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
-use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Phase, Speech, Topic};
+use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
+pub(crate) mod voting;
 
-pub(crate) const OVERVIEW: Overview = Overview {
-    figures: None,
-    demos: &[],
-    phases: &[
-        Phase::new(text!("Request"), &["request"]),
-        Phase::new(text!("phase" | "Propose"), &["proposal"]),
-        Phase::new(text!("phase" | "Prevote"), &["prevote"]),
-        Phase::new(text!("phase" | "Precommit"), &["precommit"]),
-        Phase::new(text!("Reply"), &["reply"]),
-    ],
-    votings: voting::ALL,
-    briefs: &[
-        Brief::REQUEST,
-        Brief::of(
-            Speech::Proposal,
-            &["proposal"],
-            text!("the proposer offers {first|a value}."),
-        ),
-        Brief::of(
-            Speech::Vote,
-            &["prevote"],
-            text!("{who:a validator votes|validators vote} for {first|nil}."),
-        ),
-        Brief::of(
-            Speech::Confirmation,
-            &["precommit"],
-            text!("{who:a validator locks|validators lock} {first|no value}."),
-        ),
-        Brief::new(
-            &["reply"],
-            text!("{who:a validator sends|validators send} the result."),
-        ),
-    ],
-    bound: |scenario| Some(Bound::byzantine(scenario, 3, 1)),
-    violations: &[
-        ("exactly-once", text!("Duplicate execution")),
-        ("answer", text!("Wrong reply")),
-    ],
-    ..Overview::of(Topic::Consensus)
-};
+pub(super) const PHASES: &[Phase] = &[
+    Phase::new(text!("Request"), &[kinds::REQUEST.name]),
+    Phase::new(text!("phase" | "Propose"), &[kinds::PROPOSAL.name]),
+    Phase::new(text!("phase" | "Prevote"), &[kinds::PREVOTE.name]),
+    Phase::new(text!("phase" | "Precommit"), &[kinds::PRECOMMIT.name]),
+    Phase::new(text!("Reply"), &[kinds::REPLY.name]),
+];
 
 pub(crate) const EXPERIMENTS: &[Experiment] = &[
     crash_leader(text!("Crash the proposer"))

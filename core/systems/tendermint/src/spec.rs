@@ -1,23 +1,22 @@
 //! The specification of Tendermint: roles, stages, behaviours and the cost of a decision.
 
 pub(crate) mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use crate::message::NIL;
 use crate::{Node, kinds, rules, stage};
 use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
 use quorumscope_engine::fault::Behaviour;
+pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
 use quorumscope_engine::model::decision::Decision;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::parameter::NodeFilter;
-use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Stage, Words};
+use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Words};
 use quorumscope_engine::text;
-
-pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 
 /// Tendermint consensus.
 pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
@@ -40,16 +39,23 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
         Role::CLIENT,
     ])
     .message_kinds(kinds::KINDS)
-    .normal_path(&["request", "proposal", "prevote", "precommit", "reply"])
+    .normal_path(&[
+        kinds::REQUEST.name,
+        kinds::PROPOSAL.name,
+        kinds::PREVOTE.name,
+        kinds::PRECOMMIT.name,
+        kinds::REPLY.name,
+    ])
     .rules(rules::ALL)
     .timeouts(&["propose", "prevote", "precommit", "retry"])
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("round")),
         slot: Some(text!("height")),
         leads: Some(text!("proposer")),
         follows: None,
         done: "executed",
+        ..Words::NONE
     })
     .narration(SENTENCES)
     .workload(quorumscope_bft::spec::WORKLOAD)
@@ -60,35 +66,15 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
     .properties(properties::ALL)
     .response_bound(properties::answers_within)
     .byzantine_choices(CHOICES)
-    .decision(Some(&DECISION));
-
-pub(crate) const EXTENSIONS: &Extensions = &Extensions::NONE
+    .decision(Some(&DECISION))
     .with_votings()
     .numbers_requests(true)
     .value_hue(quorumscope_bft::stage::message_hue)
     .view_schedules(true)
     .value_name(|digest| (digest == NIL).then(|| "nil".into()))
     .node_panel(NodePanel::Votes(stage::vote_table))
-    .values(&stage::VALUES);
-
-/// The indices of [`STAGES`].
-pub(crate) const PROPOSED: u8 = 0;
-pub(crate) const LOCKED: u8 = 1;
-pub(crate) const DECIDED: u8 = 2;
-
-const STAGES: &[Stage] = &[
-    Stage::new(text!("proposed")).description("{Who} {who:has|have} a proposal for height {slot}."),
-    Stage::new(text!("locked")).description(
-        "{Who} {who:sees|see} a polka of {votes:one prevote|# prevotes}, and {who:locks|lock} its \
-         value in round {round}.",
-    ),
-    Stage::new(text!("decided"))
-        .description(
-            "{Who} {who:decides|decide} height {slot}: {votes:one validator has|# validators have} \
-             precommitted the same value.",
-        )
-        .is_final(true),
-];
+    .values(&stage::VALUES)
+    .labels(LABELS);
 
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
@@ -169,3 +155,6 @@ const DECISION: Decision = Decision {
     },
     formula: "2n² + n − 1",
 };
+
+/// The standard terms for the identifiers of timers, kinds of work and facts.
+const LABELS: &[(&str, &str)] = &[("state", text!("state digest"))];

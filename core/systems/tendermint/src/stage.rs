@@ -6,15 +6,13 @@ mod illustration;
 mod logs;
 mod values;
 
-pub(crate) use illustration::vote_table;
-pub(crate) use logs::LOG_FORMAT;
-pub(crate) use values::VALUES;
-
-pub(super) use cards::principal;
-
 use crate::Node;
 use crate::log::{Polka, Round, WhyNil};
 use crate::message::{Msg, NIL, VoteKind, reported};
+use crate::spec::settings;
+pub(super) use cards::principal;
+pub(crate) use illustration::vote_table;
+pub(crate) use logs::LOG_FORMAT;
 use quorumscope_bft::request::hex;
 use quorumscope_bft::stage::batch_hue;
 use quorumscope_engine::base::json::object::object;
@@ -26,6 +24,7 @@ use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
 use serde_json::Value as Json;
+pub(crate) use values::VALUES;
 
 type Run<'a> = Observer<'a, Node>;
 
@@ -41,7 +40,12 @@ pub(crate) const STAGING: Staging<Node> = Staging {
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("tendermint-takeover"),
     thumbnail_ms: 1890,
-    settings: &["validators", "byzantine", "latency", "propose_timeout_ms"],
+    settings: &[
+        "validators",
+        "byzantine",
+        "latency",
+        settings::PROPOSE_TIMEOUT_MS.name,
+    ],
     ..Opening::DEFAULT
 };
 

@@ -1,5 +1,6 @@
 //! The vote's charts: each process's estimate by round, and bivalence.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::chart::{
     Chart, Head, Key, Look, Matrix, Plot, Shape, Source,
 };
@@ -66,7 +67,7 @@ fn plot(world: &dyn World) -> Plot {
             )
         })
         .collect();
-    let coin = world.scenario().settings.flag("coin");
+    let coin = world.scenario().settings.flag(settings::COIN.name);
     let possible = |round: usize| {
         let all = votes.iter().map(|(_, estimates)| of(estimates, round));
         possible(&all.collect::<Option<Vec<u8>>>()?, coin)

@@ -9,49 +9,53 @@
 #![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
 
 mod charts;
-mod display;
 mod facts;
 pub mod flaw;
 mod kinds;
 mod labels;
 mod message;
-mod needs;
 mod node;
 mod overview;
-mod reasons;
-mod removable;
 mod rules;
+mod shared;
 mod spec;
 mod stage;
 
 pub use message::Msg;
 use node::Tally;
 pub(crate) use node::Voter;
-use quorumscope_engine::registry::{Extras, System};
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
 pub use spec::{SPEC, Settings};
 
 quorumscope_engine::include_presets!();
 
-/// The vote with its presets, metrics and charts.
+/// The system, with all that viewers need.
 pub const SYSTEM: System = System {
     presets: presets::ALL,
-    reasons: reasons::REASONS,
+    points: presets::POINTS,
     metrics: spec::METRICS,
     charts: charts::ALL,
-    ..System::bare(SPEC)
-};
-
-/// What only viewers need.
-pub const EXTRAS: Extras = Extras {
-    needs: needs::ALL,
-    display_names: &display::NAMES,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    phases: overview::PHASES,
+    bound: overview::bound,
+    votings: overview::voting::ALL,
+    figures: Some(["rounds", "messages"]),
     opening: stage::OPENING,
-    overview: overview::OVERVIEW,
     accounts: overview::ACCOUNTS,
-    points: presets::POINTS,
     experiments: overview::EXPERIMENTS,
     aliases: &[("flp", ""), ("ben-or", "coin=true")],
-    rule_terms: rules::TERMS,
     facts: facts::of,
-    ..Extras::NONE
+    ..System::bare(SPEC)
 };

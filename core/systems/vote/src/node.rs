@@ -2,10 +2,9 @@
 
 use crate::labels::{reached, round_label};
 use crate::message::Msg;
-use crate::spec::{SPEC, Settings};
-use crate::{flaw, rules, spec, stage};
+use crate::spec::{self, SPEC, Settings};
+use crate::{flaw, rules, stage};
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
@@ -14,8 +13,7 @@ use quorumscope_engine::model::protocol::{
 };
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::{Observer, Principal, Staging};
-use quorumscope_engine::skips;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
 
 type NodeContext = quorumscope_engine::model::protocol::NodeContext<Rc<Settings>>;
@@ -67,7 +65,6 @@ impl Protocol for Voter {
         |run, node| Some(stage::principal(run, node));
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
-    const EXTENSIONS: &'static Extensions = stage::EXTENSIONS;
 
     fn settings(args: &Args, membership: &Membership) -> Rc<Settings> {
         spec::settings(args, membership).into()

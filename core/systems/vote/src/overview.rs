@@ -3,39 +3,33 @@
 mod accounts;
 pub(crate) mod voting;
 
+use crate::kinds;
 pub(super) use accounts::ACCOUNTS;
-
 use quorumscope_engine::declarations::experiment::{Experiment, on_spare};
-use quorumscope_engine::declarations::overview::{Bound, Brief, Overview, Phase, Topic};
+use quorumscope_engine::declarations::overview::{Bound, Phase};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use serde_json::json;
 
-pub(super) const OVERVIEW: Overview = Overview {
-    figures: Some(["rounds", "messages"]),
-    phases: &[
-        Phase::new(text!("Report"), &["report-0", "report-1"]),
-        Phase::new(
-            text!("Propose"),
-            &["propose-0", "propose-1", "propose-none"],
-        ),
-    ],
-    votings: voting::ALL,
-    briefs: &[
-        Brief::new(
-            &["report-0", "report-1"],
-            text!("the processes exchange their values in round {round}."),
-        ),
-        Brief::new(
-            &["propose-0", "propose-1", "propose-none"],
-            text!("each says whether it saw a majority."),
-        ),
-    ],
-    bound: |scenario| {
-        let n = u32::from(scenario.membership.count(0));
-        Some(Bound::quorum("voters", n / 2 + 1, n))
-    },
-    ..Overview::of(Topic::Consensus)
-};
+pub(super) const PHASES: &[Phase] = &[
+    Phase::new(
+        text!("Report"),
+        &[kinds::REPORT_0.name, kinds::REPORT_1.name],
+    ),
+    Phase::new(
+        text!("Propose"),
+        &[
+            kinds::PROPOSE_0.name,
+            kinds::PROPOSE_1.name,
+            kinds::PROPOSE_NONE.name,
+        ],
+    ),
+];
+
+pub(super) fn bound(scenario: &Scenario) -> Option<Bound> {
+    let n = u32::from(scenario.membership.count(0));
+    Some(Bound::quorum("voters", n / 2 + 1, n))
+}
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Break ties with a coin"), |_| {

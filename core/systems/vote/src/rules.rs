@@ -4,17 +4,17 @@
 
 use quorumscope_engine::model::protocol::About::View;
 use quorumscope_engine::model::protocol::Rule;
-use quorumscope_engine::text;
+use quorumscope_engine::{declare, text};
 
 const COIN: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
 
-/// All rules, in the order in which an operation encounters them.
-pub(super) const ALL: &[&Rule] = &[TOSS];
+declare!(
+    /// All rules, in the order in which an operation encounters them.
+    pub(crate) const ALL: &[&Rule];
 
-pub(super) const TOSS: &Rule = &Rule::new(text!("toss"), View)
-    .description("{Who} {who:receives|receive} no proposed value and {who:tosses|toss} a coin.")
-    .source(COIN)
-    .narrated(true);
-
-/// The textbook term for each rule.
-pub(super) const TERMS: &[(&str, &str)] = &[("toss", "Coin toss")];
+    pub(crate) const TOSS: &Rule = Rule::new(text!("toss"), View)
+        .description("{Who} {who:receives|receive} no proposed value and {who:tosses|toss} a coin.")
+        .source(COIN)
+        .narrated(true)
+        .term("Coin toss");
+);

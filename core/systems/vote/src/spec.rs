@@ -1,16 +1,16 @@
 //! The specification of the FLP vote: roles, message kinds, settings and properties.
 
 mod metrics;
-mod properties;
+pub(crate) mod properties;
 pub(crate) mod settings;
+pub(crate) mod stages;
 
 use super::{Voter, kinds, rules};
-use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
-use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Stage, Uses, Words};
-use quorumscope_engine::text;
-
 pub(super) use metrics::ALL as METRICS;
+use quorumscope_engine::fault::behaviours::{DELAY, SILENT, WITHHOLD};
+use quorumscope_engine::model::membership::{Role, RoleName};
+use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
+use quorumscope_engine::text;
 pub use settings::Settings;
 pub(super) use settings::read as settings;
 
@@ -30,7 +30,7 @@ pub const SPEC: &Spec = &Spec::bare::<Voter>("vote")
     .message_kinds(kinds::KINDS)
     .normal_path(kinds::PATH)
     .rules(rules::ALL)
-    .stages(STAGES)
+    .stages(stages::STAGES)
     .terminology(Words {
         round: Some(text!("round")),
         done: "decided",
@@ -53,7 +53,9 @@ pub const SPEC: &Spec = &Spec::bare::<Voter>("vote")
     .features(Uses {
         untimed: true,
         ..Uses::MESSAGES
-    });
+    })
+    .with_votings()
+    .summary_rows(|card| card.rows.len());
 
 const ROLES: &[Role] = &[Role {
     name: "voter",
@@ -61,16 +63,10 @@ const ROLES: &[Role] = &[Role {
     title: "Processes",
     letter: 'V',
     bounds: (3, 31),
+    shown: Some(RoleName {
+        one: text!("process"),
+        many: text!("processes"),
+        prefix: "P",
+    }),
     ..Role::SERVES.default_count(3)
 }];
-
-const STAGES: &[Stage] = &[
-    Stage::new("begins for 0").description("{Who} {who:starts|start} with value 0."),
-    Stage::new("begins for 1").description("{Who} {who:starts|start} with value 1."),
-    Stage::new(text!("decides 0"))
-        .description("{Who} {who:decides|decide} 0.")
-        .is_final(true),
-    Stage::new(text!("decides 1"))
-        .description("{Who} {who:decides|decide} 1.")
-        .is_final(true),
-];

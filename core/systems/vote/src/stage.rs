@@ -5,9 +5,9 @@ mod state;
 
 use super::charts::{BOTH, possible};
 use super::{Msg, Tally, Voter};
+use crate::spec::settings;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::extensions::Extensions;
 use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
@@ -28,22 +28,17 @@ pub(super) const STAGING: Staging<Voter> = Staging {
     ..Staging::DEFAULT
 };
 
-/// A card's summary keeps all rows: it takes the estimate and both tallies to explain why a round
-/// ends without a decision.
-pub(super) const EXTENSIONS: &Extensions = &Extensions::NONE
-    .with_votings()
-    .summary_rows(|card| card.rows.len())
-    .hues(HUES);
-
-/// By kind of message. A value has one colour in reports, in proposals and in the chart.
-const HUES: &[Hue] = &[Hue::BLUE, Hue::ORANGE, Hue::BLUE, Hue::ORANGE, Hue::SLATE];
-
 pub(crate) const OPENING: Opening = Opening {
     preset: Some("four-slow-links"),
     speed: Some(8.0),
     thumbnail_ms: 54,
     panel: Panel::Chart(0),
-    settings: &["voters", "coin", "latency", "starts"],
+    settings: &[
+        "voters",
+        settings::COIN.name,
+        "latency",
+        settings::STARTS.name,
+    ],
 };
 
 impl Voter {
@@ -223,7 +218,7 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             );
             let cell = Cell {
                 key: Some(sender.0.into()),
-                ..Cell::new(text, HUES[msg.kind()], fill, what)
+                ..Cell::new(text, crate::SPEC.kind_hue(msg.kind() as u8), fill, what)
             };
             cells.insert(if sender == me { 0 } else { cells.len() }, cell);
         }
@@ -302,7 +297,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     };
     Principal::new(
         Principal::of_row(value_row(voter)).text,
-        HUES[usize::from(value)],
+        crate::SPEC.kind_hue(value.into()),
         level,
     )
 }

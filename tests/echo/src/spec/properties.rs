@@ -1,10 +1,9 @@
-//! The properties, and their checkers.
+//! The properties.
 
-use crate::message::echo_of;
-use quorumscope_core::engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
-};
-use quorumscope_core::engine::model::protocol::Claim;
+mod true_echo;
+
+use quorumscope_core::engine::check::property::{ClaimFilter, Guarantee, Property};
+use true_echo::TrueEcho;
 
 pub(super) const ALL: &[&Property] = &[&TRUE_ECHO];
 
@@ -18,30 +17,3 @@ const TRUE_ECHO: Property = Property::builder("true-echo")
     })
     .claims(&[ClaimFilter::Answered])
     .checker(|_| Box::new(TrueEcho));
-
-#[derive(Clone, Debug)]
-struct TrueEcho;
-
-impl Checker for TrueEcho {
-    fn boxed(&self) -> Box<dyn Checker> {
-        Box::new(self.clone())
-    }
-
-    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let Claim::Answered { op, result, .. } = claim else {
-            return;
-        };
-        if *result != echo_of(*op) {
-            context.breaks.push(Witness {
-                at: context.now,
-                nodes: vec![op.client],
-                sequence: 0,
-                values: vec![op.to_string()],
-                says: format!(
-                    "{} accepted a wrong echo for {op}",
-                    context.membership.name(op.client)
-                ),
-            });
-        }
-    }
-}

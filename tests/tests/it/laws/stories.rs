@@ -336,7 +336,7 @@ pub(super) const LAWS: &[Law] = &[
 /// Whether a field has the stage's name for the value of a label.
 fn names(said: &Statement<'_>, field: &str, label: Label) -> bool {
     let spec = said.run.scenario().spec;
-    let name = (spec.extensions().values.unwrap().name)(&*said.run.world, label.digest).1;
+    let name = (spec.values.unwrap().name)(&*said.run.world, label.digest).1;
     name.full == said.text(field) || name.full == "no-op" && said.text(field) == spec.sentences.null
 }
 

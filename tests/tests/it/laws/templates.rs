@@ -11,6 +11,9 @@ const WORDING: &[&str] = &[
 /// The code that words the cells of the failure table. Each of its texts is a template.
 const CELLS: &str = "web/model/src/failure_table/verdict.rs";
 
+/// What stands for the file of a cue, which is part of a declaration.
+pub(super) const CUES: &str = "the cues";
+
 /// Only digits can fill these fields, which keeps a match from taking words for them.
 const NUMBERS: &[&str] = &[
     "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open",
@@ -58,16 +61,17 @@ impl Template {
 
 pub(super) fn all() -> Vec<Template> {
     let mut files = sources(WORDING);
-    files.extend(sources(&["core/systems"]).into_iter().filter(|source| {
-        source.path.contains("/src/outcome") || source.path.ends_with("/src/story.rs")
-    }));
+    files.extend(
+        sources(&["core/systems"])
+            .into_iter()
+            .filter(|source| source.path.contains("/src/outcome")),
+    );
     files.extend(sources(&[CELLS]));
     let mut all: Vec<Template> = Vec::new();
     for file in files {
         let code = Vec::from_iter(file.code()).join("\n");
         for (literal, is_marked) in literals(&code) {
-            let is_phrase =
-                is_marked && (file.path == CELLS || file.path.ends_with("/src/story.rs"));
+            let is_phrase = is_marked && file.path == CELLS;
             let is_sentence = literal.ends_with('.') && literal.contains(' ');
             for text in sentences(&literal) {
                 if (is_phrase || is_sentence) && all.iter().all(|known| known.text != text) {
@@ -81,6 +85,15 @@ pub(super) fn all() -> Vec<Template> {
             if is_frame && all.iter().all(|known| known.text != literal) {
                 all.push(Template::new(&literal, &file.path));
             }
+        }
+    }
+    let cues = quorumscope_systems::ALL
+        .iter()
+        .flat_map(|system| system.vocabulary.cues);
+    let texts = cues.flat_map(|cue| [cue.waits, cue.says, cue.again, cue.means]);
+    for text in texts.flat_map(sentences) {
+        if all.iter().all(|known| known.text != text) {
+            all.push(Template::new(text, CUES));
         }
     }
     all

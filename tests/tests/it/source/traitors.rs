@@ -102,7 +102,7 @@ fn the_mark_the_bound_and_the_link_agree_on_what_is_too_large() {
         for f in 0..=theory + 1 {
             let words = format!("n={n}&f={f}&attack=split&algorithm={algorithm}");
             let (scenario, warnings) = generals(&words);
-            let bound = (systems::overview("generals").bound)(&scenario).unwrap();
+            let bound = systems::bound(&scenario).unwrap();
             assert_eq!(
                 (bound.threshold, bound.holds),
                 (Some(mark), f <= mark),

@@ -137,7 +137,7 @@ fn generic_code_names_no_system() {
     let found = in_generic_code(|path, text, item| named_systems(path, text, item, &systems));
     assert!(
         found.is_empty(),
-        "let the system declare it in its EXTRAS: {found:#?}"
+        "let the system declare it in its SYSTEM: {found:#?}"
     );
 }
 
@@ -181,7 +181,7 @@ fn generic_code_names_no_setting_of_a_system() {
     });
     assert!(
         found.is_empty(),
-        "let the system declare it in its EXTRAS: {found:#?}"
+        "let the system declare it in its SYSTEM: {found:#?}"
     );
 }
 
@@ -241,16 +241,15 @@ fn a_test_of_all_systems_names_none() {
 fn all_systems_have_one_layout() {
     let homes = [
         ("lib.rs", "pub const SYSTEM:"),
-        ("lib.rs", "pub const EXTRAS:"),
         ("node.rs", "impl Protocol for"),
         ("message.rs", " Message for "),
         ("spec.rs", "pub const SPEC:"),
         ("spec/settings.rs", "struct Settings"),
-        ("spec/properties.rs", "&[&Property]"),
+        ("spec/properties.rs", "&[&Property];"),
         ("spec/metrics.rs", "&[&Metric]"),
         ("lib.rs", "include_presets!()"),
         ("stage.rs", "const STAGING:"),
-        ("overview.rs", "const OVERVIEW:"),
+        ("kinds.rs", "&[Kind];"),
     ];
     for system in crate::systems() {
         let folder = format!("core/systems/{system}/src");

@@ -149,7 +149,7 @@ impl FigureOptions {
             setting: if is_valid { settings } else { "" }.into(),
             shown: match (picture, chart) {
                 ("spacetime", _) => Shown::SpaceTime,
-                ("votes", _) if scenario.spec.extensions().has_votings => Shown::Votes,
+                ("votes", _) if scenario.spec.has_votings => Shown::Votes,
                 (_, Some(chart)) => Shown::Chart(chart.name),
                 _ => Shown::Stage,
             },

@@ -385,7 +385,7 @@ pub(crate) fn missing_requests(world: &dyn World, at: Time) -> usize {
     let is_loaded = is_steady(world) && asked.filter(|it| it.at > at).count() >= REQUESTS;
     let wanted = match asking_clients(world).len() {
         _ if is_loaded || scenario.spec.is_programmable() => 0,
-        count @ (0 | 1) if count == 0 || scenario.spec.extensions().jobs => count,
+        count @ (0 | 1) if count == 0 || scenario.spec.words.jobs => count,
         count => REQUESTS.max(2 * count),
     };
     wanted.saturating_sub(planned)

@@ -25,27 +25,14 @@ mod tests {
     use quorumscope_systems as systems;
 
     #[test]
-    fn overviews_name_only_what_their_systems_have() {
+    fn violations_and_bounds_are_worded_for_their_systems() {
         for system in systems::ALL {
-            let (spec, overview) = (system.spec, systems::overview(system.spec.name));
-            for kind in overview.phases.iter().flat_map(|phase| phase.kinds) {
-                let is_rule = spec
-                    .rules
-                    .iter()
-                    .any(|it| Some(it.name) == kind.strip_prefix("rule:"));
-                assert!(
-                    is_rule || spec.kinds.iter().any(|it| it.name == *kind),
-                    "{kind}"
-                );
-            }
-            for (name, _) in overview.violations {
-                assert!(spec.properties.iter().any(|it| it.name == *name), "{name}");
-            }
+            let spec = system.spec;
             for property in spec.properties {
-                let text = overview.violation(property.name, &spec.property_title(property.name));
+                let text = spec.violation(property.name);
                 assert!(!text.starts_with("No "), "{text}");
             }
-            if let Some(bound) = (overview.bound)(&Scenario::of(spec)) {
+            if let Some(bound) = systems::bound(&Scenario::of(spec)) {
                 assert!(
                     bound.holds
                         && Field::primary(&Scenario::of(spec))
@@ -63,10 +50,8 @@ mod tests {
             for (n, max) in [(3, 0), (4, 1), (6, 1), (7, 2)] {
                 let scenario = with_nodes(&Scenario::of(systems::find(system).unwrap()), n);
                 for f in [max, max + 1] {
-                    let bound = (systems::overview(system).bound)(&with_traitors(
-                        &scenario, f as usize, "delay",
-                    ))
-                    .unwrap();
+                    let bound =
+                        systems::bound(&with_traitors(&scenario, f as usize, "delay")).unwrap();
                     assert_eq!(
                         (bound.holds, bound.threshold),
                         (f == max, Some(max)),

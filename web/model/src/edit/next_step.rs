@@ -206,7 +206,7 @@ async fn run_longer(scenario: &Scenario) -> Option<NextStep> {
 
 /// The same attack on the smallest cluster that is within the system's bound on traitors.
 fn more_servers(scenario: &Scenario) -> Vec<NextStep> {
-    let bound = systems::overview(scenario.spec.name).bound;
+    let bound = systems::bound;
     let traitors = byzantine_nodes(scenario).len() as u32;
     let mut sizes = scenario.servers()..=scenario.membership.roles()[0].bounds.1;
     // The bound depends only on the numbers, so the script is adapted once.

@@ -80,7 +80,7 @@ impl<'a> Reader<'a> {
     /// The distinct ranks of the values that compete with a statement's; `None` if the system's
     /// values always look the same.
     fn ranks(&self, statement: &Statement) -> Option<Vec<u64>> {
-        let values = self.world.scenario().spec.extensions().values;
+        let values = self.world.scenario().spec.values;
         if values.is_some_and(|value| value.fixed.is_some()) {
             return None;
         }

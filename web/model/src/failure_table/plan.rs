@@ -36,7 +36,7 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     base.script = base.baseline().script;
     let (spec, requests) = (base.spec, base.workload.number(REQUESTS.name));
     let is_short = requests.is_some_and(|request| (1..MIN_REQUESTS).contains(&request));
-    if is_short && !spec.extensions().jobs && !spec.is_programmable() {
+    if is_short && !spec.words.jobs && !spec.is_programmable() {
         (base.workload.0).insert(REQUESTS.name, Value::Number(MIN_REQUESTS));
     }
     let delays = delay(&base).times(RUN_DELAYS).min(Span::MAX);

@@ -45,7 +45,7 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
             }
             _ => None,
         })?;
-    let mut phases = systems::overview(spec.name).phases.iter();
+    let mut phases = systems::phases(spec.name).iter();
     let changes_leader =
         phases.any(|phase| phase.occurs == Occurs::LeaderChange && phase.kinds.contains(&kind));
     let (node, at) = (present.membership.name(sent.node), ms(sent.at));

@@ -5,11 +5,10 @@ use crate::run::present::Present;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Topic;
-use quorumscope_engine::model::extensions::Focus;
+use quorumscope_engine::model::spec::Focus;
 use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
 use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
-use quorumscope_systems as systems;
 use quorumscope_systems::declared::explains_outcomes;
 
 /// What is known of a run besides its present state, and may be shown.
@@ -51,10 +50,7 @@ impl Verdict {
             Some(outcome) => outcome.property() == Some(violation.index),
             None => present.trade_off != Some(violation.property.name),
         };
-        let name = |violation: Violation<'_>| {
-            let title = present.spec.property_title(violation.property.name);
-            systems::overview(present.spec.name).violation(violation.property.name, &title)
-        };
+        let name = |violation: Violation<'_>| present.spec.violation(violation.property.name);
         if let Some(violation) = Violation::gravest(&present.properties, &leads) {
             let at = violation.witness.at;
             let when = t!("at {time}", time = rounded(at.since(Time::ZERO).rounded()));
@@ -87,7 +83,7 @@ impl Verdict {
 }
 
 fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
-    let is_consensus = systems::overview(present.spec.name).topic == Topic::Consensus;
+    let is_consensus = Topic::of(present.spec.name) == Topic::Consensus;
     let is_checked = present.properties.iter().any(|property| property.checked);
     // Where agreement is checked only at the end, nodes may disagree until then.
     let tells_agreement = is_consensus
@@ -154,7 +150,7 @@ fn name_kept(present: &Present, focus: Focus) -> String {
 }
 
 fn nothing_failed(present: &Present) -> &'static str {
-    match present.spec.extensions().jobs {
+    match present.spec.words.jobs {
         true => t!("No job failed"),
         false => t!("No request failed"),
     }

@@ -163,7 +163,7 @@ impl Board {
         active: ActiveNodes,
         callouts: Callouts,
     ) -> Self {
-        let (visuals, illustrate) = (world.visuals(), present.spec.extensions().illustration);
+        let (visuals, illustrate) = (world.visuals(), present.spec.illustration);
         let regions = match &world.scenario().latency {
             Latency::Regions(regions) => Some(Rc::clone(regions)),
             _ => None,
@@ -340,7 +340,7 @@ fn card_of(
     let hidden = card
         .rows
         .len()
-        .saturating_sub((present.spec.extensions().summary_rows)(&card));
+        .saturating_sub((present.spec.summary_rows)(&card));
     if let [node] = nodes {
         card = with_buffers(card, &present.actors[node.index()]);
     }

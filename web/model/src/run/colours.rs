@@ -19,17 +19,15 @@ pub(crate) fn of_message(
         scenario.spec,
         conflict.filter(|conflict| conflict.has_values()),
     );
-    let look = conflict
-        .zip(spec.extensions().values)
-        .and_then(|(conflict, values)| {
-            // Requests and replies state no value, but are about one.
-            conflict.look_of(log, values, transit).or_else(|| {
-                let names = Operations::new(scenario, Some(log));
-                let name = names.compact(&names.carried(transit)?.to_string());
-                Some(conflict.look_named(&name).unwrap_or(Look::Other))
-            })
-        });
-    let own = || (spec.extensions().value_hue?)(scenario, log, transit);
+    let look = conflict.zip(spec.values).and_then(|(conflict, values)| {
+        // Requests and replies state no value, but are about one.
+        conflict.look_of(log, values, transit).or_else(|| {
+            let names = Operations::new(scenario, Some(log));
+            let name = names.compact(&names.carried(transit)?.to_string());
+            Some(conflict.look_named(&name).unwrap_or(Look::Other))
+        })
+    });
+    let own = || (spec.value_hue?)(scenario, log, transit);
     let look = look.or_else(|| Look::of_kind(spec, transit.kind));
     (look.map(Look::hue).or_else(own)).unwrap_or_else(|| spec.kind_hue(transit.kind))
 }
@@ -88,7 +86,7 @@ pub(crate) fn request_at<'a>(text: &'a str, present: &Present) -> Option<(&'a st
         return Some((&text[..name.len()], Hue::of_request(number)));
     }
     let word = text.split(|sign: char| !sign.is_alphanumeric()).next()?;
-    let hue = own_colour(word).filter(|_| present.spec.extensions().numbers_requests)?;
+    let hue = own_colour(word).filter(|_| present.spec.numbers_requests)?;
     Some((word, hue))
 }
 
@@ -126,9 +124,7 @@ mod tests {
 
     #[test]
     fn a_request_has_one_colour_on_cards_on_messages_and_in_text() {
-        let numbering = systems::ALL
-            .iter()
-            .filter(|it| it.spec.extensions().numbers_requests);
+        let numbering = systems::ALL.iter().filter(|it| it.spec.numbers_requests);
         for system in numbering {
             let (mut session, mut names) = (Session::open(&Scenario::of(system.spec)), Vec::new());
             for ms in (0..3000).step_by(20) {

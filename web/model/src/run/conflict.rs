@@ -44,7 +44,7 @@ impl Look {
     /// The look of a kind of message, in a system whose kinds are its values.
     #[must_use]
     pub fn of_kind(spec: &Spec, kind: u8) -> Option<Self> {
-        let pair = spec.extensions().values?.fixed?;
+        let pair = spec.values?.fixed?;
         Some(Self::at(pair.iter().position(|it| *it == u64::from(kind))))
     }
 
@@ -168,7 +168,7 @@ impl Conflict {
     }
 
     pub(crate) fn find(world: &dyn World, present: &Present) -> Option<Self> {
-        let (values, mut conflict) = (present.spec.extensions().values, Self::default());
+        let (values, mut conflict) = (present.spec.values, Self::default());
         let witness = facts::disagreement(present);
         let known = witness
             .and_then(|witness| Some((witness, conflict.add_decisions(world, values?, witness)?)));

@@ -31,7 +31,7 @@ pub(crate) fn last_received(
     receiver: NodeId,
 ) -> Vec<Option<LastReceived>> {
     let event_log = world.event_log();
-    let values = present.spec.extensions().values;
+    let values = present.spec.values;
     let values = values.filter(|value| value.fixed.is_none());
     let end = event_index(&event_log.events, present.events);
     let mut received = vec![None; present.actors.len()];

@@ -37,9 +37,7 @@ pub(super) fn of(world: &dyn World) -> Vec<Impairment> {
 /// Where servers vote on requests, a client sends and gets only messages about its request.
 fn is_between_servers(spec: &Spec, kind: &Kind) -> bool {
     let is_about_request = |kind: &Kind| kind.about == About::Request;
-    spec.extensions().has_votings
-        && spec.kinds.iter().any(is_about_request)
-        && !is_about_request(kind)
+    spec.has_votings && spec.kinds.iter().any(is_about_request) && !is_about_request(kind)
 }
 
 #[cfg(test)]

@@ -176,7 +176,7 @@ impl<'a> Names<'a> {
             .map_or(1, |slot| slot.nodes.len());
         let peers = membership.nodes_of(membership.role_index(node)).map(NodeId);
         // Only the picture of caches is about distance, and it never has a second origin.
-        let is_placed = matches!(self.spec.extensions().schematic, Some(Schematic::Caches(_)))
+        let is_placed = matches!(self.spec.schematic, Some(Schematic::Caches(_)))
             && membership.role(node).bounds.1 > 1;
         let regions = self.regions.filter(|_| is_placed);
         let region = regions.and_then(|regions| {

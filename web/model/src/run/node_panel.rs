@@ -34,7 +34,7 @@ pub(crate) type Builder = fn(&dyn World, &Present, Option<NodeId>) -> Option<Pan
 impl Panel {
     /// The panel of `present`, if its system has one.
     pub(super) fn of(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Self> {
-        let builder = match present.spec.extensions().node_panel? {
+        let builder = match present.spec.node_panel? {
             NodePanel::Votes(_) => hooks::installed().build_votes,
             _ => hooks::installed().build_chain,
         };
@@ -58,7 +58,7 @@ impl Present {
 }
 
 pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
-    let NodePanel::Votes(build) = present.spec.extensions().node_panel? else {
+    let NodePanel::Votes(build) = present.spec.node_panel? else {
         return None;
     };
     let mut table = build(world, &candidates(present, chosen))?;
@@ -71,7 +71,7 @@ pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>
 }
 
 pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
-    let NodePanel::Chain(build) = present.spec.extensions().node_panel? else {
+    let NodePanel::Chain(build) = present.spec.node_panel? else {
         return None;
     };
     let mut chain = build(world, &candidates(present, chosen))?;

@@ -206,10 +206,7 @@ fn past(world: &dyn World) -> impl Iterator<Item = &Event> {
 
 /// The sender and the label of the first proposal.
 fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
-    let (log, values) = (
-        world.event_log(),
-        world.scenario().spec.extensions().values?,
-    );
+    let (log, values) = (world.event_log(), world.scenario().spec.values?);
     past(world).find_map(|event| match event.kind {
         EventKind::Sent { kind, label, .. } => {
             (values.stated)(log, kind, label).and(Some((event.node, label)))
@@ -220,8 +217,8 @@ fn first_proposal(world: &dyn World) -> Option<(NodeId, Label)> {
 
 fn votes(node: NodeId, world: &dyn World, present: &Present) -> Option<Votes> {
     let (scenario, mut votes) = (world.scenario(), Votes::default());
-    let values = scenario.spec.extensions().values?;
-    let voting = systems::overview(scenario.spec.name).votings.first()?;
+    let values = scenario.spec.values?;
+    let voting = systems::votings(scenario.spec.name).first()?;
     votes.needed = scenario.quorums()?.quorum as usize;
     let events = past(world).filter(|it| it.node == node);
     let held = Vec::from_iter(events.filter_map(|event| voting.held(world, event)));
@@ -358,7 +355,7 @@ pub struct Flight {
 #[must_use]
 pub fn flights(world: &dyn World, present: &Present, micros: u64) -> Vec<Flight> {
     let first = first_proposal(world).map(|it| it.1.sequence);
-    let (log, values) = (world.event_log(), present.spec.extensions().values);
+    let (log, values) = (world.event_log(), present.spec.values);
     let mut shown = Vec::new();
     for (index, flight) in present.flights.iter().enumerate() {
         let it = &flight.transit;

@@ -21,7 +21,7 @@ pub struct Subject {
 impl Subject {
     /// That of `present`, if its system has one that suits the run.
     pub(super) fn of(world: &dyn World, present: &Present) -> Option<Self> {
-        let kind = hooks::schematic(present.spec.extensions().schematic?)?;
+        let kind = hooks::schematic(present.spec.schematic?)?;
         (kind.build)(world, present)
     }
 }

@@ -93,7 +93,7 @@ impl Present {
     /// Whether its system counts votes.
     #[must_use]
     pub fn has_votes(&self) -> bool {
-        self.spec.extensions().has_votings
+        self.spec.has_votings
     }
 
     /// The tally, unless it shows what the viewpoint node cannot know.
@@ -109,7 +109,7 @@ pub(crate) fn build(
     conflict: Option<&Conflict>,
     [viewpoint, selected]: [Option<NodeId>; 2],
 ) -> Option<Rc<Tally>> {
-    let votings = Some(systems::overview(present.spec.name).votings).filter(|it| !it.is_empty())?;
+    let votings = Some(systems::votings(present.spec.name)).filter(|it| !it.is_empty())?;
     let is_table = present.board.is_vote_table();
     let holder =
         viewpoint.or(selected.filter(|node| node.index() < present.servers() && !is_table));

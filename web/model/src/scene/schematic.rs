@@ -86,13 +86,13 @@ impl Kind {
 fn suitable(world: &dyn World) -> Option<Schematic> {
     let scenario = world.scenario();
     let has_regions = matches!(scenario.latency, Latency::Regions(_));
-    (scenario.spec.extensions().schematic)
+    (scenario.spec.schematic)
         .filter(|declared| !has_regions || matches!(declared, Schematic::Caches(_)))
 }
 
 /// The picture that a schematic's data draws.
 pub(super) fn read<'a>(present: &Present, subject: &'a Subject) -> Option<&'a dyn Picture> {
-    (hooks::schematic(present.spec.extensions().schematic?)?.read)(&*subject.data)
+    (hooks::schematic(present.spec.schematic?)?.read)(&*subject.data)
 }
 
 /// Fills an empty layout, given the box and the tier of each slot.

@@ -5,7 +5,7 @@
 
 use crate::geometry::sin_cos;
 use crate::run::conflict::Look;
-use quorumscope_engine::model::extensions::CROSS;
+use quorumscope_engine::model::shape::CROSS;
 use quorumscope_engine::model::spec::Spec;
 use std::f32::consts::TAU;
 
@@ -40,11 +40,8 @@ pub fn colour(kind: u8) -> u8 {
 #[must_use]
 pub fn style(spec: &Spec, kind: u8) -> (u8, u8) {
     let hue = colour(spec.kind_hue(kind).0);
-    let shape = spec
-        .extensions()
-        .shapes
-        .get(usize::from(kind))
-        .map_or(kind, |own| *own);
+    let own = spec.kinds.get(usize::from(kind));
+    let shape = own.and_then(|own| own.shape).unwrap_or(kind);
     Look::of_kind(spec, kind).map_or((hue, shape), |look| (look.hue().0, look.shape()))
 }
 

@@ -193,8 +193,7 @@ fn sample(present: &Present, view: &StageView<'_>) -> (Vec<usize>, usize) {
     // newest, so that comes first, and is drawn on top.
     let number = |flight: &InFlight| {
         let is_vote = present.kinds[usize::from(flight.transit.kind)].about == About::Number;
-        (is_vote && present.spec.extensions().numbers_requests)
-            .then_some(flight.transit.label.sequence)
+        (is_vote && present.spec.numbers_requests).then_some(flight.transit.label.sequence)
     };
     let newest = present.flights.iter().map(number).max().flatten();
     let (mut first, mut older) = (Vec::new(), Vec::new());

@@ -111,7 +111,7 @@ impl Strip {
     }
 
     fn is_job(&self) -> bool {
-        let schematic = self.state.view.scenario.spec.extensions().schematic;
+        let schematic = self.state.view.scenario.spec.schematic;
         matches!(schematic, Some(Schematic::Job(_)))
     }
 

@@ -48,14 +48,14 @@ pub enum ReasonMode {
 pub(crate) fn shown_bound(reader: &RunReader, ui: &Ui) -> Option<Bound> {
     reader.with_world(|world| match ui.allows(Fact::Outcome) {
         true => live_bound(world).or_else(|| outcome::bound(world)),
-        false => (systems::overview(world.scenario().spec.name).bound)(world.scenario()),
+        false => systems::bound(world.scenario()),
     })
 }
 
 /// A demo's bound on the number of nodes of a role, while some of them are out: only the others count.
 fn live_bound(world: &dyn World) -> Option<Bound> {
     let scenario = world.scenario();
-    let bound_of = systems::overview(scenario.spec.name).bound;
+    let bound_of = systems::bound;
     let whole = bound_of(scenario).filter(|_| Presentation::of(scenario).plays_whole())?;
     let roles = scenario.spec.roles;
     let role = roles.iter().position(|role| role.plural == whole.setting)?;
@@ -124,7 +124,7 @@ impl View {
                     .is_some_and(|bound| !bound.holds),
             is_unattacked: false,
             is_demo: Presentation::of(&self.scenario).preset.is_some(),
-            focus: reader.with_world(present.spec.extensions().focus),
+            focus: reader.with_world(present.spec.focus),
             has_failed_request: requests.is_some_and(|all| all.failed > all.degraded),
         }
     }

@@ -3,7 +3,6 @@
 use super::mark::Mark;
 use super::survey::Survey;
 use quorumscope_engine::t;
-use quorumscope_systems as systems;
 use quorumscope_systems::bound_map::{Attempt, Cell, Measurement};
 use yew::prelude::*;
 
@@ -25,10 +24,7 @@ fn attack(survey: &Survey, attempt: Attempt) -> &'static str {
 fn outcome(survey: &Survey, measurement: Option<Measurement>) -> String {
     let spec = survey.map.scenario().spec;
     match measurement {
-        Some(Measurement::Violated(property)) => {
-            let title = spec.property_title(property.name);
-            systems::overview(spec.name).violation(property.name, &title)
-        }
+        Some(Measurement::Violated(property)) => spec.violation(property.name),
         Some(Measurement::Ended(kind)) => t(kind.title()).into(),
         Some(Measurement::CutShort) => t!("Stopped at the limit on events").into(),
         Some(Measurement::Rejected) => t!("Not run").into(),

@@ -10,7 +10,6 @@ use quorumscope_engine::model::programmable::{Diagnosis, diagnose};
 use quorumscope_engine::t;
 use quorumscope_explain::narrator::ms;
 use quorumscope_model::visibility::Fact;
-use quorumscope_systems as systems;
 use quorumscope_systems::own::ProgramError;
 use yew::prelude::*;
 
@@ -83,7 +82,7 @@ impl Violation {
             present.spec,
             present.properties.get(self.property)?.promise.name,
         );
-        let title = systems::overview(spec.name).violation(name, &spec.property_title(name));
+        let title = spec.violation(name);
         Some(html! {
             <div class="lab-violation">
                 { finding(&title, &ms(witness.at), &witness.says, pause_at(context, witness.at)) }

@@ -9,7 +9,7 @@ use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
 use quorumscope_model::ui::Dialog;
-use quorumscope_systems::{LISTED, Listed, declared};
+use quorumscope_systems::{LISTED, Listed};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ fn Systems(context: &PageContext) -> Html {
 fn group(context: &PageContext, topic: Topic, title: &'static str) -> Html {
     let systems = LISTED
         .iter()
-        .filter(|listed| declared::topic(listed.name) == topic);
+        .filter(|listed| Topic::of(listed.name) == topic);
     html! { <section><h3>{ t(title) }</h3>{ for systems.map(|listed| card(context, listed)) }</section> }
 }
 

@@ -87,7 +87,7 @@ fn strip(view: &View, present: &Present, second: bool) -> Strip {
 
 /// Whether the phase bar has the sign of a message type.
 fn has_phase(present: &Present, kind: &Kind) -> bool {
-    let phases = systems::overview(present.spec.name).phases;
+    let phases = systems::phases(present.spec.name);
     phases.iter().any(|phase| phase.kinds.contains(&kind.name))
 }
 

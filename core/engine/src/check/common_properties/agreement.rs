@@ -11,6 +11,7 @@ use std::rc::Rc;
 /// Agreement, the central safety property.
 pub const AGREEMENT: Property = Property {
     name: text!("agreement"),
+    title: text!("Agreement"),
     description: "No two correct nodes execute different values at the same log position.",
     source: "Lamport, Time, clocks, and the ordering of events, CACM 1978 (state machines)",
     severity: 9,

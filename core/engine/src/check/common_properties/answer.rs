@@ -18,6 +18,7 @@ use litemap::LiteMap;
 /// Correct replies, for systems that compute a result before a client accepts it.
 pub const ANSWER: Property = Property {
     name: text!("answer"),
+    title: text!("Correct replies"),
     description: "A client accepts only a result that a correct node computed. Reads that bypass the log are \
         exempt.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",

@@ -12,6 +12,7 @@ use std::rc::Rc;
 /// At-most-once execution.
 pub const EXACTLY_ONCE: Property = Property {
     name: text!("exactly-once"),
+    title: text!("At-most-once execution"),
     description: "No correct node executes the same operation twice.",
     source: "Birrell & Nelson, Implementing remote procedure calls, TOCS 1984",
     severity: 7,

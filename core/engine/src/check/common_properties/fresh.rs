@@ -15,6 +15,7 @@ use litemap::LiteMap;
 /// the longest duration of a read.
 pub const FRESH: Property = Property {
     name: text!("fresh"),
+    title: text!("No stale reads"),
     description: "No read returns a value that an acknowledged write had overwritten before the read began.",
     source: "Lamport, On interprocess communication, Distributed Computing 1986 (regular registers)",
     severity: 8,

@@ -19,6 +19,7 @@ use std::rc::Rc;
 /// [`write_id`](crate::check::consistency::write_id). Each system supplies its own guarantee.
 pub const ATOMIC: Property = Property {
     name: text!("atomic"),
+    title: text!("Linearizability"),
     description: "Each read and write appears to take effect at one instant between its invocation and its \
         response: once a read returns a new value, no later read returns the old one.",
     source: "Herlihy & Wing, Linearizability: a correctness condition for concurrent objects, TOPLAS 1990",

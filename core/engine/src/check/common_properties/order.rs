@@ -9,6 +9,7 @@ use crate::text::template::{Fields, say};
 /// In-order execution.
 pub const ORDER: Property = Property {
     name: text!("order"),
+    title: text!("In-order execution"),
     description: "Correct nodes execute operations in log order, without gaps.",
     source: "Schneider, Implementing fault-tolerant services using the state machine approach, Computing Surveys 1990",
     severity: 6,

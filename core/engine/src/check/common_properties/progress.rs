@@ -16,6 +16,7 @@ use crate::{t, text};
 /// [`Spec::response_bound`](crate::model::spec::Spec::response_bound).
 pub const PROGRESS: Property = Property {
     name: text!("progress"),
+    title: text!("Liveness"),
     description: "While a quorum of correct nodes and a client stay connected, each of its requests gets a \
         response within a bounded time.",
     source: "Dwork, Lynch & Stockmeyer, Consensus in the presence of partial synchrony, JACM 1988",

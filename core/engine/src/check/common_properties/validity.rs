@@ -10,6 +10,7 @@ use crate::text::template::{Fields, say};
 /// Validity.
 pub const VALIDITY: Property = Property {
     name: text!("validity"),
+    title: text!("Validity"),
     description: "Only operations that a client requested, or no-ops, are executed.",
     source: "Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982",
     severity: 8,

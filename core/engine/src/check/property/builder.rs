@@ -9,6 +9,7 @@ use crate::scenario::Scenario;
 #[must_use]
 pub struct PropertyBuilder {
     name: &'static str,
+    title: &'static str,
     description: &'static str,
     source: &'static str,
     severity: u8,
@@ -21,6 +22,7 @@ impl Property {
     pub const fn builder(name: &'static str) -> PropertyBuilder {
         PropertyBuilder {
             name,
+            title: "",
             description: "",
             source: "",
             severity: 0,
@@ -31,6 +33,11 @@ impl Property {
 }
 
 impl PropertyBuilder {
+    /// Sets the standard term for it, if that is not its name.
+    pub const fn title(self, title: &'static str) -> Self {
+        Self { title, ..self }
+    }
+
     /// Sets its statement, in one sentence.
     pub const fn description(self, description: &'static str) -> Self {
         Self {
@@ -64,6 +71,7 @@ impl PropertyBuilder {
     pub const fn checker(self, checker: fn(&Scenario) -> Box<dyn Checker>) -> Property {
         Property {
             name: self.name,
+            title: self.title,
             description: self.description,
             source: self.source,
             severity: self.severity,

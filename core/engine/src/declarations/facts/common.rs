@@ -2,9 +2,9 @@
 
 use super::{Facts, Violation, fact};
 use crate::check::common_properties::{times, write_of};
-use crate::model::extensions::Extensions;
 use crate::model::key_value::key_name;
 use crate::model::protocol::{Claim, NodeId, Op};
+use crate::model::spec::Sentences;
 use crate::model::stage::Text;
 use crate::t;
 
@@ -89,7 +89,7 @@ pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
 /// A key that has never been written, in a system without a word of its own for its value.
 #[must_use]
 pub fn initial_value(key: u32) -> String {
-    format!("{} = {}", key_name(key), t(Extensions::NONE.initial_value))
+    format!("{} = {}", key_name(key), t(Sentences::PLAIN.initial_value))
 }
 
 /// A read, and the write or the read of the newer value that had ended before it began.

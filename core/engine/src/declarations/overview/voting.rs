@@ -33,7 +33,7 @@ pub struct Voting {
 /// What votes are for.
 #[derive(Clone, Copy, Debug)]
 pub enum Subject {
-    /// The digest in their label, which `Extensions::values` names.
+    /// The digest in their label, which `Spec::values` names.
     Value,
     /// Entering the view in their label.
     View,

@@ -2,6 +2,7 @@
 
 use super::About;
 use crate::base::setters::setters;
+use crate::model::stage::Hue;
 use serde::Serialize;
 
 /// A message type, with its names for the UI and reports.
@@ -27,6 +28,12 @@ pub struct Kind {
     /// and `{value}` is the value in that slot, if known.
     #[serde(rename = "news")]
     pub narration: &'static str,
+    /// Its colour, if not the usual one for its place among the kinds.
+    #[serde(skip)]
+    pub hue: Option<Hue>,
+    /// Its shape likewise, as the place of the kind that usually has it, or as [`CROSS`](crate::model::shape::CROSS).
+    #[serde(skip)]
+    pub shape: Option<u8>,
 }
 
 impl Kind {
@@ -46,6 +53,8 @@ impl Kind {
             description,
             about,
             narration: "",
+            hue: None,
+            shape: None,
         }
     }
 
@@ -55,6 +64,20 @@ impl Kind {
 
     setters! {
         with_article => one: &'static str,
+    }
+
+    /// Gives it a colour, such as that of the value that it carries.
+    #[must_use]
+    pub const fn hue(mut self, hue: Hue) -> Self {
+        self.hue = Some(hue);
+        self
+    }
+
+    /// Gives it a shape, so that a request keeps one along its way.
+    #[must_use]
+    pub const fn shape(mut self, shape: u8) -> Self {
+        self.shape = Some(shape);
+        self
     }
 
     /// Sets a display name, for a kind whose name in reports is not the standard term.

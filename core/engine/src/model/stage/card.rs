@@ -14,7 +14,7 @@ pub struct Card {
     /// Whether others depend on it, as on a leader or a coordinator: its outline is strong.
     pub central: bool,
     /// The rows, most important first. The UI shows the system's
-    /// [`summary_rows`](crate::model::extensions::Extensions::summary_rows), or as many of them as
+    /// [`summary_rows`](crate::model::spec::Spec::summary_rows), or as many of them as
     /// fit.
     pub rows: Vec<Row>,
 }

@@ -62,10 +62,7 @@ impl<'a, P: Protocol> Observer<'a, P> {
 
 /// The settings that all nodes of a scenario start with.
 pub(crate) fn settings<P: Protocol>(scenario: &Scenario) -> P::Settings {
-    let mut settings = P::settings(
-        &(P::EXTENSIONS.node_settings)(scenario),
-        &scenario.membership,
-    );
+    let mut settings = P::settings(&(P::SPEC.node_settings)(scenario), &scenario.membership);
     P::read_workload(&mut settings, &scenario.workload);
     P::read_seed(&mut settings, scenario.seed);
     settings
@@ -156,7 +153,7 @@ impl<P: Protocol> TypedNodes<P> {
     /// Crashes a node whose program has failed in its last step.
     #[inline]
     fn end_step(&mut self, run: &mut Run, node: NodeId) {
-        if const { P::EXTENSIONS.programmable.is_some() }
+        if const { P::SPEC.programmable.is_some() }
             && P::end_step_among(&mut self.states, node, run.state.now)
         {
             run.crash(self, node, run.state.counters.events.saturating_sub(1));
@@ -166,7 +163,7 @@ impl<P: Protocol> TypedNodes<P> {
 
     /// Lets a program's Byzantine node account for its last step, or for that of its twin.
     fn end_byzantine_step(&mut self, run: &mut Run, who: TwinId, cause: EventId) {
-        if const { P::EXTENSIONS.programmable.is_some() } {
+        if const { P::SPEC.programmable.is_some() } {
             let twin = self.twin_index(who).map(|index| &mut self.twins[index].1);
             for fact in self.states[who.0.index()].end_byzantine_step(twin, run.state.now) {
                 run.inform(who.0, &*fact, cause);

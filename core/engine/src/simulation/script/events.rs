@@ -35,7 +35,7 @@ impl Run {
         if event.recipients.is_empty() && !event.arrivals.is_empty() {
             let role = self.scenario.membership.role_index(node);
             event.recipients = self.recipients(node, &To::Role(role as u8));
-            let is_recipient = self.scenario.spec.extensions().is_recipient;
+            let is_recipient = self.scenario.spec.is_recipient;
             event
                 .recipients
                 .retain(|to| is_recipient(&self.scenario, node, *to));

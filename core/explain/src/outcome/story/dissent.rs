@@ -29,7 +29,7 @@ pub(super) struct Corrections {
 
 impl Corrections {
     pub(super) fn read(&mut self, past: &dyn World, event: &Event) {
-        let Some(values) = past.scenario().spec.extensions().values else {
+        let Some(values) = past.scenario().spec.values else {
             return;
         };
         self.votes.resize(past.nodes(), Vec::new());

@@ -139,7 +139,7 @@ pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
 }
 
 pub(super) fn whole_run(world: &dyn World) -> String {
-    let answered = work::answered(world).filter(|_| !world.scenario().spec.extensions().jobs);
+    let answered = work::answered(world).filter(|_| !world.scenario().spec.words.jobs);
     let result = answered.unwrap_or_else(|| work::conclusion(world));
     crate::outcome::in_whole_run(&result)
 }
@@ -214,7 +214,7 @@ pub(super) fn done(
             ("{Client} completes {op} on time.", None)
         }
         None if late.is_none() => ("{Op} is answered on time.", None),
-        None if world.scenario().spec.extensions().jobs => ("The job is done, {time} late.", late),
+        None if world.scenario().spec.words.jobs => ("The job is done, {time} late.", late),
         None if world.scenario().spec.stores_keys() => {
             ("{Client} completes {op}, {time} late.", late)
         }
@@ -281,7 +281,7 @@ pub(super) fn stays_behind(scenario: &Scenario, node: NodeId) -> String {
 /// The stage's name for the value of a vote. An empty value has its system's term.
 fn value(world: &dyn World, vote: Label) -> Option<String> {
     let spec = world.scenario().spec;
-    let name = (spec.extensions().values?.name)(world, vote.digest).1.full;
+    let name = (spec.values?.name)(world, vote.digest).1.full;
     Some(match &*name {
         "no-op" => spec.sentences.null.into(),
         _ => name,

@@ -81,7 +81,7 @@ pub(super) fn replay(evidence: &Evidence) -> Option<String> {
         {
             return None;
         }
-        let template = match (run.setup.spec.extensions().jobs, contrast.scope) {
+        let template = match (run.setup.spec.words.jobs, contrast.scope) {
             (true, Scope::Fault) => {
                 "{asked:The job|The slowest job} took {time}, against {usual} without {some}."
             }

@@ -40,7 +40,7 @@ pub(super) fn plain(evidence: &Evidence) -> String {
 
 fn timed(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     let (slowest, ..) = run.requests.slowest?;
-    let template = match run.setup.spec.extensions().jobs {
+    let template = match run.setup.spec.words.jobs {
         true => "{count} of {asked:# job|# jobs} completed, {count:after|each within} {time}.",
         false => {
             "{count} of {asked:# request|# requests} got a response, {count:after|each within} {time}."

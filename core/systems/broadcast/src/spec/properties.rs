@@ -13,133 +13,142 @@ use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{
     Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
 };
-use quorumscope_engine::model::extensions::Focus;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Focus;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::world::World;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 pub(crate) use reliability::Integrity;
 use reliability::{Completeness, Due};
 
-pub(crate) const ALL: &[&Property] = &[
-    &INTEGRITY, &VALIDITY, &AGREEMENT, &FIFO, &CAUSAL, &TOTAL, &UNIFORM,
-];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const INTEGRITY: Property = Property::builder(text!("integrity"))
-    .description("A node delivers a message at most once, and only if it was broadcast.")
-    .source(NOTES)
-    .severity(9)
-    .guarantee(intact)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Integrity::new(scenario)));
+    pub(crate) const INTEGRITY: &Property = Property::builder(text!("integrity"))
+        .title(text!("Integrity"))
+        .description("A node delivers a message at most once, and only if it was broadcast.")
+        .source(NOTES)
+        .severity(9)
+        .guarantee(intact)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Integrity::new(scenario)));
 
-const VALIDITY: Property = INTEGRITY
-    .name(text!("validity"))
-    .description(
-        "At the end of the run, the nodes that never failed have delivered all of each other's \
-         broadcasts.",
-    )
-    .severity(2)
-    .guarantee(valid)
-    .checker(|scenario| Box::new(Completeness::new(scenario, Due::BroadcastByCorrect)));
-
-const AGREEMENT: Property = INTEGRITY
-    .name(text!("agreement"))
-    .description(
-        "At the end of the run, the nodes that never failed have delivered the same set of \
-         messages.",
-    )
-    .severity(3)
-    .guarantee(|faults| match settings::read(&faults.settings).relays {
-        true => valid(faults),
-        false => Guarantee::Never(
-            t!("Without eager relay, a sender that crashes may reach only some nodes.").into(),
-        ),
-    })
-    .checker(|scenario| {
-        checked(
-            scenario,
-            "agreement",
-            |it| it.relays,
-            || Completeness::new(scenario, Due::DeliveredByCorrect),
+    pub(crate) const VALIDITY: &Property = INTEGRITY
+        .name(text!("validity"))
+        .title(text!("Validity"))
+        .description(
+            "At the end of the run, the nodes that never failed have delivered all of each other's \
+             broadcasts.",
         )
-    });
+        .severity(2)
+        .guarantee(valid)
+        .checker(|scenario| Box::new(Completeness::new(scenario, Due::BroadcastByCorrect)));
 
-const UNIFORM: Property = INTEGRITY
-    .name("uniform-agreement")
-    .description(
-        "At the end of the run, the nodes that never failed have delivered every message that \
-         any node delivered, even one that crashed.",
-    )
-    .source(
-        "Cachin, Guerraoui & Rodrigues, Introduction to Reliable and Secure Distributed \
-         Programming, 2011, section 3.4",
-    )
-    .severity(4)
-    .guarantee(|faults| match settings::read(&faults.settings).algorithm {
-        Algorithm::Uniform => valid(faults),
-        _ => Guarantee::Never(
-            t!(
-                "In this algorithm, a node may deliver a message and crash before the others \
-                 have it."
+    pub(crate) const AGREEMENT: &Property = INTEGRITY
+        .name(text!("agreement"))
+        .title(text!("Agreement"))
+        .description(
+            "At the end of the run, the nodes that never failed have delivered the same set of \
+             messages.",
+        )
+        .severity(3)
+        .guarantee(|faults| match settings::read(&faults.settings).relays {
+            true => valid(faults),
+            false => Guarantee::Never(
+                t!("Without eager relay, a sender that crashes may reach only some nodes.").into(),
+            ),
+        })
+        .checker(|scenario| {
+            checked(
+                scenario,
+                "agreement",
+                |it| it.relays,
+                || Completeness::new(scenario, Due::DeliveredByCorrect),
             )
-            .into(),
-        ),
-    })
-    .checker(|scenario| {
-        checked(
-            scenario,
-            "uniform-agreement",
-            |it| it.algorithm == Algorithm::Uniform,
-            || Completeness::new(scenario, Due::DeliveredByAny),
-        )
-    });
+        })
+        .means(Meaning::AgreementOnMessages);
 
-const FIFO: Property = INTEGRITY
-    .name("fifo-order")
-    .description("A node delivers each sender's messages in the order of their broadcast.")
-    .severity(8)
-    .guarantee(|faults| ordered(faults, Algorithm::Fifo))
-    .checker(|scenario| {
-        checked(
-            scenario,
-            "fifo-order",
-            |it| it.algorithm >= Algorithm::Fifo,
-            || FifoOrder::new(scenario),
-        )
-    });
+    pub(crate) const FIFO: &Property = INTEGRITY
+        .name("fifo-order")
+        .title(text!("FIFO order"))
+        .description("A node delivers each sender's messages in the order of their broadcast.")
+        .severity(8)
+        .guarantee(|faults| ordered(faults, Algorithm::Fifo))
+        .checker(|scenario| {
+            checked(
+                scenario,
+                "fifo-order",
+                |it| it.algorithm >= Algorithm::Fifo,
+                || FifoOrder::new(scenario),
+            )
+        });
 
-const CAUSAL: Property = INTEGRITY
-    .name("causal-order")
-    .description(
-        "A node delivers a message only after all that its sender had broadcast or delivered \
-         before.",
-    )
-    .severity(7)
-    .guarantee(|faults| ordered(faults, Algorithm::Causal))
-    .checker(|scenario| {
-        checked(
-            scenario,
-            "causal-order",
-            |it| it.algorithm >= Algorithm::Causal,
-            || CausalOrder::new(scenario),
+    pub(crate) const CAUSAL: &Property = INTEGRITY
+        .name("causal-order")
+        .title(text!("Causal order"))
+        .description(
+            "A node delivers a message only after all that its sender had broadcast or delivered \
+             before.",
         )
-    });
+        .severity(7)
+        .guarantee(|faults| ordered(faults, Algorithm::Causal))
+        .checker(|scenario| {
+            checked(
+                scenario,
+                "causal-order",
+                |it| it.algorithm >= Algorithm::Causal,
+                || CausalOrder::new(scenario),
+            )
+        });
 
-const TOTAL: Property = INTEGRITY
-    .name("total-order")
-    .description("No two nodes deliver two messages in opposite orders.")
-    .severity(6)
-    .guarantee(|faults| ordered(faults, Algorithm::Sequencer))
-    .checker(|scenario| {
-        checked(
-            scenario,
-            "total-order",
-            |it| it.algorithm >= Algorithm::Sequencer,
-            || TotalOrder::new(scenario),
+    pub(crate) const TOTAL: &Property = INTEGRITY
+        .name("total-order")
+        .title(text!("Total order"))
+        .description("No two nodes deliver two messages in opposite orders.")
+        .severity(6)
+        .guarantee(|faults| ordered(faults, Algorithm::Sequencer))
+        .checker(|scenario| {
+            checked(
+                scenario,
+                "total-order",
+                |it| it.algorithm >= Algorithm::Sequencer,
+                || TotalOrder::new(scenario),
+            )
+        });
+
+    pub(crate) const UNIFORM: &Property = INTEGRITY
+        .name("uniform-agreement")
+        .title(text!("Uniform agreement"))
+        .description(
+            "At the end of the run, the nodes that never failed have delivered every message that \
+             any node delivered, even one that crashed.",
         )
-    });
+        .source(
+            "Cachin, Guerraoui & Rodrigues, Introduction to Reliable and Secure Distributed \
+             Programming, 2011, section 3.4",
+        )
+        .severity(4)
+        .guarantee(|faults| match settings::read(&faults.settings).algorithm {
+            Algorithm::Uniform => valid(faults),
+            _ => Guarantee::Never(
+                t!(
+                    "In this algorithm, a node may deliver a message and crash before the others \
+                     have it."
+                )
+                .into(),
+            ),
+        })
+        .checker(|scenario| {
+            checked(
+                scenario,
+                "uniform-agreement",
+                |it| it.algorithm == Algorithm::Uniform,
+                || Completeness::new(scenario, Due::DeliveredByAny),
+            )
+        });
+);
 
 /// The strongest property that the algorithm provides.
 pub(super) fn strongest_promise(world: &dyn World) -> Focus {
@@ -228,7 +237,7 @@ fn checked<C: Checker + 'static>(
     is_provided: fn(Settings) -> bool,
     checker: impl FnOnce() -> C,
 ) -> Box<dyn Checker> {
-    let is_named = scenario.settings.name("also_check") == Some(name);
+    let is_named = scenario.settings.name(settings::ALSO_CHECK.name) == Some(name);
     match is_named || is_provided(settings::read(&scenario.settings)) {
         true => Box::new(checker()),
         false => Box::new(Unchecked),

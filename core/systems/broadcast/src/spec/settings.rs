@@ -3,6 +3,7 @@
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
+use quorumscope_engine::{declare, text};
 
 /// From the weakest delivery order to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,34 +37,53 @@ pub struct Settings {
     pub(crate) gap: Span,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("algorithm", ParameterType::Choice(ALGORITHMS))
-        .title("Algorithm")
-        .description(
-            "What delivery guarantees: nothing, reliability, uniform reliability, FIFO order, \
-             causal order, or total order by a sequencer or by Lamport timestamps.",
-        )
-        .default_value(DefaultValue::Name("causal")),
-    Parameter::new("relay", ParameterType::Flag)
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const ALGORITHM: Parameter =
+        Parameter::new("algorithm", ParameterType::Choice(ALGORITHMS))
+            .title("Algorithm")
+            .description(
+                "What delivery guarantees: nothing, reliability, uniform reliability, FIFO order, \
+                 causal order, or total order by a sequencer or by Lamport timestamps.",
+            )
+            .default_value(DefaultValue::Name("causal"))
+            .labels(&[
+                ("best-effort", text!("Best-effort broadcast")),
+                ("reliable", text!("Reliable broadcast")),
+                ("uniform", text!("Uniform reliable broadcast")),
+                ("fifo", text!("FIFO broadcast")),
+                ("causal", text!("Causal broadcast")),
+                ("sequencer", text!("Total order: sequencer")),
+                ("lamport", text!("Total order: Lamport timestamps")),
+            ]);
+
+    pub(crate) const RELAY: Parameter = Parameter::new("relay", ParameterType::Flag)
         .title("Eager relay")
         .description(
             "FIFO and causal broadcast pass each message on at its first receipt, as reliable \
              broadcast always does.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("messages", ParameterType::Number { min: 0, max: 1000 })
-        .title("Automatic broadcasts")
-        .description(
-            "How many messages each node broadcasts by itself, besides those of the script.",
-        )
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("gap_ms", ParameterType::Span)
+        .default_value(DefaultValue::Flag(false))
+        .needs(&[ALGORITHM.is(&["fifo", "causal"])]);
+
+    pub(crate) const MESSAGES: Parameter =
+        Parameter::new("messages", ParameterType::Number { min: 0, max: 1000 })
+            .title("Automatic broadcasts")
+            .description(
+                "How many messages each node broadcasts by itself, besides those of the script.",
+            )
+            .default_value(DefaultValue::Number(2));
+
+    pub(crate) const GAP_MS: Parameter = Parameter::new("gap_ms", ParameterType::Span)
         .title("Mean gap")
         .description(
             "Each automatic broadcast follows a uniformly random wait of up to twice this time.",
         )
-        .default_value(DefaultValue::Ms(60)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(60))
+        .needs(&[MESSAGES.is_on()]);
+
+    pub(crate) const ALSO_CHECK: Parameter = Parameter::new(
         "also_check",
         ParameterType::Choice(&[
             "none",
@@ -80,12 +100,23 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     .description(
         "A property to check although the algorithm does not provide it, to see it violated.",
     )
-    .default_value(DefaultValue::Name("none")),
-    flaw::SETTING,
-];
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("Nothing")),
+        ("integrity", text!("Integrity")),
+        ("validity", text!("Validity")),
+        ("agreement", text!("Agreement")),
+        ("uniform-agreement", text!("Uniform agreement")),
+        ("fifo-order", text!("FIFO order")),
+        ("causal-order", text!("Causal order")),
+        ("total-order", text!("Total order")),
+    ]);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 pub(crate) fn read(args: &Args) -> Settings {
-    let algorithm = match args.name("algorithm") {
+    let algorithm = match args.name(ALGORITHM.name) {
         Some("best-effort") => Algorithm::BestEffort,
         Some("reliable") => Algorithm::Reliable,
         Some("uniform") => Algorithm::Uniform,
@@ -98,10 +129,10 @@ pub(crate) fn read(args: &Args) -> Settings {
         algorithm,
         relays: match algorithm {
             Algorithm::Reliable | Algorithm::Uniform => true,
-            Algorithm::Fifo | Algorithm::Causal => args.flag("relay"),
+            Algorithm::Fifo | Algorithm::Causal => args.flag(RELAY.name),
             _ => false,
         },
-        messages: args.number("messages").unwrap_or(0) as u32,
-        gap: args.span("gap_ms").unwrap_or_default(),
+        messages: args.number(MESSAGES.name).unwrap_or(0) as u32,
+        gap: args.span(GAP_MS.name).unwrap_or_default(),
     }
 }

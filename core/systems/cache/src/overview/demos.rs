@@ -2,7 +2,7 @@
 
 use crate::overview::EXPERIMENTS;
 use crate::spec::settings;
-use crate::{EDGES, ORIGIN};
+use crate::{EDGES, ORIGIN, kinds, rules};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::Struck;
@@ -28,7 +28,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
         )
         .averaged(24),
         Slider::new(
-            "ttl_ms",
+            settings::TTL_MS.name,
             &[100, 500, 1000, 2000, 3000, 5000],
             [&LATENCY_MEAN, &STALE],
         ),
@@ -45,40 +45,48 @@ pub(crate) const ALL: &[Demo] = &[Demo {
         &["caching"],
         &[|world| Some(Step::closing(world, &conclusion(world)?))],
     )
-    .after(&[
-        WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
-            let text = if has_cache(world) {
-                t!("Cache miss: an empty cache must ask the origin.")
-            } else {
-                t!("A request travels all the way to the origin, and back.")
-            };
-            Some(text.into())
-        })
-        .passage(45),
-        WrittenStep::at(Trigger::EndOfRequest, |Moment { world, .. }| {
-            (!has_cache(world))
-                .then(|| t!("Without a cache, every request makes that long trip.").into())
-        })
-        .passage(500),
-        WrittenStep::at(Trigger::Rule("hit"), |_| {
-            Some(t!("Once a cache has a copy, it answers by itself.").into())
-        })
-        .passage(500),
-        WrittenStep::at(Trigger::Send("put"), |Moment { world, event, .. }| {
+    .after(PASSAGES)
+    .concluding(),
+}];
+
+const PASSAGES: &[WrittenStep] = &[
+    WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
+        let text = if has_cache(world) {
+            t!("Cache miss: an empty cache must ask the origin.")
+        } else {
+            t!("A request travels all the way to the origin, and back.")
+        };
+        Some(text.into())
+    })
+    .passage(45),
+    WrittenStep::at(Trigger::EndOfRequest, |Moment { world, .. }| {
+        (!has_cache(world))
+            .then(|| t!("Without a cache, every request makes that long trip.").into())
+    })
+    .passage(500),
+    WrittenStep::at(Trigger::Rule(rules::HIT.name), |_| {
+        Some(t!("Once a cache has a copy, it answers by itself.").into())
+    })
+    .passage(500),
+    WrittenStep::at(
+        Trigger::Send(kinds::PUT.name),
+        |Moment { world, event, .. }| {
             (has_cache(world) && !is_origin_struck_by(world.scenario(), event.at)).then(|| {
                 t!("Writes go to the origin, while caches answer from their copies.").into()
             })
-        })
-        .passage(60),
-        WrittenStep::at(Trigger::Send("stored"), |Moment { world, .. }| {
-            let is_untold = world.scenario().settings.name("coherence") == Some("ttl");
+        },
+    )
+    .passage(60),
+    WrittenStep::at(
+        Trigger::Send(kinds::STORED.name),
+        |Moment { world, .. }| {
+            let is_untold = world.scenario().settings.name(settings::COHERENCE.name) == Some("ttl");
             (has_cache(world) && is_untold)
                 .then(|| t!("The origin has the new value, but no cache is told.").into())
-        })
-        .passage(200),
-    ])
-    .concluding(),
-}];
+        },
+    )
+    .passage(200),
+];
 
 fn has_cache(world: &dyn World) -> bool {
     world.scenario().membership.count(EDGES) > 0

@@ -10,38 +10,42 @@ use super::settings::{self, Coherence};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::{self, Fresh};
 use quorumscope_engine::check::property::{Guarantee, Property};
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[
-    &bounded::BOUNDED,
-    &FRESH,
-    &converges::CONVERGES,
-    &one_fetch::ONE_FETCH,
-];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
 
-/// No stale reads: guaranteed with leases, or without caches.
-const FRESH: Property = common_properties::FRESH
-    .source("Gray & Cheriton, Leases, SOSP 1989")
-    .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.membership);
-        let no_caches = assumptions.membership.count(EDGES) == 0;
-        match no_caches || settings.coherence == Coherence::Lease {
-            true => base_guarantee(assumptions),
-            false => Guarantee::Never(
-                t!(
-                    "Without leases, a PUT is acknowledged while edge caches may still serve \
-                     older versions."
-                )
-                .into(),
-            ),
-        }
-    })
-    .checker(|scenario| {
-        // A GET may time out on every edge cache in turn.
-        let settings = settings::read(&scenario.settings, &scenario.membership);
-        Fresh::checker(settings.timeout.times(u64::from(scenario.servers()) + 1))
-    });
+    pub(crate) const BOUNDED: &Property = bounded::BOUNDED;
+
+    /// No stale reads: guaranteed with leases, or without caches.
+    pub(crate) const FRESH: &Property = common_properties::FRESH
+        .source("Gray & Cheriton, Leases, SOSP 1989")
+        .guarantee(|assumptions| {
+            let settings = settings::read(&assumptions.settings, &assumptions.membership);
+            let no_caches = assumptions.membership.count(EDGES) == 0;
+            match no_caches || settings.coherence == Coherence::Lease {
+                true => base_guarantee(assumptions),
+                false => Guarantee::Never(
+                    t!(
+                        "Without leases, a PUT is acknowledged while edge caches may still serve \
+                         older versions."
+                    )
+                    .into(),
+                ),
+            }
+        })
+        .checker(|scenario| {
+            // A GET may time out on every edge cache in turn.
+            let settings = settings::read(&scenario.settings, &scenario.membership);
+            Fresh::checker(settings.timeout.times(u64::from(scenario.servers()) + 1))
+        })
+        .violation(text!("Stale read"));
+
+    pub(crate) const CONVERGES: &Property = converges::CONVERGES;
+
+    pub(crate) const ONE_FETCH: &Property = one_fetch::ONE_FETCH;
+);
 
 /// Guaranteed unless a node is Byzantine, the origin has lost writes or a clock is wrong.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {

@@ -4,13 +4,14 @@ use super::super::EDGES;
 use super::super::route::{Points, Routing, points};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 
 /// The cache coherence mechanism [5].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,9 +118,11 @@ pub(super) const WORKLOAD: &[Parameter] = &[
     workload::ZIPF.default_value(DefaultValue::Number(800)),
 ];
 
-/// The settings, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    /// The settings, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const COHERENCE: Parameter = Parameter::new(
         "coherence",
         ParameterType::Choice(&["ttl", text!("invalidate"), text!("lease")]),
     )
@@ -129,57 +132,77 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          notifies the edge caches that may hold the key. Leases: it also delays the PUT ack until \
          no older entry is valid.",
     )
-    .default_value(DefaultValue::Name("ttl")),
-    Parameter::new("ttl_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("ttl"))
+    .labels(&[
+        ("ttl", text!("TTL only")),
+        ("invalidate", text!("Invalidation")),
+        ("lease", text!("Leases")),
+    ]);
+
+    pub(crate) const TTL_MS: Parameter = Parameter::new("ttl_ms", ParameterType::Period)
         .title(text!("Time to live"))
         .description(
             "Time to live: how long a cache entry is valid, from the start of its fetch. Default: \
              10 s with TTL only, otherwise unlimited.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("capacity", count(1, 10_000))
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const CAPACITY: Parameter = Parameter::new("capacity", count(1, 10_000))
         .title("Capacity (LRU)")
         .description(
             "How many entries an edge cache holds. When it is full, the least recently used (LRU) \
              entry is evicted. Default: unlimited.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("coalesce", ParameterType::Flag)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const COALESCE: Parameter = Parameter::new("coalesce", ParameterType::Flag)
         .title("Request coalescing")
         .description(
             "Concurrent cache misses for the same key share one origin fetch. Otherwise, each \
              causes its own.",
         )
-        .default_value(DefaultValue::Flag(true)),
-    Parameter::new("lease_ms", ParameterType::Period)
+        .default_value(DefaultValue::Flag(true));
+
+    pub(crate) const LEASE_MS: Parameter = Parameter::new("lease_ms", ParameterType::Period)
         .title("Lease duration")
         .description(
             "With leases: how long an edge cache may serve an entry before it must fetch it again.",
         )
-        .default_value(DefaultValue::Ms(10_000)),
-    Parameter::new("stale_if_error_ms", ParameterType::Span)
-        .title("Stale-if-error")
-        .description(
-            "How long after expiry an edge cache may still serve an entry if the origin does not \
-             respond.",
-        )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("stale_while_revalidate_ms", ParameterType::Span)
-        .title("Stale-while-revalidate")
-        .description(
-            "How long after expiry an edge cache still serves an entry at once, while it fetches \
-             the key in the background. Default: not at all.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("fetch_timeout_ms", ParameterType::Period)
-        .title("Origin timeout")
-        .description("How long an edge cache waits for the origin's reply.")
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("timeout_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(10_000))
+        .needs(&[COHERENCE.is(&["lease"])]);
+
+    pub(crate) const STALE_IF_ERROR_MS: Parameter =
+        Parameter::new("stale_if_error_ms", ParameterType::Span)
+            .title("Stale-if-error")
+            .description(
+                "How long after expiry an edge cache may still serve an entry if the origin does \
+                 not respond.",
+            )
+            .default_value(DefaultValue::Ms(0));
+
+    pub(crate) const STALE_WHILE_REVALIDATE_MS: Parameter =
+        Parameter::new("stale_while_revalidate_ms", ParameterType::Span)
+            .title("Stale-while-revalidate")
+            .description(
+                "How long after expiry an edge cache still serves an entry at once, while it \
+                 fetches the key in the background. Default: not at all.",
+            )
+            .default_value(DefaultValue::Nothing);
+
+    pub(crate) const FETCH_TIMEOUT_MS: Parameter =
+        Parameter::new("fetch_timeout_ms", ParameterType::Period)
+            .title("Origin timeout")
+            .description("How long an edge cache waits for the origin's reply.")
+            .default_value(DefaultValue::Ms(500))
+            .means(Meaning::Timeout);
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Client timeout")
         .description("How long a client waits for a response before it fails over or gives up.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(1000))
+        .means(Meaning::Timeout);
+
+    pub(crate) const FALLBACK: Parameter = Parameter::new(
         "fallback",
         ParameterType::Choice(&[text!("edge"), text!("origin")]),
     )
@@ -188,12 +211,18 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "Where a client sends a GET when its edge cache times out: to the next edge cache, or to \
          the origin.",
     )
-    .default_value(DefaultValue::Name("edge")),
-    Parameter::new("retry_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("edge"))
+    .labels(&[
+        ("edge", text!("Next edge cache")),
+        ("origin", text!("origin server")),
+    ]);
+
+    pub(crate) const RETRY_MS: Parameter = Parameter::new("retry_ms", ParameterType::Period)
         .title("Retry cache after")
         .description("How long a client avoids an edge cache after a timeout.")
-        .default_value(DefaultValue::Ms(10_000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(10_000));
+
+    pub(crate) const ROUTING: Parameter = Parameter::new(
         "routing",
         ParameterType::Choice(&[text!("near"), "mod", text!("ring")]),
     )
@@ -203,17 +232,26 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          hashing: the key modulo the number of caches. Consistent hashing: the next cache on a \
          hash ring.",
     )
-    .default_value(DefaultValue::Name("near")),
-    Parameter::new("points", count(1, 1000))
+    .default_value(DefaultValue::Name("near"))
+    .labels(&[
+        ("near", text!("Nearest cache")),
+        ("mod", text!("Modulo hashing")),
+        ("ring", text!("Consistent hashing")),
+    ]);
+
+    pub(crate) const POINTS: Parameter = Parameter::new("points", count(1, 1000))
         .title("Virtual nodes")
         .description(
             "How many positions each edge cache has on the hash ring. More virtual nodes spread \
              the keys more evenly.",
         )
-        .default_value(DefaultValue::Number(100)),
-    demo::setting(&["caching"]),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Number(100))
+        .needs(&[ROUTING.is(&["ring"])]);
+
+    pub(crate) const DEMO: Parameter = demo::setting(&["caching"]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The default TTL with [`Coherence::Ttl`].
 const DEFAULT_TTL: Span = Span::from_ms(10_000);
@@ -221,31 +259,31 @@ const DEFAULT_TTL: Span = Span::from_ms(10_000);
 /// The settings of a scenario, whose defaults are filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
-    let coherence = match args.name("coherence") {
+    let coherence = match args.name(COHERENCE.name) {
         Some("invalidate") => Coherence::Invalidate,
         Some("lease") => Coherence::Lease,
         _ => Coherence::Ttl,
     };
     let default = (coherence == Coherence::Ttl).then_some(DEFAULT_TTL);
-    let routing = match args.name("routing") {
+    let routing = match args.name(ROUTING.name) {
         Some("mod") => Routing::Mod,
         Some("ring") => Routing::Ring,
         _ => Routing::Near,
     };
-    let virtual_nodes = args.number("points").unwrap_or(1) as u32;
+    let virtual_nodes = args.number(POINTS.name).unwrap_or(1) as u32;
     let edges = membership.nodes_of(EDGES).map(NodeId);
     Settings {
-        ttl: args.span("ttl_ms").or(default),
-        capacity: args.number("capacity").map(|capacity| capacity as usize),
-        coalesce: args.flag("coalesce"),
+        ttl: args.span(TTL_MS.name).or(default),
+        capacity: args.number(CAPACITY.name).map(|capacity| capacity as usize),
+        coalesce: args.flag(COALESCE.name),
         coherence,
-        lease: span("lease_ms"),
-        stale_if_error: span("stale_if_error_ms"),
-        stale_while_revalidate: span("stale_while_revalidate_ms"),
-        fetch_timeout: span("fetch_timeout_ms"),
-        timeout: span("timeout_ms"),
-        to_origin: args.name("fallback") == Some("origin"),
-        retry: span("retry_ms"),
+        lease: span(LEASE_MS.name),
+        stale_if_error: span(STALE_IF_ERROR_MS.name),
+        stale_while_revalidate: span(STALE_WHILE_REVALIDATE_MS.name),
+        fetch_timeout: span(FETCH_TIMEOUT_MS.name),
+        timeout: span(TIMEOUT_MS.name),
+        to_origin: args.name(FALLBACK.name) == Some("origin"),
+        retry: span(RETRY_MS.name),
         routing,
         points: points(
             edges,
@@ -272,27 +310,27 @@ pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> 
         args.0.get(name).is_some() && args.0.get(name) != default.as_ref()
     };
     let is = |name, value| args.name(name) == Some(value);
-    if set("lease_ms") && !is("coherence", "lease") {
+    if set(LEASE_MS.name) && !is(COHERENCE.name, "lease") {
         return Err(ValidationError::new(
-            "lease_ms",
+            LEASE_MS.name,
             t!("applies only to leases: set coherence to \"lease\""),
         ));
     }
-    if set("points") && !is("routing", "ring") {
+    if set(POINTS.name) && !is(ROUTING.name, "ring") {
         return Err(ValidationError::new(
-            "points",
+            POINTS.name,
             t!("applies only to consistent hashing: set routing to \"ring\""),
         ));
     }
-    for name in ["stale_if_error_ms", "stale_while_revalidate_ms"] {
+    for name in [STALE_IF_ERROR_MS.name, STALE_WHILE_REVALIDATE_MS.name] {
         if args.span(name).unwrap_or_default() == Span::ZERO {
             continue;
         }
-        if is("coherence", "lease") {
+        if is(COHERENCE.name, "lease") {
             let message = "must be 0 with coherence \"lease\", which guarantees no stale reads";
             return Err(ValidationError::new(name, t(message)));
         }
-        if is("coherence", "invalidate") && args.span("ttl_ms").is_none() {
+        if is(COHERENCE.name, "invalidate") && args.span(TTL_MS.name).is_none() {
             let message = "needs a ttl_ms: without a TTL, entries never expire";
             return Err(ValidationError::new(name, t(message)));
         }

@@ -13,7 +13,7 @@ const MAX_CACHES: u16 = 8;
 const MAX_CLIENTS: u16 = 32;
 
 /// A run in many regions keeps the world map.
-pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
+pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
     let run = &Run::of(world)?;
     let membership = run.membership();
     if is_crowded(run) || membership.count(EDGES) > MAX_CACHES || membership.clients() > MAX_CLIENTS

@@ -1,9 +1,10 @@
 //! The account of one lookup along fingers.
 
 use crate::message::{key_in, node_in};
-use crate::spec::ANSWERED;
+use crate::rules;
 use crate::spec::lookups::Lookups;
 use crate::spec::settings::Settings;
+use crate::spec::stages::index::ANSWERED;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::shared::stages::claimed;
 use quorumscope_engine::text;
@@ -17,7 +18,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["chord-lookup"], &[foun
     .concluding()];
 
 const HOPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Rule("closest-finger"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::CLOSEST_FINGER.name), |moment| {
         hop(
             moment,
             text!(
@@ -25,7 +26,7 @@ const HOPS: &[WrittenStep] = &[
             ),
         )
     }),
-    WrittenStep::showing(Trigger::Rule("closest-finger"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::CLOSEST_FINGER.name), |moment| {
         hop(
             moment,
             text!(
@@ -34,7 +35,7 @@ const HOPS: &[WrittenStep] = &[
         )
     })
     .optional(),
-    WrittenStep::showing(Trigger::Rule("successor-owns"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::SUCCESSOR_OWNS.name), |moment| {
         hop(
             moment,
             text!(

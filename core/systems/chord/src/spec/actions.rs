@@ -1,11 +1,11 @@
 //! The actions `lookup`, `join`, `stabilize` and `leave`.
 
-use crate::spec::settings::MAX_ID;
+use crate::spec::settings::{self, MAX_ID};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::extensions::ACTION;
 use quorumscope_engine::model::parameter::{
     DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
 };
+use quorumscope_engine::model::spec::ACTION;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 
@@ -82,6 +82,6 @@ pub(crate) const LEAVE: Fault = LOOKUP
 /// Whether a key is looked up, at random or by the script. The ring's own lookups do not count.
 pub(crate) fn has_lookups(scenario: &Scenario) -> bool {
     let mut actions = scenario.script.iter();
-    scenario.settings.number("lookups") > Some(0)
+    scenario.settings.number(settings::LOOKUPS.name) > Some(0)
         || actions.any(|action| action.fault.name == LOOKUP.name)
 }

@@ -1,9 +1,9 @@
 //! The checker of `correct-lookup`, which also follows lookups for the metrics and the stage.
 
 use super::ring::{Change, Ring};
-use super::{ANSWERED, STORED};
 use crate::circle::{Id, Peer, in_open};
 use crate::message::{Hop, Request, hops_in};
+use crate::spec::stages::index::{ANSWERED, STORED};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, EnvironmentChange, Evaluation, EvaluationContext,

@@ -1,7 +1,7 @@
 //! The metrics of Chord, and the path length that theory predicts.
 
 use super::lookups::Lookups;
-use crate::spec::settings::Settings;
+use crate::spec::settings::{self, Settings};
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::scenario::Scenario;
@@ -31,7 +31,7 @@ pub(crate) const ALL: &[&Metric] = &[
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] =
     &[ClosedForm::new("mean_hops", mean_hops).written(|scenario| {
-        match scenario.settings.flag("fingers") {
+        match scenario.settings.flag(settings::FINGERS.name) {
             true => "(log₂ n)/2 + 1",
             false => "(n + 1)/2",
         }

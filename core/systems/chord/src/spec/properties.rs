@@ -9,35 +9,54 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::t;
 use quorumscope_engine::world::World;
+use quorumscope_engine::{declare, t, text};
 
-pub(crate) const ALL: &[&Property] = &[&CONNECTED, &IDEAL_RING, &CORRECT_LOOKUP];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const CONNECTED: Property = Property::builder("connected")
-    .description("Each live member lists a live member, and first live successors form one ring in identifier order, which all members reach.")
-    .source(ZAVE)
-    .severity(9)
-    .guarantee(ring_guarantee)
-    .checker(|scenario| Box::new(Connected::new(scenario)));
+    pub(crate) const CONNECTED: &Property = Property::builder("connected")
+        .title(text!("Connected ring"))
+        .description(
+            "Each live member lists a live member, and first live successors form one ring in \
+             identifier order, which all members reach.",
+        )
+        .source(ZAVE)
+        .severity(9)
+        .guarantee(ring_guarantee)
+        .checker(|scenario| Box::new(Connected::new(scenario)))
+        .violation(text!("Broken ring"));
 
-const IDEAL_RING: Property = Property::builder("ideal-ring")
-    .description("At the end of the run, all successor lists and predecessors are exact.")
-    .source(ZAVE)
-    .severity(1)
-    .guarantee(ring_guarantee)
-    .checker(|scenario| Box::new(IdealRing::new(scenario)));
+    pub(crate) const IDEAL_RING: &Property = Property::builder("ideal-ring")
+        .title(text!("Ideal ring"))
+        .description("At the end of the run, all successor lists and predecessors are exact.")
+        .source(ZAVE)
+        .severity(1)
+        .guarantee(ring_guarantee)
+        .checker(|scenario| Box::new(IdealRing::new(scenario)))
+        .violation(text!("Ring not repaired"));
 
-const CORRECT_LOOKUP: Property = Property::builder("correct-lookup")
-    .description("The answer to a lookup names the key's owner among the live members.")
-    .source(PAPER)
-    .severity(8)
-    .guarantee(|faults| match ring_guarantee(faults) {
-        Guarantee::Promised if faults.may_have(FaultEffect::ConcurrentJoin) => Guarantee::NotNow(t!("A lookup ran during a join: until its predecessor stabilizes, lookups miss the new member.").into()),
-        other => other,
-    })
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Lookups::new(scenario)));
+    pub(crate) const CORRECT_LOOKUP: &Property = Property::builder("correct-lookup")
+        .title(text!("Correct lookups"))
+        .description("The answer to a lookup names the key's owner among the live members.")
+        .source(PAPER)
+        .severity(8)
+        .guarantee(|faults| match ring_guarantee(faults) {
+            Guarantee::Promised if faults.may_have(FaultEffect::ConcurrentJoin) => {
+                Guarantee::NotNow(
+                    t!(
+                        "A lookup ran during a join: until its predecessor stabilizes, lookups \
+                         miss the new member."
+                    )
+                    .into(),
+                )
+            }
+            other => other,
+        })
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Lookups::new(scenario)))
+        .violation(text!("Wrong owner"));
+);
 
 pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions) {
     faults.count_silence_as_crash(world);

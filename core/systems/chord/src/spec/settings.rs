@@ -2,8 +2,11 @@
 
 use crate::circle::{Circle, Id, Peer};
 use crate::flaw;
+use crate::spec::actions::has_lookups;
 use quorumscope_engine::base::rng::{Rng, Stream};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::needs::Condition::When;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -11,45 +14,57 @@ use quorumscope_engine::model::parameter::{
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::timeouts::fitting;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_ID: i64 = Id::MAX as i64;
 const IDENTIFIERS: ParameterType = ParameterType::Numbers {
     min: 0,
     max: MAX_ID,
 };
-const TIMEOUT_MS: u64 = 150;
+const USUAL_TIMEOUT_MS: u64 = 150;
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("bits", ParameterType::Number { min: 3, max: 16 })
-        .title("Identifier bits")
-        .description(
-            "The number m of bits in an identifier, and of fingers. Default: 6, or more if the \
-             nodes need them.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("ids", IDENTIFIERS)
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const BITS: Parameter =
+        Parameter::new("bits", ParameterType::Number { min: 3, max: 16 })
+            .title("Identifier bits")
+            .description(
+                "The number m of bits in an identifier, and of fingers. Default: 6, or more if the \
+                 nodes need them.",
+            )
+            .default_value(DefaultValue::Nothing);
+
+    pub(crate) const IDS: Parameter = Parameter::new("ids", IDENTIFIERS)
         .title("Identifiers")
         .description("A distinct identifier for each node, by node number. Default: random ones.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("outside", ParameterType::Nodes)
+        .default_value(DefaultValue::Nothing)
+        .means(Meaning::PerNode(2))
+        .means(Meaning::Identifiers);
+
+    pub(crate) const OUTSIDE: Parameter = Parameter::new("outside", ParameterType::Nodes)
         .title("Not yet members")
         .description("The nodes that are outside the ring until they join. Default: none.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("keys", IDENTIFIERS)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const KEYS: Parameter = Parameter::new("keys", IDENTIFIERS)
         .title("Stored keys")
         .description(
             "The identifiers of the keys that their owners store at the start. Default: none.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("successors", ParameterType::Number { min: 1, max: 20 })
-        .title("Successors")
-        .description(
-            "The length r of a successor list. The guarantees need r + 1 initial members. Default: \
-             2, or 1 for up to two members.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing)
+        .means(Meaning::Identifiers);
+
+    pub(crate) const SUCCESSORS: Parameter =
+        Parameter::new("successors", ParameterType::Number { min: 1, max: 20 })
+            .title("Successors")
+            .description(
+                "The length r of a successor list. The guarantees need r + 1 initial members. \
+                 Default: 2, or 1 for up to two members.",
+            )
+            .default_value(DefaultValue::Nothing);
+
+    pub(crate) const ROUTING: Parameter = Parameter::new(
         "routing",
         ParameterType::Choice(&["iterative", "recursive"]),
     )
@@ -58,12 +73,22 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "In an iterative lookup, the origin asks each node in turn. In a recursive one, each node \
          forwards the request.",
     )
-    .default_value(DefaultValue::Name("iterative")),
-    Parameter::new("fingers", ParameterType::Flag)
+    .default_value(DefaultValue::Name("iterative"))
+    .labels(&[
+        ("iterative", text!("Iterative")),
+        ("recursive", text!("Recursive")),
+    ])
+    .needs(&[When(
+        has_lookups,
+        text!("No effect: no node looks up a key."),
+    )]);
+
+    pub(crate) const FINGERS: Parameter = Parameter::new("fingers", ParameterType::Flag)
         .title("Finger tables")
         .description("Lookups use fingers. Without them, they go from successor to successor.")
-        .default_value(DefaultValue::Flag(true)),
-    Parameter::new(
+        .default_value(DefaultValue::Flag(true));
+
+    pub(crate) const LOOKUPS: Parameter = Parameter::new(
         "lookups",
         ParameterType::Number {
             min: 0,
@@ -74,20 +99,24 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     .description(
         "How many random keys each initial member looks up, one at a random time in each second.",
     )
-    .default_value(DefaultValue::Number(1)),
-    Parameter::new("stabilize_ms", ParameterType::Span)
+    .default_value(DefaultValue::Number(1));
+
+    pub(crate) const STABILIZE_MS: Parameter = Parameter::new("stabilize_ms", ParameterType::Span)
         .title("Stabilization period")
         .description(
             "How often a member checks its successor and refreshes one finger; 0 means only by \
              script.",
         )
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("timeout_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Timeout")
         .description("A node that does not answer within this time is treated as dead.")
-        .default_value(DefaultValue::Ms(TIMEOUT_MS)),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(USUAL_TIMEOUT_MS))
+        .means(Meaning::Timeout);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
@@ -126,16 +155,16 @@ impl Settings {
         };
         Self {
             bits: bits(args, nodes),
-            ids: list("ids"),
-            outside: args.nodes("outside").to_vec(),
+            ids: list(IDS.name),
+            outside: args.nodes(OUTSIDE.name).to_vec(),
             initial: Circle::default(),
-            keys: list("keys"),
+            keys: list(KEYS.name),
             successors: successors(args, nodes),
-            is_recursive: args.name("routing") == Some("recursive"),
-            uses_fingers: args.flag("fingers"),
-            lookups: args.number("lookups").unwrap_or(0) as u32,
-            period: args.span("stabilize_ms").unwrap_or_default(),
-            timeout: args.span("timeout_ms").unwrap_or_default(),
+            is_recursive: args.name(ROUTING.name) == Some("recursive"),
+            uses_fingers: args.flag(FINGERS.name),
+            lookups: args.number(LOOKUPS.name).unwrap_or(0) as u32,
+            period: args.span(STABILIZE_MS.name).unwrap_or_default(),
+            timeout: args.span(TIMEOUT_MS.name).unwrap_or_default(),
             nodes,
         }
     }
@@ -202,16 +231,16 @@ impl Settings {
 
 fn bits(args: &Args, nodes: u16) -> u8 {
     let needed = nodes.next_power_of_two().ilog2();
-    args.number("bits").unwrap_or(needed.max(6).into()) as u8
+    args.number(BITS.name).unwrap_or(needed.max(6).into()) as u8
 }
 
 pub(crate) fn initial_members(args: &Args, nodes: u16) -> usize {
-    usize::from(nodes).saturating_sub(args.nodes("outside").len())
+    usize::from(nodes).saturating_sub(args.nodes(OUTSIDE.name).len())
 }
 
 pub(crate) fn successors(args: &Args, nodes: u16) -> usize {
     let default = initial_members(args, nodes).clamp(2, 3) - 1;
-    args.number("successors")
+    args.number(SUCCESSORS.name)
         .map_or(default, |number| number as usize)
 }
 
@@ -224,7 +253,7 @@ pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) 
 }
 
 pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
-    (name == "timeout_ms").then(|| fitting(Span::from_ms(TIMEOUT_MS), Span::ZERO, 2, delay))
+    (name == "timeout_ms").then(|| fitting(Span::from_ms(USUAL_TIMEOUT_MS), Span::ZERO, 2, delay))
 }
 
 pub(crate) fn node_names(args: &Args, nodes: u16, seed: u64) -> Vec<String> {
@@ -239,18 +268,18 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     let refuse = |name, message: &str| Err(ValidationError::new(name, message));
     if u32::from(count) > 1 << bits {
         return refuse(
-            "bits",
+            BITS.name,
             &t!("gives too few identifiers for {count} nodes", count),
         );
-    } else if ![0, count.into()].contains(&args.numbers("ids").len()) {
+    } else if ![0, count.into()].contains(&args.numbers(IDS.name).len()) {
         return refuse(
-            "ids",
+            IDS.name,
             &t!("must have one identifier for each node: {count}", count),
         );
     } else if members == 0 {
-        return refuse("outside", t!("must leave at least one member"));
+        return refuse(OUTSIDE.name, t!("must leave at least one member"));
     }
-    for name in ["stabilize_ms", "timeout_ms"] {
+    for name in [STABILIZE_MS.name, TIMEOUT_MS.name] {
         if args
             .span(name)
             .is_some_and(|span| span > Span::ZERO && span < Span::from_ms(1))
@@ -258,8 +287,8 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             return refuse(name, t!("must be at least 1 ms"));
         }
     }
-    check_identifiers("ids", args.numbers("ids"), bits)?;
-    check_identifiers("keys", args.numbers("keys"), bits)
+    check_identifiers(IDS.name, args.numbers(IDS.name), bits)?;
+    check_identifiers(KEYS.name, args.numbers(KEYS.name), bits)
 }
 
 pub(crate) fn check_action(

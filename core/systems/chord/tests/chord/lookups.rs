@@ -1,7 +1,7 @@
 //! The paths and the cost of lookups.
 
 use super::*;
-use quorumscope_chord::EXTRAS;
+use quorumscope_chord::SYSTEM;
 use quorumscope_testkit::assertions::{metric, sent};
 
 fn messages(world: &dyn World) -> [u64; 3] {
@@ -63,7 +63,7 @@ fn random_lookups_match_the_closed_forms() {
             "settings": { "bits": 16, "lookups": 12, "stabilize_ms": 0, "fingers": fingers } }));
         let world = run(&scenario);
         assert_eq!(metric(&*world, "answered"), f64::from(12 * nodes));
-        let predicted = (EXTRAS.closed_forms[0].predict)(&scenario).expect("a stable ring");
+        let predicted = (SYSTEM.closed_forms[0].predict)(&scenario).expect("a stable ring");
         let ratio = metric(&*world, "mean_hops") / predicted;
         assert!((0.9..1.1).contains(&ratio), "{nodes}: {ratio}");
     }

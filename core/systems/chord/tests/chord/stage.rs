@@ -11,7 +11,7 @@ use quorumscope_testkit::read;
 use serde_json::json;
 
 fn picture(name: &str, ms: u64, selected: Option<NodeId>) -> Illustration {
-    SPEC.extensions().illustration.expect("a figure")(&*at(name, ms), selected)
+    SPEC.illustration.expect("a figure")(&*at(name, ms), selected)
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn of_two_lookups_the_one_that_took_a_step_last_is_drawn() {
     let mut world = open(&read(&with(preset("chord-lookup").to_value(), &script)));
     for (ms, key) in [(6, "key 37"), (11, "key 54"), (16, "key 37")] {
         world.run_until(Time(ms * 1_000), u64::MAX);
-        let picture = SPEC.extensions().illustration.unwrap()(&*world, None);
+        let picture = SPEC.illustration.unwrap()(&*world, None);
         let path = &picture.description.last().unwrap().full;
         assert!(path.contains(key), "{ms} ms: {path}");
     }

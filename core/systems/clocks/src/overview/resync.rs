@@ -1,5 +1,6 @@
 //! The account of slow clocks that Cristian's algorithm sets again and again.
 
+use crate::rules;
 use crate::spec::{Mode, settings};
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::{Span, Time};
@@ -152,7 +153,7 @@ fn accuracy(world: &dyn World) -> Option<Step> {
     }
     // A clock that is ahead is slewed, and so is not right after its synchronization.
     let mut events = world.event_log().events.iter();
-    let has_slewed = events.any(|event| Trigger::Rule("slew").is(event, world));
+    let has_slewed = events.any(|event| Trigger::Rule(rules::SLEW.name).is(event, world));
     let sentence = t!(
         "Cristian's algorithm errs by at most half a round trip; here it errs by up to {error}. Between synchronizations, drift leaves a clock up to {time} behind.",
         error = duration(Span(error)),

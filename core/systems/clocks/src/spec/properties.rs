@@ -9,27 +9,103 @@ use quorumscope_engine::check::property::{
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[&BOUND, &MONOTONIC, &CLOSE];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
 
-const BOUND: Property = Property::builder(text!("bound"))
-    .description(
-        "Right after a clock is stepped, its error is at most its error bound: half the round-trip \
-         time, minus the minimum delay (Cristian) or plus 15 ppm of the sample's age (NTP).",
-    )
-    .source("Cristian, Probabilistic clock synchronization, Distributed Computing 1989")
-    .severity(6)
-    .guarantee(bound_guarantee)
-    .claims(&[ClaimFilter::SetClock])
-    .checker(|scenario| {
-        Box::new(ErrorBound {
-            config: settings::read(&scenario.settings).into(),
-            checked: false,
+    pub(crate) const BOUND: &Property = Property::builder(text!("bound"))
+        .title(text!("Error bound"))
+        .description(
+            "Right after a clock is stepped, its error is at most its error bound: half the \
+             round-trip time, minus the minimum delay (Cristian) or plus 15 ppm of the sample's \
+             age (NTP).",
+        )
+        .source("Cristian, Probabilistic clock synchronization, Distributed Computing 1989")
+        .severity(6)
+        .guarantee(bound_guarantee)
+        .claims(&[ClaimFilter::SetClock])
+        .checker(|scenario| {
+            Box::new(ErrorBound {
+                config: settings::read(&scenario.settings).into(),
+                checked: false,
+            })
         })
-    });
+        .violation(text!("Error bound exceeded"));
+
+    pub(crate) const MONOTONIC: &Property = Property::builder(text!("monotonic"))
+        .title(text!("Monotonicity"))
+        .description(
+            "Synchronization never steps a clock back. Real NTP does, above an offset of 125 ms.",
+        )
+        .source(MONOTONIC_SOURCE)
+        .severity(5)
+        .guarantee(
+            |assumptions| match settings::read(&assumptions.settings).slew {
+                true => Guarantee::Promised,
+                false => Guarantee::Never(
+                    t!("Without slewing, a clock that is ahead is stepped back.").into(),
+                ),
+            },
+        )
+        .claims(&[ClaimFilter::SetClock])
+        .checker(|scenario| Box::new(Monotonic(settings::read(&scenario.settings).into())))
+        .violation(text!("Clock set back"));
+
+    pub(crate) const CLOSE: &Property = Property::builder(text!("close"))
+        .title(text!("Bounded clock skew"))
+        .description(
+            "The skew between clocks that were just stepped in the same round is within a bound \
+             that follows from the maximum message delay.",
+        )
+        .source(
+            "Gusella & Zatti, The accuracy of the clock synchronization achieved by TEMPO in \
+             Berkeley UNIX 4.3BSD, IEEE TSE 1989",
+        )
+        .severity(5)
+        .guarantee(|assumptions| {
+            let settings = settings::read(&assumptions.settings);
+            if settings.mode == Mode::None || max_skew(&settings, assumptions.max_latency).is_none()
+            {
+                return Guarantee::Never(
+                    t!("The clocks are not synchronized, or message delay is unbounded.").into(),
+                );
+            }
+            if settings.slew {
+                return Guarantee::Never(
+                    t!("Slewing corrects a clock that is ahead only gradually.").into(),
+                );
+            }
+            let late = |max_delay: Span| max_delay.times(4) > settings.period;
+            if settings.mode == Mode::Berkeley && assumptions.max_latency.is_some_and(late) {
+                return Guarantee::Never(
+                    t!("A poll reply may miss the coordinator's deadline.").into(),
+                );
+            }
+            match assumptions.disturbed
+                || assumptions.byzantine > 0
+                || assumptions.faulty_clocks > 0
+            {
+                true => Guarantee::NotNow(
+                    t!("A fault has disturbed the messages or the clocks.").into(),
+                ),
+                false => Guarantee::Promised,
+            }
+        })
+        .claims(&[ClaimFilter::SetClock])
+        .checker(|scenario| {
+            let settings = settings::read(&scenario.settings);
+            Box::new(BoundedSkew {
+                max_skew: max_skew(&settings, scenario.max_delay()),
+                round: Span(settings.period.0 / 2),
+                last: vec![None; scenario.membership.total().into()],
+                compared: false,
+                config: settings.into(),
+            })
+        });
+);
 
 fn bound_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let config = settings::read(&assumptions.settings);
@@ -70,70 +146,6 @@ fn never_stepped(mode: Mode, slew: bool) -> String {
     }
     .into()
 }
-
-const MONOTONIC: Property = Property::builder(text!("monotonic"))
-    .description(
-        "Synchronization never steps a clock back. Real NTP does, above an offset of 125 ms.",
-    )
-    .source(MONOTONIC_SOURCE)
-    .severity(5)
-    .guarantee(
-        |assumptions| match settings::read(&assumptions.settings).slew {
-            true => Guarantee::Promised,
-            false => Guarantee::Never(
-                t!("Without slewing, a clock that is ahead is stepped back.").into(),
-            ),
-        },
-    )
-    .claims(&[ClaimFilter::SetClock])
-    .checker(|scenario| Box::new(Monotonic(settings::read(&scenario.settings).into())));
-
-const CLOSE: Property = Property::builder(text!("close"))
-    .description(
-        "The skew between clocks that were just stepped in the same round is within a bound that \
-         follows from the maximum message delay.",
-    )
-    .source(
-        "Gusella & Zatti, The accuracy of the clock synchronization achieved by TEMPO in Berkeley \
-         UNIX 4.3BSD, IEEE TSE 1989",
-    )
-    .severity(5)
-    .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings);
-        if settings.mode == Mode::None || max_skew(&settings, assumptions.max_latency).is_none() {
-            return Guarantee::Never(
-                t!("The clocks are not synchronized, or message delay is unbounded.").into(),
-            );
-        }
-        if settings.slew {
-            return Guarantee::Never(
-                t!("Slewing corrects a clock that is ahead only gradually.").into(),
-            );
-        }
-        let late = |max_delay: Span| max_delay.times(4) > settings.period;
-        if settings.mode == Mode::Berkeley && assumptions.max_latency.is_some_and(late) {
-            return Guarantee::Never(
-                t!("A poll reply may miss the coordinator's deadline.").into(),
-            );
-        }
-        match assumptions.disturbed || assumptions.byzantine > 0 || assumptions.faulty_clocks > 0 {
-            true => {
-                Guarantee::NotNow(t!("A fault has disturbed the messages or the clocks.").into())
-            }
-            false => Guarantee::Promised,
-        }
-    })
-    .claims(&[ClaimFilter::SetClock])
-    .checker(|scenario| {
-        let settings = settings::read(&scenario.settings);
-        Box::new(BoundedSkew {
-            max_skew: max_skew(&settings, scenario.max_delay()),
-            round: Span(settings.period.0 / 2),
-            last: vec![None; scenario.membership.total().into()],
-            compared: false,
-            config: settings.into(),
-        })
-    });
 
 /// The bound on the skew of two clocks that were just set, if delay is bounded: each estimate is
 /// off by at most half a round trip.

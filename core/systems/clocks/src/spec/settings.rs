@@ -5,7 +5,7 @@ use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::ops::Deref;
 
 /// The synchronization algorithm.
@@ -64,9 +64,11 @@ impl Deref for Config {
 const MAX_TRIES: i64 = 20;
 const MAX_ROUND_TRIP: Span = Span::from_ms(60_000);
 
-/// The settings, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    /// The settings, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const MODE: Parameter = Parameter::new(
         "mode",
         ParameterType::Choice(&[text!("none"), "cristian", "ntp", "berkeley"]),
     )
@@ -76,20 +78,30 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          samples. Berkeley: average all clocks, with no external time source. None: no \
          synchronization.",
     )
-    .default_value(DefaultValue::Name("cristian")),
-    Parameter::new("period_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("cristian"))
+    .labels(&[
+        ("none", text!("No sync")),
+        ("cristian", text!("Cristian's algorithm")),
+        ("ntp", text!("NTP")),
+        ("berkeley", text!("Berkeley algorithm")),
+    ]);
+
+    pub(crate) const PERIOD_MS: Parameter = Parameter::new("period_ms", ParameterType::Period)
         .title("Sync interval")
         .description("How often the clocks are synchronized.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("round_trips", ParameterType::TEXT)
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const ROUND_TRIPS: Parameter = Parameter::new("round_trips", ParameterType::TEXT)
         .title("Round-trip times")
         .description(
             "The round-trip times of successive time requests in ms, such as 22, 25, 20. A reply \
              that arrives earlier is held back until then, so choose a latency of at most half the \
              shortest.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing)
+        .needs(&[MODE.is(&["cristian", "ntp"])]);
+
+    pub(crate) const TRIES: Parameter = Parameter::new(
         "tries",
         ParameterType::Number {
             min: 1,
@@ -102,53 +114,65 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          the reply with the shortest round-trip time. Default: one, or one for each given \
          round-trip time.",
     )
-    .default_value(DefaultValue::Of(default_tries)),
-    Parameter::new("min_delay_ms", ParameterType::Span)
+    .default_value(DefaultValue::Of(default_tries))
+    .needs(&[MODE.is(&["cristian"])]);
+
+    pub(crate) const MIN_DELAY_MS: Parameter = Parameter::new("min_delay_ms", ParameterType::Span)
         .title("Minimum delay")
         .description(
             "Cristian's algorithm: the shortest one-way delay that a node assumes. Its error bound \
              is half the round-trip time minus this.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("gamma_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[MODE.is(&["cristian"])]);
+
+    pub(crate) const GAMMA_MS: Parameter = Parameter::new("gamma_ms", ParameterType::Span)
         .title("Outlier threshold")
         .description(
             "Berkeley algorithm: only the largest group of clocks within this distance of each \
              other is averaged; 0 averages all.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("slew", ParameterType::Flag)
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[MODE.is(&["berkeley"])]);
+
+    pub(crate) const SLEW: Parameter = Parameter::new("slew", ParameterType::Flag)
         .title("Slewing")
         .description(
             "A clock that is ahead runs 0.05 % slower until it is on time. Without slewing, it is \
              stepped back at once. Real NTP slews only offsets of up to 125 ms, and steps larger \
              ones.",
         )
-        .default_value(DefaultValue::Flag(true)),
-    Parameter::new("process_ms", ParameterType::Span)
+        .default_value(DefaultValue::Flag(true))
+        .needs(&[MODE.is(&["cristian", "ntp", "berkeley"])]);
+
+    pub(crate) const PROCESS_MS: Parameter = Parameter::new("process_ms", ParameterType::Span)
         .title("Server processing time")
         .description(
             "How long a time server takes to reply. NTP subtracts this from the round-trip time.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("spread_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[MODE.is(&["cristian", "ntp"])]);
+
+    pub(crate) const SPREAD_MS: Parameter = Parameter::new("spread_ms", ParameterType::Span)
         .title("Initial offset")
         .description(
             "Each clock starts behind by between half of this and all of it. Time servers start on \
              time, except with the Berkeley algorithm.",
         )
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("time_of_day", ParameterType::TEXT)
+        .default_value(DefaultValue::Ms(500));
+
+    pub(crate) const TIME_OF_DAY: Parameter = Parameter::new("time_of_day", ParameterType::TEXT)
         .title("Time of day")
         .description(
             "The true time of day at which the run starts, such as 10:54:28.285. Default: noon.",
         )
-        .default_value(DefaultValue::Nothing),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 fn default_tries(args: &Args) -> Value {
-    let given = args.name("round_trips").and_then(round_trips);
+    let given = args.name(ROUND_TRIPS.name).and_then(round_trips);
     Value::Number(given.map_or(1, |all| all.len() as i64))
 }
 
@@ -188,24 +212,24 @@ fn time_of_day(text: &str) -> Option<Span> {
 pub(crate) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
     let settings = Settings {
-        mode: match args.name("mode") {
+        mode: match args.name(MODE.name) {
             Some("none") => Mode::None,
             Some("ntp") => Mode::Ntp,
             Some("berkeley") => Mode::Berkeley,
             _ => Mode::Cristian,
         },
-        period: span("period_ms"),
-        tries: args.number("tries").unwrap_or(1).unsigned_abs() as u32,
-        gamma: Some(span("gamma_ms")).filter(|gamma| *gamma > Span::ZERO),
-        slew: args.flag("slew"),
-        process: span("process_ms"),
-        spread: span("spread_ms"),
+        period: span(PERIOD_MS.name),
+        tries: args.number(TRIES.name).unwrap_or(1).unsigned_abs() as u32,
+        gamma: Some(span(GAMMA_MS.name)).filter(|gamma| *gamma > Span::ZERO),
+        slew: args.flag(SLEW.name),
+        process: span(PROCESS_MS.name),
+        spread: span(SPREAD_MS.name),
     };
-    let given = args.name("round_trips").and_then(round_trips);
+    let given = args.name(ROUND_TRIPS.name).and_then(round_trips);
     Config {
         settings,
-        min_delay: span("min_delay_ms"),
-        time_of_day: args.name("time_of_day").and_then(time_of_day),
+        min_delay: span(MIN_DELAY_MS.name),
+        time_of_day: args.name(TIME_OF_DAY.name).and_then(time_of_day),
         round_trips: given.unwrap_or_default(),
     }
 }
@@ -215,17 +239,17 @@ pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> 
     let config = read(args);
     if config.period < Span::from_ms(10) {
         return Err(ValidationError::new(
-            "period_ms",
+            PERIOD_MS.name,
             t!("must be at least 10 ms"),
         ));
     }
-    if args.name("round_trips").is_some() && config.round_trips.is_empty() {
+    if args.name(ROUND_TRIPS.name).is_some() && config.round_trips.is_empty() {
         let message = t!("must be 1 to 20 times in ms, each at most 60000, such as 22, 25, 20");
-        return Err(ValidationError::new("round_trips", message));
+        return Err(ValidationError::new(ROUND_TRIPS.name, message));
     }
-    if args.name("time_of_day").is_some() && config.time_of_day.is_none() {
+    if args.name(TIME_OF_DAY.name).is_some() && config.time_of_day.is_none() {
         let message = t!("must be a time from 00:00 to 23:59:59.999, such as 10:54:28.285");
-        return Err(ValidationError::new("time_of_day", message));
+        return Err(ValidationError::new(TIME_OF_DAY.name, message));
     }
     Ok(())
 }

@@ -3,6 +3,7 @@
 use crate::node::COORDINATOR;
 use crate::spec::properties::Termination;
 use crate::spec::settings;
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::stage::duration;
@@ -16,25 +17,25 @@ pub(crate) const ACCOUNTS: &[Written] =
         .concluding()];
 
 const BLOCKING: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let sentence = t!("The coordinator asks every participant to vote on the transaction.");
         Some(Step::new(moment.at, sentence))
     }),
-    WrittenStep::showing(Trigger::Send("vote-yes"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::VOTE_YES.name), |moment| {
         let sentence = t!(
             "A yes vote is a promise: the participant keeps its locks, and may no longer abort on its own."
         );
         Some(Step::new(moment.at, sentence))
     }),
     WrittenStep::showing(Trigger::Action(names::CRASH), crash_after_all_votes),
-    WrittenStep::showing(Trigger::Rule("ask"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::ASK.name), |moment| {
         let sentence = t!(
             "The participants ask each other in vain. None can tell whether the coordinator has committed or aborted."
         );
         Some(Step::new(moment.at, sentence))
     }),
     // This rule also proves that the coordinator had not decided, so that nobody could answer.
-    WrittenStep::showing(Trigger::Rule("recover"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::RECOVER.name), |moment| {
         let sentence = t!("The coordinator restarts, finds no decision in its log, and aborts.");
         Some(Step::new(moment.at, sentence))
     }),
@@ -51,7 +52,7 @@ fn restarts_only_the_coordinator(world: &dyn World) -> bool {
         && scenario.membership.total() > 2
         && scenario
             .settings
-            .name("broken")
+            .name(settings::BROKEN.name)
             .is_none_or(|rule| rule == "none")
         && faults.eq([names::CRASH, names::RESTART].map(|name| (name, Some(COORDINATOR))))
 }

@@ -1,5 +1,6 @@
 //! The steps in which votes are counted.
 
+use crate::kinds;
 use quorumscope_engine::declarations::overview::{Subject, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
@@ -11,5 +12,8 @@ pub(crate) const ALL: &[Voting] = &[Voting {
         let all = participants.len();
         Some((participants.map(NodeId).collect(), all))
     }),
-    ..Voting::new(&["vote-yes", "vote-no"], &["prepare"])
+    ..Voting::new(
+        &[kinds::VOTE_YES.name, kinds::VOTE_NO.name],
+        &[kinds::PREPARE.name],
+    )
 }];

@@ -10,12 +10,14 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::shared::stages::witness;
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::{t, text};
 
-pub(super) const NON_TRIVIALITY: Property = Property::builder(text!("non-triviality"))
+pub(super) const NON_TRIVIALITY: Declared<Property> = Property::builder(text!("non-triviality"))
+    .title(text!("Non-triviality"))
     .description(
         "If every participant is willing to vote yes and nothing fails, the decision is to commit.",
     )
@@ -28,7 +30,8 @@ pub(super) const NON_TRIVIALITY: Property = Property::builder(text!("non-trivial
             may_abort: !settings::read(&scenario.settings).vote_no.is_empty(),
             ..NonTriviality::default()
         })
-    });
+    })
+    .violation(text!("Needless abort"));
 
 /// The votes arrive within two message delays, `prepare` within one, and `precommit` within three.
 fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {

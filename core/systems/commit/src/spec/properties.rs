@@ -1,9 +1,8 @@
 //! The properties of atomic commit: agreement, stability, validity and termination.
 
-use super::non_triviality::NON_TRIVIALITY;
 use crate::node::COORDINATOR;
 use crate::rules::GRAY;
-use crate::spec::settings;
+use crate::spec::{non_triviality, settings};
 use crate::{Msg, Phase};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
@@ -17,53 +16,56 @@ use quorumscope_engine::shared::liveness::Deadline;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 
-pub(crate) const ALL: &[&Property] = &[
-    &AGREEMENT,
-    &STABILITY,
-    &VALIDITY,
-    &TERMINATION,
-    &NON_TRIVIALITY,
-];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const AGREEMENT: Property = Property::builder(text!("agreement"))
-    .description("No node commits if another aborts, even if one of them has crashed since.")
-    .source(GRAY)
-    .severity(9)
-    .guarantee(
-        |faults| match settings::read(&faults.settings).three_phases {
-            true => synchronous(faults),
-            false => intact_logs(faults),
-        },
-    )
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(Agreement::default()));
+    pub(crate) const AGREEMENT: &Property = Property::builder(text!("agreement"))
+        .title(text!("Agreement"))
+        .description("No node commits if another aborts, even if one of them has crashed since.")
+        .source(GRAY)
+        .severity(9)
+        .guarantee(
+            |faults| match settings::read(&faults.settings).three_phases {
+                true => synchronous(faults),
+                false => intact_logs(faults),
+            },
+        )
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(Agreement::default()));
 
-const STABILITY: Property = Property::builder(text!("stability"))
-    .description("A node never changes its decision.")
-    .source(GRAY)
-    .severity(8)
-    .guarantee(intact_logs)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Stability(vec![None; scenario.total_nodes().into()])));
+    pub(crate) const STABILITY: &Property = Property::builder(text!("stability"))
+        .title(text!("Stability"))
+        .description("A node never changes its decision.")
+        .source(GRAY)
+        .severity(8)
+        .guarantee(intact_logs)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Stability(vec![None; scenario.total_nodes().into()])));
 
-const VALIDITY: Property = Property::builder(text!("validity"))
-    .description("A node commits only after every participant has voted yes.")
-    .source(GRAY)
-    .severity(7)
-    .guarantee(intact_logs)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(Validity::default()));
+    pub(crate) const VALIDITY: &Property = Property::builder(text!("validity"))
+        .title(text!("Validity"))
+        .description("A node commits only after every participant has voted yes.")
+        .source(GRAY)
+        .severity(7)
+        .guarantee(intact_logs)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(Validity::default()));
 
-const TERMINATION: Property = Property::builder(text!("termination"))
-    .description("At the end of the run, every participant that is up has decided.")
-    .source(GRAY)
-    .severity(1)
-    .guarantee(terminates)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Termination::new(scenario)));
+    pub(crate) const TERMINATION: &Property = Property::builder(text!("termination"))
+        .title(text!("Termination"))
+        .description("At the end of the run, every participant that is up has decided.")
+        .source(GRAY)
+        .severity(1)
+        .guarantee(terminates)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Termination::new(scenario)))
+        .violation(text!("Blocked"));
+
+    pub(crate) const NON_TRIVIALITY: &Property = non_triviality::NON_TRIVIALITY;
+);
 
 pub(super) fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
     match faults.lost {

@@ -2,13 +2,14 @@
 
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::timeouts::fitting;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t};
 
 /// The settings of one run.
 #[derive(Clone, Debug)]
@@ -23,47 +24,58 @@ pub struct Settings {
     pub(crate) doubt: Span,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("phases", ParameterType::Number { min: 2, max: 3 })
-        .title("Phases")
-        .description(
-            "Two-phase commit, or three-phase commit, which adds a precommit round and lets a \
-             participant replace a crashed coordinator.",
-        )
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("vote_no", ParameterType::Nodes)
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const PHASES: Parameter =
+        Parameter::new("phases", ParameterType::Number { min: 2, max: 3 })
+            .title("Phases")
+            .description(
+                "Two-phase commit, or three-phase commit, which adds a precommit round and lets a \
+                 participant replace a crashed coordinator.",
+            )
+            .default_value(DefaultValue::Number(2));
+
+    pub(crate) const VOTE_NO: Parameter = Parameter::new("vote_no", ParameterType::Nodes)
         .title("No votes")
         .description("The participants that vote no. Default: none.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("acks", ParameterType::Flag)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const ACKS: Parameter = Parameter::new("acks", ParameterType::Flag)
         .title("Acknowledgements")
         .description(
             "Participants acknowledge the decision, and the coordinator resends it until all have.",
         )
-        .default_value(DefaultValue::Flag(true)),
-    Parameter::new("cooperative", ParameterType::Flag)
+        .default_value(DefaultValue::Flag(true));
+
+    pub(crate) const COOPERATIVE: Parameter = Parameter::new("cooperative", ParameterType::Flag)
         .title("Cooperative termination")
         .description(
             "A participant in doubt asks the other participants for the decision, besides the \
              coordinator.",
         )
-        .default_value(DefaultValue::Flag(true)),
-    Parameter::new("timeout_ms", ParameterType::Period)
+        .default_value(DefaultValue::Flag(true));
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Coordinator timeout")
         .description(
             "How long a coordinator waits for votes, acknowledgements or state reports (T). \
              Default: 100, or three times the maximum latency if that is 50 ms or more.",
         )
-        .default_value(DefaultValue::Ms(180)),
-    Parameter::new("doubt_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(180))
+        .means(Meaning::Timeout);
+
+    pub(crate) const DOUBT_MS: Parameter = Parameter::new("doubt_ms", ParameterType::Period)
         .title("Participant timeout")
         .description(
             "How long a participant waits for the vote request, and then for the decision (D). \
              Default: 250, or longer if the latency or three-phase commit requires it.",
         )
-        .default_value(DefaultValue::Ms(250)),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(250))
+        .means(Meaning::Timeout);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 /// Each timeout outlasts a round trip. In 3PC, D also outlasts the two rounds of a coordinator.
 pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
@@ -79,19 +91,19 @@ pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Sp
 
 pub(crate) fn read(args: &Args) -> Settings {
     Settings {
-        three_phases: args.number("phases") == Some(3),
-        vote_no: args.nodes("vote_no").to_vec(),
-        acks: args.flag("acks"),
-        cooperative: args.flag("cooperative"),
-        timeout: args.span("timeout_ms").unwrap_or_default(),
-        doubt: args.span("doubt_ms").unwrap_or_default(),
+        three_phases: args.number(PHASES.name) == Some(3),
+        vote_no: args.nodes(VOTE_NO.name).to_vec(),
+        acks: args.flag(ACKS.name),
+        cooperative: args.flag(COOPERATIVE.name),
+        timeout: args.span(TIMEOUT_MS.name).unwrap_or_default(),
+        doubt: args.span(DOUBT_MS.name).unwrap_or_default(),
     }
 }
 
 pub(crate) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
-    match args.nodes("vote_no").contains(&crate::node::COORDINATOR) {
+    match args.nodes(VOTE_NO.name).contains(&crate::node::COORDINATOR) {
         true => Err(ValidationError::new(
-            "vote_no",
+            VOTE_NO.name,
             t!("must list only participants: the coordinator does not vote"),
         )),
         false => Ok(()),

@@ -1,7 +1,7 @@
 //! The detection trade-off: a longer timeout means slower detection but fewer false positives.
 
 use super::key;
-use crate::spec::{self, Mode, false_positives_per_hour};
+use crate::spec::{self, Mode, false_positives_per_hour, settings};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::chart::sweep::{AdjustableSetting, Sweep, valid};
 use quorumscope_engine::declarations::chart::{
@@ -49,7 +49,9 @@ fn timeout(scenario: &Scenario, step: u64) -> Span {
 /// that a rough curve appears early.
 fn runs(scenario: &Scenario) -> Vec<Scenario> {
     let beat = spec::settings(&scenario.settings).heartbeat_interval;
-    let fixed = scenario.spec.with(&scenario.settings, "mode", None);
+    let fixed = scenario
+        .spec
+        .with(&scenario.settings, settings::MODE.name, None);
     let mut base = Scenario {
         membership: scenario.membership.with(0, 2),
         script: Vec::new(),

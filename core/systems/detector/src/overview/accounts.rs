@@ -2,13 +2,13 @@
 
 mod crash_and_delay;
 
+use crate::kinds;
 use crate::spec::{ACCURACY, Mode, settings, suspicions};
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
-use quorumscope_engine::fault::FaultInjection;
-use quorumscope_engine::fault::names;
+use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text::template::{Fields, say};
@@ -33,7 +33,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 const BEATS: u32 = 80;
 
 const SILENCE: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("beat"), |Moment { world, at, .. }| {
+    WrittenStep::showing(Trigger::Send(kinds::BEAT.name), |Moment { world, at, .. }| {
         of_peer(
             world,
             at,
@@ -82,7 +82,7 @@ const SILENCE: &[WrittenStep] = &[
 ];
 
 const TWO_SIDES: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("beat"), |Moment { at, .. }| {
+    WrittenStep::showing(Trigger::Send(kinds::BEAT.name), |Moment { at, .. }| {
         Some(Step::new(
             at,
             t!("Heartbeats tell each node that the others are alive."),

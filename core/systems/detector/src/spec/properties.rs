@@ -13,55 +13,62 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::shared::timeouts::suffices;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
 const SOURCE: &str =
     "Chandra & Toueg, Unreliable failure detectors for reliable distributed systems, JACM 1996";
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[&COMPLETENESS, &ACCURACY, &EVENTUAL];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
 
-const COMPLETENESS: Property = Property::builder(text!("completeness"))
-    .description(
-        "Every crashed node is eventually suspected by every correct live node. A run violates \
-         this once the detector's longest detection time has passed.",
-    )
-    .source(SOURCE)
-    .severity(7)
-    .guarantee(
-        |assumptions| match assumptions.disturbed || assumptions.byzantine > 0 {
-            false => Guarantee::Promised,
-            true => Guarantee::NotNow(
-                t!(
-                    "Detection may take longer after a restart or irregular messages, or with \
-                     slow clocks."
-                )
-                .into(),
-            ),
-        },
-    )
-    .claims(&[ClaimFilter::Suspects])
-    .checker(|scenario| Box::new(Completeness(Tracker::new(scenario))));
+    pub(crate) const COMPLETENESS: &Property = Property::builder(text!("completeness"))
+        .title(text!("Strong completeness"))
+        .description(
+            "Every crashed node is eventually suspected by every correct live node. A run violates \
+             this once the detector's longest detection time has passed.",
+        )
+        .source(SOURCE)
+        .severity(7)
+        .guarantee(
+            |assumptions| match assumptions.disturbed || assumptions.byzantine > 0 {
+                false => Guarantee::Promised,
+                true => Guarantee::NotNow(
+                    t!(
+                        "Detection may take longer after a restart or irregular messages, or with \
+                         slow clocks."
+                    )
+                    .into(),
+                ),
+            },
+        )
+        .claims(&[ClaimFilter::Suspects])
+        .checker(|scenario| Box::new(Completeness(Tracker::new(scenario))))
+        .violation(text!("Undetected crash"));
 
-pub(crate) const ACCURACY: Property = Property::builder(text!("accuracy"))
-    .description("No node comes under suspicion while it is alive.")
-    .source(SOURCE)
-    .severity(5)
-    .guarantee(accuracy_guarantee)
-    .claims(&[ClaimFilter::Suspects])
-    .checker(|scenario| Box::new(Accuracy(Tracker::new(scenario))));
+    pub(crate) const ACCURACY: &Property = Property::builder(text!("accuracy"))
+        .title(text!("Strong accuracy"))
+        .description("No node comes under suspicion while it is alive.")
+        .source(SOURCE)
+        .severity(5)
+        .guarantee(accuracy_guarantee)
+        .claims(&[ClaimFilter::Suspects])
+        .checker(|scenario| Box::new(Accuracy(Tracker::new(scenario))))
+        .violation(text!("False suspicion"));
 
-const EVENTUAL: Property = Property::builder(text!("eventual-accuracy"))
-    .description(
-        "From some time on, no live node is suspected. A run shows this if the second half of the \
-         time since its last fault has no false positive.",
-    )
-    .source(SOURCE)
-    .severity(6)
-    .guarantee(eventual_accuracy_guarantee)
-    .claims(&[ClaimFilter::Suspects])
-    .checker(|scenario| Box::new(EventualAccuracy(Tracker::new(scenario))));
+    pub(crate) const EVENTUAL: &Property = Property::builder(text!("eventual-accuracy"))
+        .title(text!("Eventual strong accuracy"))
+        .description(
+            "From some time on, no live node is suspected. A run shows this if the second half of \
+             the time since its last fault has no false positive.",
+        )
+        .source(SOURCE)
+        .severity(6)
+        .guarantee(eventual_accuracy_guarantee)
+        .claims(&[ClaimFilter::Suspects])
+        .checker(|scenario| Box::new(EventualAccuracy(Tracker::new(scenario))));
+);
 
 /// Allows for the part of the delay that all heartbeats of a link share, which opens no gap.
 ///

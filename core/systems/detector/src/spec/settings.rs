@@ -1,12 +1,13 @@
 //! The settings of the failure detectors: their definitions and their parsed values.
 
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::ops::Deref;
 
 /// The detection algorithm.
@@ -84,22 +85,24 @@ const SWIM_ACK: Span = Span::from_ms(125);
 const SWIM_PERIOD: Span = Span::from_ms(375);
 
 fn default_period(args: &Args) -> Value {
-    Value::Span(match args.name("mode") {
+    Value::Span(match args.name(MODE.name) {
         Some("swim") => SWIM_PERIOD,
         _ => Span::from_ms(100),
     })
 }
 
 fn default_ack(args: &Args) -> Value {
-    Value::Span(match (args.name("mode"), args.span("beat_ms")) {
+    Value::Span(match (args.name(MODE.name), args.span(BEAT_MS.name)) {
         (Some("swim"), Some(SWIM_PERIOD)) => SWIM_ACK,
         _ => Span::from_ms(50),
     })
 }
 
-/// The settings, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    /// The settings, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const MODE: Parameter = Parameter::new(
         "mode",
         ParameterType::Choice(&[text!("fixed"), text!("adaptive"), "phi", "swim"]),
     )
@@ -109,33 +112,49 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          positive. Phi accrual: it is estimated from past heartbeats. SWIM: pings, indirect probes \
          and gossip.",
     )
-    .default_value(DefaultValue::Name("fixed")),
-    Parameter::new("beat_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("fixed"))
+    .labels(&[
+        ("fixed", text!("Fixed timeout")),
+        ("adaptive", text!("Adaptive timeout")),
+        ("phi", text!("Phi accrual")),
+        ("swim", text!("SWIM")),
+    ]);
+
+    pub(crate) const BEAT_MS: Parameter = Parameter::new("beat_ms", ParameterType::Period)
         .title("Heartbeat interval")
         .description(
             "How often each node sends a heartbeat; in SWIM, the length of a protocol period, \
              which should be at least three round-trip times. Default: 100 ms, or 375 ms for SWIM.",
         )
-        .default_value(DefaultValue::Of(default_period)),
-    Parameter::new("timeout_ms", ParameterType::Period)
+        .default_value(DefaultValue::Of(default_period));
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Timeout")
         .description(
             "How long a node may go without a heartbeat before it is suspected. For the adaptive \
              and phi accrual detectors, the initial value.",
         )
-        .default_value(DefaultValue::Ms(250)),
-    Parameter::new("adapt_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(250))
+        .needs(&[MODE.is(&["fixed", "adaptive", "phi"])])
+        .means(Meaning::Timeout);
+
+    pub(crate) const ADAPT_MS: Parameter = Parameter::new("adapt_ms", ParameterType::Span)
         .title("Timeout step")
         .description("Adaptive detector: how much each false positive adds to the timeout.")
-        .default_value(DefaultValue::Ms(50)),
-    Parameter::new("phi", ParameterType::Number { min: 1, max: 16 })
-        .title("Phi threshold")
-        .description(
-            "Phi accrual: the suspicion level at which a node is suspected. A threshold of 3 aims \
-             at one false positive in 1,000 heartbeats.",
-        )
-        .default_value(DefaultValue::Number(8)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(50))
+        .needs(&[MODE.is(&["adaptive"])]);
+
+    pub(crate) const PHI: Parameter =
+        Parameter::new("phi", ParameterType::Number { min: 1, max: 16 })
+            .title("Phi threshold")
+            .description(
+                "Phi accrual: the suspicion level at which a node is suspected. A threshold of 3 \
+                 aims at one false positive in 1,000 heartbeats.",
+            )
+            .default_value(DefaultValue::Number(8))
+            .needs(&[MODE.is(&["phi"])]);
+
+    pub(crate) const WINDOW: Parameter = Parameter::new(
         "window",
         ParameterType::Number {
             min: 1,
@@ -144,73 +163,89 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     )
     .title("Window size")
     .description("Phi accrual: how many recent heartbeat inter-arrival times the estimate uses.")
-    .default_value(DefaultValue::Number(100)),
-    Parameter::new("min_sigma_ms", ParameterType::Period)
-        .title("Minimum deviation")
-        .description(
-            "Phi accrual: the lower limit for the estimated jitter, the standard deviation of \
-             inter-arrival times.",
-        )
-        .default_value(DefaultValue::Ms(10)),
-    Parameter::new("pause_ms", ParameterType::Span)
+    .default_value(DefaultValue::Number(100))
+    .needs(&[MODE.is(&["phi"])]);
+
+    pub(crate) const MIN_SIGMA_MS: Parameter =
+        Parameter::new("min_sigma_ms", ParameterType::Period)
+            .title("Minimum deviation")
+            .description(
+                "Phi accrual: the lower limit for the estimated jitter, the standard deviation of \
+                 inter-arrival times.",
+            )
+            .default_value(DefaultValue::Ms(10))
+            .needs(&[MODE.is(&["phi"])]);
+
+    pub(crate) const PAUSE_MS: Parameter = Parameter::new("pause_ms", ParameterType::Span)
         .title("Acceptable pause")
         .description(
             "Phi accrual: a pause in heartbeats that is tolerated, such as for garbage collection. \
              It is added to the mean inter-arrival time, as in Akka.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("skip_outages", ParameterType::Flag)
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[MODE.is(&["phi"])]);
+
+    pub(crate) const SKIP_OUTAGES: Parameter = Parameter::new("skip_outages", ParameterType::Flag)
         .title("Ignore outages")
         .description(
             "Phi accrual: a gap that led to a suspicion is left out of the heartbeat history, as \
              in Akka.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("ack_ms", ParameterType::Period)
+        .default_value(DefaultValue::Flag(false))
+        .needs(&[MODE.is(&["phi"])]);
+
+    pub(crate) const ACK_MS: Parameter = Parameter::new("ack_ms", ParameterType::Period)
         .title("Ping timeout")
         .description(
             "SWIM: how long a node waits for an ack before it starts indirect probes. Default: 125 \
              ms with the default period, otherwise 50 ms.",
         )
-        .default_value(DefaultValue::Of(default_ack)),
-    Parameter::new("k", ParameterType::Number { min: 0, max: 10 })
+        .default_value(DefaultValue::Of(default_ack))
+        .needs(&[MODE.is(&["swim"])])
+        .means(Meaning::Timeout);
+
+    pub(crate) const K: Parameter = Parameter::new("k", ParameterType::Number { min: 0, max: 10 })
         .title("Indirect probes")
         .description("SWIM: how many other nodes receive a ping-req (k).")
-        .default_value(DefaultValue::Number(3)),
-    Parameter::new("central", ParameterType::Flag)
+        .default_value(DefaultValue::Number(3))
+        .needs(&[MODE.is(&["swim"])]);
+
+    pub(crate) const CENTRAL: Parameter = Parameter::new("central", ParameterType::Flag)
         .title("Central monitor")
         .description("Only node 0 monitors the others, which send their heartbeats to it alone.")
-        .default_value(DefaultValue::Nothing),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing)
+        .needs(&[MODE.is(&["fixed", "adaptive", "phi"])]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The settings of a scenario, whose defaults are filled in.
 pub(crate) fn read(args: &Args) -> Config {
     let span = |name| args.span(name).unwrap_or_default();
     let number = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
     let settings = Settings {
-        mode: match args.name("mode") {
+        mode: match args.name(MODE.name) {
             Some("adaptive") => Mode::Adaptive,
             Some("phi") => Mode::Phi,
             Some("swim") => Mode::Swim,
             _ => Mode::Fixed,
         },
-        heartbeat_interval: span("beat_ms"),
-        timeout: span("timeout_ms"),
-        adapt: span("adapt_ms"),
-        phi: number("phi"),
-        window: number("window"),
-        min_sigma: span("min_sigma_ms"),
-        ack: span("ack_ms"),
-        k: number("k"),
+        heartbeat_interval: span(BEAT_MS.name),
+        timeout: span(TIMEOUT_MS.name),
+        adapt: span(ADAPT_MS.name),
+        phi: number(PHI.name),
+        window: number(WINDOW.name),
+        min_sigma: span(MIN_SIGMA_MS.name),
+        ack: span(ACK_MS.name),
+        k: number(K.name),
     };
     Config {
         pause: match settings.mode {
-            Mode::Phi => span("pause_ms"),
+            Mode::Phi => span(PAUSE_MS.name),
             _ => Span::ZERO,
         },
-        skip_outages: args.flag("skip_outages"),
-        is_central: args.flag("central") && settings.mode != Mode::Swim,
+        skip_outages: args.flag(SKIP_OUTAGES.name),
+        is_central: args.flag(CENTRAL.name) && settings.mode != Mode::Swim,
         settings,
     }
 }
@@ -223,12 +258,15 @@ const MIN_PERIOD: Span = Span::from_ms(1);
 pub(super) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
     let settings = read(args);
     if settings.heartbeat_interval < MIN_PERIOD {
-        return Err(ValidationError::new("beat_ms", t!("must be at least 1 ms")));
+        return Err(ValidationError::new(
+            BEAT_MS.name,
+            t!("must be at least 1 ms"),
+        ));
     }
     if settings.mode == Mode::Swim && settings.ack >= settings.heartbeat_interval {
         let message =
             "must be less than beat_ms, the protocol period, to leave time for indirect probes";
-        return Err(ValidationError::new("ack_ms", t(message)));
+        return Err(ValidationError::new(ACK_MS.name, t(message)));
     }
     Ok(())
 }

@@ -1,7 +1,8 @@
 //! Chang-Roberts: only the highest identifier travels all the way around the ring.
 
 use super::{Node, Status};
-use crate::message::{ELECTION, Lap, Msg, label};
+use crate::kinds::index::ELECTION;
+use crate::message::{Lap, Msg, label};
 use crate::spec::settings::Identifier;
 use crate::{flaw, rules};
 use quorumscope_engine::model::protocol::{Moment, Out};

@@ -1,9 +1,10 @@
 //! The ring with a list: one lap collects the live identifiers, and a second announces them.
 
 use super::{Node, Status, Timer};
-use crate::message::{ELECTION, Lap, Msg, highest, label};
-use crate::spec::FINISHED;
+use crate::kinds::index::ELECTION;
+use crate::message::{Lap, Msg, highest, label};
 use crate::spec::settings::Identifier;
+use crate::spec::stages::index::FINISHED;
 use crate::{flaw, rules};
 use quorumscope_engine::model::protocol::{NodeId, Out};
 use quorumscope_engine::shared::stages::reached;

@@ -2,7 +2,8 @@
 
 use crate::node::Node;
 use crate::spec::settings::{Algorithm, Settings};
-use crate::spec::{ADOPTED, ELECTED};
+use crate::spec::stages::index::{ADOPTED, ELECTED};
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
@@ -19,14 +20,18 @@ pub(crate) const ACCOUNTS: &[Written] =
         .concluding()];
 
 const FAILOVER: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("election"), |Moment { world, at, .. }| {
-        let template =
-            text!("The nodes elect the one with the highest identifier, {node}, as their leader.");
-        Some(Step::new(
-            at,
-            about(world, crashed_highest(world)?, template),
-        ))
-    }),
+    WrittenStep::showing(
+        Trigger::Send(kinds::ELECTION.name),
+        |Moment { world, at, .. }| {
+            let template = text!(
+                "The nodes elect the one with the highest identifier, {node}, as their leader."
+            );
+            Some(Step::new(
+                at,
+                about(world, crashed_highest(world)?, template),
+            ))
+        },
+    ),
     WrittenStep::showing(
         Trigger::Action(names::CRASH),
         |Moment { world, at, .. }| {
@@ -39,18 +44,18 @@ const FAILOVER: &[WrittenStep] = &[
             Some(Step::new(at, about(world, leader, template)))
         },
     ),
-    WrittenStep::showing(Trigger::Rule("pong-timeout"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::SUSPECT.name), |moment| {
         let sentence = t!(
             "A probe times out. Each node that notices starts an election: it challenges all higher nodes."
         );
         Some(Step::new(moment.at, sentence))
     }),
-    WrittenStep::showing(Trigger::Send("ok"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::OK.name), |moment| {
         let sentence =
             t!("A live node replies ok to every lower challenger, which then gives up and waits.");
         Some(Step::new(moment.at, sentence))
     }),
-    WrittenStep::at(Trigger::Rule("ok-timeout"), |moment| {
+    WrittenStep::at(Trigger::Rule(rules::UNOPPOSED.name), |moment| {
         let template = text!("No higher node replies to {node}, so it announces that it has won.");
         Some(about(moment.world, moment.event.node, template))
     }),

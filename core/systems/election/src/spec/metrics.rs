@@ -1,7 +1,7 @@
 //! The metrics of a run with elections.
 
 use super::properties::{Agreement, OneLeader};
-use crate::message::ACK;
+use crate::kinds::index::ACK;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::world::World;
 

@@ -1,10 +1,11 @@
 //! The properties of elections: never two leaders, and in the end the highest live identifier.
 
 use super::guarantee::guarantee;
-use super::{ADOPTED, ELECTED, FINISHED, STARTED};
-use crate::message::{COORDINATOR, ELECTION, identifier_in};
+use crate::kinds::index::{COORDINATOR, ELECTION};
+use crate::message::identifier_in;
 use crate::rules::COULOURIS;
 use crate::spec::settings::{Algorithm, Identifier, Settings};
+use crate::spec::stages::index::{ADOPTED, ELECTED, FINISHED, STARTED};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Property,
@@ -14,29 +15,36 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 use std::rc::Rc;
 
-pub(super) const ALL: &[&Property] = &[&ONE_LEADER, &AGREEMENT];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const ONE_LEADER: Property = Property::builder("one-leader")
-    .description("Two live nodes never both consider themselves the leader.")
-    .source(COULOURIS)
-    .severity(9)
-    .guarantee(guarantee)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(OneLeader::default()));
+    pub(crate) const ONE_LEADER: &Property = Property::builder("one-leader")
+        .title(text!("At most one leader"))
+        .description("Two live nodes never both consider themselves the leader.")
+        .source(COULOURIS)
+        .severity(9)
+        .guarantee(guarantee)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(OneLeader::default()))
+        .violation(text!("Two leaders"));
 
-const AGREEMENT: Property = Property::builder("agreement")
-    .description(
-        "At the end of the run, all live nodes name the highest live identifier as their leader.",
-    )
-    .source(COULOURIS)
-    .severity(5)
-    .guarantee(guarantee)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Agreement::new(scenario)));
+    pub(crate) const AGREEMENT: &Property = Property::builder("agreement")
+        .title(text!("Agreement"))
+        .description(
+            "At the end of the run, all live nodes name the highest live identifier as their \
+             leader.",
+        )
+        .source(COULOURIS)
+        .severity(5)
+        .guarantee(guarantee)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Agreement::new(scenario)))
+        .violation(text!("Wrong or missing leader"));
+);
 
 #[derive(Clone, Default)]
 pub(super) struct OneLeader {

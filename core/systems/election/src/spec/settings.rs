@@ -2,12 +2,13 @@
 
 use crate::flaw;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 64;
 
@@ -35,8 +36,10 @@ pub struct Settings {
     pub(crate) probe: Option<Span>,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const ALGORITHM: Parameter = Parameter::new(
         "algorithm",
         ParameterType::Choice(&["chang-roberts", "ring-list", "bully"]),
     )
@@ -45,15 +48,25 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "Chang-Roberts passes the highest identifier around a ring. The ring with a list collects \
          all live identifiers. In the bully algorithm, a node challenges all higher ones.",
     )
-    .default_value(DefaultValue::Name("bully")),
-    Parameter::new("ids", ParameterType::Numbers { min: 0, max: 9999 })
-        .title("Identifiers")
-        .description(
-            "A distinct identifier for each node, in ring order. The highest should win. Default: \
-             the node numbers.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+    .default_value(DefaultValue::Name("bully"))
+    .labels(&[
+        ("chang-roberts", "Chang-Roberts"),
+        ("ring-list", text!("Ring with a list")),
+        ("bully", text!("Bully algorithm")),
+    ]);
+
+    pub(crate) const IDS: Parameter =
+        Parameter::new("ids", ParameterType::Numbers { min: 0, max: 9999 })
+            .title("Identifiers")
+            .description(
+                "A distinct identifier for each node, in ring order. The highest should win. \
+                 Default: the node numbers.",
+            )
+            .default_value(DefaultValue::Nothing)
+            .means(Meaning::PerNode(2))
+            .means(Meaning::Identifiers);
+
+    pub(crate) const STARTERS: Parameter = Parameter::new(
         "starters",
         ParameterType::Number {
             min: 0,
@@ -65,47 +78,54 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "How many nodes, from the first, start an election at 0 ms. A number above that of the \
          nodes means all.",
     )
-    .default_value(DefaultValue::Number(1)),
-    Parameter::new("timeout_ms", ParameterType::Period)
+    .default_value(DefaultValue::Number(1));
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Reply timeout")
         .description(
             "T: how long a node waits for ok, ack or pong. It should be at least the longest round \
              trip.",
         )
-        .default_value(DefaultValue::Ms(150)),
-    Parameter::new("wait_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(150))
+        .means(Meaning::Timeout);
+
+    pub(crate) const WAIT_MS: Parameter = Parameter::new("wait_ms", ParameterType::Period)
         .title("Coordinator timeout")
         .description(
             "W: in the bully algorithm, how long a node waits for the winner after an ok, before \
              it starts again.",
         )
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("probe_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(500))
+        .needs(&[ALGORITHM.is(&["bully"])])
+        .means(Meaning::Timeout);
+
+    pub(crate) const PROBE_MS: Parameter = Parameter::new("probe_ms", ParameterType::Span)
         .title("Probe interval")
         .description("How often a node checks that its leader is alive; 0 means never.")
-        .default_value(DefaultValue::Ms(1000)),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 impl Settings {
     pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
-        let given = args.numbers("ids");
+        let given = args.numbers(IDS.name);
         let identifier = |node| {
             given
                 .get(usize::from(node))
                 .map_or(node, |it| *it as Identifier)
         };
         Self {
-            algorithm: match args.name("algorithm") {
+            algorithm: match args.name(ALGORITHM.name) {
                 Some("chang-roberts") => Algorithm::ChangRoberts,
                 Some("ring-list") => Algorithm::RingList,
                 _ => Algorithm::Bully,
             },
             ids: (0..membership.total()).map(identifier).collect(),
-            starters: (args.number("starters").unwrap_or(0) as u16).min(membership.total()),
-            timeout: args.span("timeout_ms").unwrap_or_default(),
-            wait: args.span("wait_ms").unwrap_or_default(),
-            probe: args.span("probe_ms").filter(|span| *span > Span::ZERO),
+            starters: (args.number(STARTERS.name).unwrap_or(0) as u16).min(membership.total()),
+            timeout: args.span(TIMEOUT_MS.name).unwrap_or_default(),
+            wait: args.span(WAIT_MS.name).unwrap_or_default(),
+            probe: args.span(PROBE_MS.name).filter(|span| *span > Span::ZERO),
         }
     }
 
@@ -140,19 +160,19 @@ impl Settings {
 }
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let (ids, count) = (args.numbers("ids"), usize::from(membership.total()));
+    let (ids, count) = (args.numbers(IDS.name), usize::from(membership.total()));
     if !ids.is_empty() && ids.len() != count {
         let message = t!("must have one identifier for each node: {count}", count);
-        return Err(ValidationError::new("ids", message));
+        return Err(ValidationError::new(IDS.name, message));
     }
     if let Some(index) = (0..ids.len()).find(|it| ids[..*it].contains(&ids[*it])) {
         let message = t!(
             "must be distinct, but {id} occurs twice",
             id = ids[index].unsigned_abs()
         );
-        return Err(ValidationError::new("ids", message));
+        return Err(ValidationError::new(IDS.name, message));
     }
-    for name in ["timeout_ms", "wait_ms", "probe_ms"] {
+    for name in [TIMEOUT_MS.name, WAIT_MS.name, PROBE_MS.name] {
         if args
             .span(name)
             .is_some_and(|span| span > Span::ZERO && span < Span::from_ms(1))
@@ -165,7 +185,7 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 
 /// Names the nodes after their identifiers, unless those are their numbers.
 pub(crate) fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
-    let ids = args.numbers("ids");
+    let ids = args.numbers(IDS.name);
     match ids.iter().copied().eq(0..nodes.into()) {
         true => Vec::new(),
         false => ids.iter().map(|id| format!("N{id}")).collect(),

@@ -1,7 +1,7 @@
 //! The message counts and durations of the textbooks, and the formulas that sweeps draw.
 
 use super::{ALGORITHMS, counts, run_with, scripted};
-use quorumscope_election::EXTRAS;
+use quorumscope_election::SYSTEM;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::channels::SimpleRng;
 use quorumscope_testkit::short_runs::act;
@@ -72,7 +72,7 @@ fn every_closed_form_equals_the_measurement() {
         let settings = json!({ "ids": permutation(n, rng.below(720)), "starters": rng.pick(&[0, 1, n]),
             "probe_ms": rng.pick(&[0, 90]), "timeout_ms": rng.pick(&[15, 21, 150]) });
         let world = run_with(document, &settings);
-        for form in EXTRAS.closed_forms {
+        for form in SYSTEM.closed_forms {
             if let Some(predicted) = (form.predict)(world.scenario()) {
                 assert_eq!(
                     metric(&*world, form.metric),

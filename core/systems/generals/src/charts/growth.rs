@@ -1,7 +1,7 @@
 //! Message complexity against the number of traitors: measured in runs, beside the formulas.
 
 use super::key;
-use crate::spec::{self, Algorithm, messages};
+use crate::spec::{self, Algorithm, messages, settings};
 use quorumscope_engine::declarations::chart::sweep::{Sweep, valid};
 use quorumscope_engine::declarations::chart::{
     Axis, Chart, Curve, Curves, Look, Plot, Shape, Source, Stroke,
@@ -40,7 +40,7 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
         let settings = spec.with(&spec.defaults(), "algorithm", Some(Value::Name(name)));
         Scenario {
             membership: scenario.membership.with(0, 3 * m + 1),
-            settings: spec.with(&settings, "m", Some(Value::Number(m.into()))),
+            settings: spec.with(&settings, settings::M.name, Some(Value::Number(m.into()))),
             script: Vec::new(),
             ..scenario.clone()
         }

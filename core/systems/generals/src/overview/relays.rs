@@ -14,12 +14,12 @@ fn relayed(event: &Event) -> Option<(u8, Path)> {
 }
 
 /// Whether these events all relay an order.
-pub(super) fn are_relayed(_: &EventLog, sent: &[&Event]) -> bool {
+pub(crate) fn are_relayed(_: &EventLog, sent: &[&Event]) -> bool {
     sent.iter().all(|event| relayed(event).is_some())
 }
 
 /// Whether each sender has received the first order that he relays here.
-pub(super) fn were_heard(log: &EventLog, sent: &[&Event]) -> bool {
+pub(crate) fn were_heard(log: &EventLog, sent: &[&Event]) -> bool {
     let was_heard = |relay: &Event| {
         let Some((kind, path)) = relayed(relay) else {
             return false;

@@ -9,13 +9,21 @@ use super::super::Setup;
 use super::settings::{self, Algorithm};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t};
 
 /// The names of the orders.
 const ORDERS: &[&str] = &["ATTACK", "RETREAT", "HOLD"];
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[&agreement::IC1, &validity::IC2, &unanimity::UNANIMITY];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const IC1: &Property = agreement::IC1;
+
+    pub(crate) const IC2: &Property = validity::IC2;
+
+    pub(crate) const UNANIMITY: &Property = unanimity::UNANIMITY;
+);
 
 /// The settings and the number of faulty generals, or the violated assumption that voids all
 /// guarantees.

@@ -3,15 +3,15 @@
 use super::super::order::Order;
 use super::super::path::MAX_NAMES;
 use super::super::{Setup, message};
-use quorumscope_engine::audit;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::tolerance;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{audit, declare, t, text};
 
 /// The agreement algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,9 +105,11 @@ impl<O: Copy + From<message::Order>> Settings<O> {
 
 const ORDERS: &[&str] = &[text!("attack"), text!("retreat"), text!("hold")];
 
-/// The parameters, in the order of the settings form.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    /// The parameters, in the order of the settings form.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const ALGORITHM: Parameter = Parameter::new(
         "algorithm",
         ParameterType::Choice(&["om", "sm", "king3", "king2"]),
     )
@@ -118,8 +120,16 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          most two. Phase king: generals exchange values, and a rotating king decides for those \
          without a strong majority. It needs n > 3m with three rounds per phase, n > 4m with two.",
     )
-    .default_value(DefaultValue::Name("om")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("om"))
+    .labels(&[
+        ("om", text!("Oral messages (OM)")),
+        ("sm", text!("Signed messages (SM)")),
+        ("king3", text!("Phase king, 3 rounds")),
+        ("king2", text!("Phase king, 2 rounds")),
+    ])
+    .means(Meaning::MovesBound);
+
+    pub(crate) const M: Parameter = Parameter::new(
         "m",
         ParameterType::Number {
             min: 0,
@@ -132,12 +142,20 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          n > 3m (n > 4m for two-round phase king), lowered if it would take thousands of messages, \
          and at least 1. An attack within the bound raises it to its number of traitors.",
     )
-    .default_value(DefaultValue::Nothing),
-    Parameter::new("order", ParameterType::Choice(ORDERS))
+    .default_value(DefaultValue::Nothing)
+    .means(Meaning::Tolerance);
+
+    pub(crate) const ORDER: Parameter = Parameter::new("order", ParameterType::Choice(ORDERS))
         .title("Commander's order")
         .description("The order that the commander sends if he is loyal.")
-        .default_value(DefaultValue::Name("attack")),
-    Parameter::new(
+        .default_value(DefaultValue::Name("attack"))
+        .labels(&[
+            ("attack", text!("ATTACK")),
+            ("retreat", text!("RETREAT")),
+            ("hold", text!("HOLD")),
+        ]);
+
+    pub(crate) const TIE: Parameter = Parameter::new(
         "tie",
         ParameterType::Choice(&[text!("retreat"), text!("own")]),
     )
@@ -146,15 +164,21 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "What a lieutenant decides when no order has a majority: the default, RETREAT, as in the \
          paper, or the order that he received directly.",
     )
-    .default_value(DefaultValue::Name("retreat")),
-    Parameter::new("round_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("retreat"))
+    .labels(&[
+        ("retreat", text!("RETREAT")),
+        ("own", text!("Order received directly")),
+    ]);
+
+    pub(crate) const ROUND_MS: Parameter = Parameter::new("round_ms", ParameterType::Period)
         .title("Round length")
         .description(
             "The length of one synchronous round. A message that arrives later is treated as \
              missing.",
         )
-        .default_value(DefaultValue::Ms(100)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(100));
+
+    pub(crate) const ROUNDS: Parameter = Parameter::new(
         "rounds",
         ParameterType::Number {
             min: 1,
@@ -163,8 +187,9 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     )
     .title("Rounds")
     .description("The number of rounds, or of phases for phase king. Default: m + 1.")
-    .default_value(DefaultValue::Nothing),
-    Parameter::new(
+    .default_value(DefaultValue::Nothing);
+
+    pub(crate) const COMMANDERS: Parameter = Parameter::new(
         "commanders",
         ParameterType::Choice(&[text!("first"), text!("each")]),
     )
@@ -173,17 +198,24 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "General 0 alone, or each general in turn, so that all agree on a vector of everyone's \
          values (interactive consistency).",
     )
-    .default_value(DefaultValue::Name("first")),
-    Parameter::new("starts", ParameterType::Nodes)
+    .default_value(DefaultValue::Name("first"))
+    .labels(&[
+        ("first", text!("General 0")),
+        ("each", text!("Each general in turn")),
+    ]);
+
+    pub(crate) const STARTS: Parameter = Parameter::new("starts", ParameterType::Nodes)
         .title("Initial value ATTACK")
         .description(
             "The generals whose initial value is ATTACK; the others start with RETREAT. Applies to \
              phase king, or when each commands in turn. Default: the commander's order is used.",
         )
-        .default_value(DefaultValue::Nothing),
-    audit::SETTING,
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const AUDIT: Parameter = audit::SETTING;
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The messages of one agreement among loyal generals; an upper bound for phase king [10, 20, 30].
 #[must_use]
@@ -220,39 +252,39 @@ fn default_m(algorithm: Algorithm, generals: u16) -> u32 {
 /// The settings of a scenario, whose defaults are filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     let number = |name| args.number(name).map(|number| number.unsigned_abs() as u32);
-    let algorithm = match args.name("algorithm") {
+    let algorithm = match args.name(ALGORITHM.name) {
         Some("sm") => Algorithm::Sm,
         Some("king3") => Algorithm::King3,
         Some("king2") => Algorithm::King2,
         _ => Algorithm::Om,
     };
-    let m = number("m").unwrap_or_else(|| default_m(algorithm, membership.total()));
-    let initial_attackers = Some(args.nodes("starts").to_vec())
+    let m = number(M.name).unwrap_or_else(|| default_m(algorithm, membership.total()));
+    let initial_attackers = Some(args.nodes(STARTS.name).to_vec())
         .filter(|initial_attackers| !initial_attackers.is_empty());
     let kings = algorithm.rounds_per_phase() > 1;
-    let phases = number("rounds").unwrap_or(m + 1);
+    let phases = number(ROUNDS.name).unwrap_or(m + 1);
     Settings {
         algorithm,
         m,
         rounds: phases * algorithm.rounds_per_phase()
             + u32::from(kings && initial_attackers.is_none()),
         order: args
-            .name("order")
+            .name(ORDER.name)
             .and_then(Order::named)
             .unwrap_or(Order::Attack),
-        tie: match args.name("tie") {
+        tie: match args.name(TIE.name) {
             Some("own") => Tie::Own,
             _ => Tie::Retreat,
         },
-        round: args.span("round_ms").unwrap_or_default(),
-        interactive_consistency: args.name("commanders") == Some("each"),
+        round: args.span(ROUND_MS.name).unwrap_or_default(),
+        interactive_consistency: args.name(COMMANDERS.name) == Some("each"),
         initial_attackers,
     }
 }
 
 /// Whether orders carry signatures.
 pub(crate) fn is_signed(args: &Args) -> bool {
-    args.name("algorithm") == Some("sm")
+    args.name(ALGORITHM.name) == Some("sm")
 }
 
 /// The effective values of `m` and `rounds` when a scenario omits them.
@@ -324,15 +356,15 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     if kings && settings.interactive_consistency {
         let message =
             "must be \"first\" for phase king, where all generals send their values at once";
-        return Err(ValidationError::new("commanders", t(message)));
+        return Err(ValidationError::new(COMMANDERS.name, t(message)));
     }
     if settings.initial_attackers.is_some() && !kings && !settings.interactive_consistency {
         let message = "applies only to phase king, or with commanders set to \"each\"";
-        return Err(ValidationError::new("starts", t(message)));
+        return Err(ValidationError::new(STARTS.name, t(message)));
     }
     if settings.tie == Tie::Own && settings.algorithm != Algorithm::Om {
         return Err(ValidationError::new(
-            "tie",
+            TIE.name,
             t!("applies only to oral messages: set algorithm to \"om\""),
         ));
     }
@@ -342,7 +374,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             n,
             phases
         );
-        return Err(ValidationError::new("rounds", message));
+        return Err(ValidationError::new(ROUNDS.name, message));
     }
     Ok(())
 }

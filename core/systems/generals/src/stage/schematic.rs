@@ -12,7 +12,7 @@ const MAX_GENERALS: usize = 7;
 
 /// Oral messages keep the order and its first relay. Phase king, in which all tell all in every
 /// round, has no such figure.
-pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
+pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
     let run = Run::of(world).filter(|run| run.nodes.len() <= MAX_GENERALS)?;
     let (mut arrows, all) = (Arrows::default(), (0..run.membership().total()).map(NodeId));
     for (to, general) in all

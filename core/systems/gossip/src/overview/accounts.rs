@@ -1,14 +1,14 @@
 //! The account of one update that anti-entropy spreads to all nodes.
 
+use crate::rules;
 use crate::spec::delivery::Delivery;
 use crate::spec::settings::{Settings, Spread};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
-use quorumscope_engine::t;
-use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
 
 /// With fewer nodes, an epidemic has no distinct phases.
 const MIN_NODES: u16 = 16;
@@ -25,7 +25,7 @@ const EPIDEMIC: &[WrittenStep] = &[
         let template = text!("{Node} accepts an update at once, without asking any other node.");
         Some(say(template, &fields).text)
     }),
-    WrittenStep::showing(Trigger::Rule("random-call"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::CALL.name), |moment| {
         let sentence = t!(
             "In each round, every node calls one random peer. A node that receives a state merges it into its own."
         );

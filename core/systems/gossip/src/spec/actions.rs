@@ -2,12 +2,12 @@
 
 use crate::spec::settings::{DataType, Settings};
 use quorumscope_engine::fault::Fault;
-use quorumscope_engine::model::extensions::ACTION;
 use quorumscope_engine::model::key_value::WrittenValue;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, NodeFilter, Parameter, ParameterType, ValidationError,
 };
+use quorumscope_engine::model::spec::ACTION;
 use quorumscope_engine::t;
 
 const NODE: ParameterType = ParameterType::Node(NodeFilter::Any);

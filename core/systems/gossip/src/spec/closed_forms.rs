@@ -1,14 +1,16 @@
 //! What theory predicts for the spread of one update: for sweeps, and for the curve on the stage.
 
-use crate::spec::settings::{Settings, Spread};
+use crate::spec::settings::{self, Settings, Spread};
 use libm::{exp, log, log2};
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::scenario::Scenario;
 
 pub(crate) const ALL: &[ClosedForm] = &[
-    ClosedForm::new("rounds", rounds).written(|scenario| match scenario.settings.name("spread") {
-        Some("push") => "log₂ n + ln n + O(1)",
-        _ => "log₂ n + log₂ ln n + O(1)",
+    ClosedForm::new("rounds", rounds).written(|scenario| {
+        match scenario.settings.name(settings::SPREAD.name) {
+            Some("push") => "log₂ n + ln n + O(1)",
+            _ => "log₂ n + log₂ ln n + O(1)",
+        }
     }),
     ClosedForm::new("residue", residue).written(|_| "s = exp(−(k + 1)(1 − s))"),
     ClosedForm::new("traffic", |scenario| Some(-log(residue(scenario)?))).written(|_| "−ln s"),

@@ -1,5 +1,6 @@
 //! How gossip compares with Raft.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 use quorumscope_engine::scenario::Scenario;
@@ -21,12 +22,18 @@ pub(crate) const COUNTERPARTS: &[Counterpart] =
 /// a heartbeat for each round.
 fn raft(scenario: &Scenario) -> Value {
     let (nodes, settings) = (i64::from(scenario.servers()), &scenario.settings);
-    let writes: Value = (0..settings.number("updates").unwrap_or(0).min(nodes))
+    let writes: Value = (0..settings
+        .number(settings::UPDATES.name)
+        .unwrap_or(0)
+        .min(nodes))
         .map(|node| json!({ "do": "write", "client": nodes + node }))
         .collect();
     let mut document = json!({ "protocol": "raft", "nodes": nodes, "clients": nodes,
         "workload": { "requests": 0 }, "script": writes });
-    if let Some(ms @ 1..) = settings.span("period_ms").map(|span| span.0 / 1000) {
+    if let Some(ms @ 1..) = settings
+        .span(settings::PERIOD_MS.name)
+        .map(|span| span.0 / 1000)
+    {
         document["settings"] = json!({ "heartbeat_ms": ms, "election_min_ms": 3 * ms,
             "election_max_ms": 6 * ms, "client_timeout_ms": 4 * ms });
     }

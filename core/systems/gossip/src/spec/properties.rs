@@ -7,52 +7,60 @@ use crate::rules::{DEMERS, SHAPIRO, SHAPIRO_CRDT};
 use crate::spec::settings::{DataType, Settings, Spread};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
-pub(super) const ALL: &[&Property] = &[
-    &STRONG_CONVERGENCE,
-    &RIGHT_COUNT,
-    &EVENTUAL_DELIVERY,
-    &RIGHT_VALUE,
-];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const STRONG_CONVERGENCE: Property = Property::builder("strong-convergence")
-    .description("Nodes that have seen the same updates have the same value.")
-    .source(SHAPIRO_CRDT)
-    .severity(8)
-    .guarantee(
-        |faults| match Settings::read(&faults.settings, &faults.membership).data_type {
-            DataType::NaiveSet => Guarantee::Never(
-                t!("In a plain set, adding and removing an element do not commute.").into(),
-            ),
-            _ => with_intact_disks(faults),
-        },
-    )
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(Convergence::new(scenario)));
+    pub(crate) const STRONG_CONVERGENCE: &Property = Property::builder("strong-convergence")
+        .title(text!("Strong convergence"))
+        .description("Nodes that have seen the same updates have the same value.")
+        .source(SHAPIRO_CRDT)
+        .severity(8)
+        .guarantee(
+            |faults| match Settings::read(&faults.settings, &faults.membership).data_type {
+                DataType::NaiveSet => Guarantee::Never(
+                    t!("In a plain set, adding and removing an element do not commute.").into(),
+                ),
+                _ => with_intact_disks(faults),
+            },
+        )
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(Convergence::new(scenario)))
+        .violation(text!("Replicas diverged"));
 
-const RIGHT_COUNT: Property = Property::builder("right-count")
-    .description("A counter equals the sum of the updates that its node has seen.")
-    .source(SHAPIRO)
-    .severity(9)
-    .guarantee(with_intact_disks)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(RightCount::new(scenario)));
+    pub(crate) const RIGHT_COUNT: &Property = Property::builder("right-count")
+        .title(text!("Correct count"))
+        .description("A counter equals the sum of the updates that its node has seen.")
+        .source(SHAPIRO)
+        .severity(9)
+        .guarantee(with_intact_disks)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(RightCount::new(scenario)))
+        .violation(text!("Wrong count"));
 
-const RIGHT_VALUE: Property = Property::builder("right-value")
-    .description("A register or a set has the value that its data type specifies for the updates that its node has seen.")
-    .source(SHAPIRO)
-    .severity(7)
-    .guarantee(with_intact_disks)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(RightValue::new(scenario)));
+    pub(crate) const EVENTUAL_DELIVERY: &Property = Property::builder("eventual-delivery")
+        .title(text!("Eventual delivery"))
+        .description("At the end of the run, all live nodes have seen the same updates.")
+        .source(DEMERS)
+        .severity(1)
+        .guarantee(delivery_guarantee)
+        .checker(|scenario| Box::new(Delivery::new(scenario)))
+        .violation(text!("Missed update"));
 
-const EVENTUAL_DELIVERY: Property = Property::builder("eventual-delivery")
-    .description("At the end of the run, all live nodes have seen the same updates.")
-    .source(DEMERS)
-    .severity(1)
-    .guarantee(delivery_guarantee)
-    .checker(|scenario| Box::new(Delivery::new(scenario)));
+    pub(crate) const RIGHT_VALUE: &Property = Property::builder("right-value")
+        .title(text!("Correct value"))
+        .description(
+            "A register or a set has the value that its data type specifies for the updates that \
+             its node has seen.",
+        )
+        .source(SHAPIRO)
+        .severity(7)
+        .guarantee(with_intact_disks)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(RightValue::new(scenario)))
+        .violation(text!("Wrong value"));
+);
 
 fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
     match faults.lost {

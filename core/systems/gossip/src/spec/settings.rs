@@ -8,7 +8,7 @@ use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_NODES: u16 = 1024;
 
@@ -74,8 +74,10 @@ pub struct Settings {
     pub(crate) updates: u16,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const SPREAD: Parameter = Parameter::new(
         "spread",
         ParameterType::Choice(&["push", "pull", "push-pull", "rumour"]),
     )
@@ -85,20 +87,30 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
          the peer's, or both. In rumour mongering, only nodes with news call, until they lose \
          interest.",
     )
-    .default_value(DefaultValue::Name("push-pull")),
-    Parameter::new("period_ms", ParameterType::Span)
+    .default_value(DefaultValue::Name("push-pull"))
+    .labels(&[
+        ("push", text!("Push")),
+        ("pull", text!("Pull")),
+        ("push-pull", text!("Push-pull")),
+        ("rumour", text!("Rumour mongering")),
+    ]);
+
+    pub(crate) const PERIOD_MS: Parameter = Parameter::new("period_ms", ParameterType::Span)
         .title("Round length")
         .description(
             "The time between two calls of a node; 0 means that only the script makes calls.",
         )
-        .default_value(DefaultValue::Ms(200)),
-    Parameter::new("k", ParameterType::Number { min: 1, max: 20 })
+        .default_value(DefaultValue::Ms(200));
+
+    pub(crate) const K: Parameter = Parameter::new("k", ParameterType::Number { min: 1, max: 20 })
         .title("Persistence k")
         .description(
             "In rumour mongering, a node whose call brought no news stops with probability 1/k.",
         )
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new(
+        .default_value(DefaultValue::Number(2))
+        .needs(&[SPREAD.is(&["rumour"])]);
+
+    pub(crate) const DATA_TYPE: Parameter = Parameter::new(
         "data_type",
         ParameterType::Choice(&[
             "g-counter",
@@ -115,8 +127,17 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
          register, a multi-value register, an observed-remove set, or a plain set, which is not a \
          CRDT.",
     )
-    .default_value(DefaultValue::Name("g-counter")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("g-counter"))
+    .labels(&[
+        ("g-counter", "G-Counter"),
+        ("pn-counter", "PN-Counter"),
+        ("lww-register", "LWW-Register"),
+        ("mv-register", "MV-Register"),
+        ("or-set", "OR-Set"),
+        ("naive-set", text!("Naive set")),
+    ]);
+
+    pub(crate) const UPDATES: Parameter = Parameter::new(
         "updates",
         ParameterType::Number {
             min: 0,
@@ -128,23 +149,24 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "How many nodes, from the first, make an update at 0 ms. A number above that of the nodes \
          means all.",
     )
-    .default_value(DefaultValue::Number(1)),
-    flaw::SETTING,
-];
+    .default_value(DefaultValue::Number(1));
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 impl Settings {
     pub(crate) fn read(args: &Args, membership: &Membership) -> Self {
         Self {
             nodes: membership.total(),
-            spread: match args.name("spread") {
+            spread: match args.name(SPREAD.name) {
                 Some("push") => Spread::Push,
                 Some("pull") => Spread::Pull,
                 Some("rumour") => Spread::Rumour,
                 _ => Spread::PushPull,
             },
-            period: args.span("period_ms").filter(|span| *span > Span::ZERO),
-            k: args.number("k").unwrap_or(1) as u8,
-            data_type: match args.name("data_type") {
+            period: args.span(PERIOD_MS.name).filter(|span| *span > Span::ZERO),
+            k: args.number(K.name).unwrap_or(1) as u8,
+            data_type: match args.name(DATA_TYPE.name) {
                 Some("pn-counter") => DataType::PnCounter,
                 Some("lww-register") => DataType::LwwRegister,
                 Some("mv-register") => DataType::MvRegister,
@@ -152,7 +174,7 @@ impl Settings {
                 Some("naive-set") => DataType::NaiveSet,
                 _ => DataType::GCounter,
             },
-            updates: args.number("updates").unwrap_or(0) as u16,
+            updates: args.number(UPDATES.name).unwrap_or(0) as u16,
         }
     }
 
@@ -165,7 +187,7 @@ impl Settings {
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     match Settings::read(args, membership).period {
         Some(period) if period < Span::from_ms(1) => Err(ValidationError::new(
-            "period_ms",
+            PERIOD_MS.name,
             t!("must be at least 1 ms"),
         )),
         _ => Ok(()),

@@ -2,7 +2,7 @@
 
 use super::{call, states, varied, witness};
 use quorumscope_exploration::sweep::Sweep;
-use quorumscope_gossip::EXTRAS;
+use quorumscope_gossip::SYSTEM;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::channels::{verdict_letters, with};
 use quorumscope_testkit::read;
@@ -15,7 +15,7 @@ fn epidemic(spread: &str, nodes: u16, k: u8) -> Value {
 }
 
 fn predicted(document: &Value, metric: &str) -> Option<f64> {
-    let form = EXTRAS
+    let form = SYSTEM
         .closed_forms
         .iter()
         .find(|form| form.metric == metric)?;

@@ -12,7 +12,7 @@ use quorumscope_testkit::short_runs::act;
 use serde_json::json;
 
 fn picture(world: &dyn World) -> Illustration {
-    SPEC.extensions().illustration.expect("an illustration")(world, None)
+    SPEC.illustration.expect("an illustration")(world, None)
 }
 
 fn plot(world: &dyn World) -> Plot {

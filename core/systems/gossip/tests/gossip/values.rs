@@ -136,7 +136,7 @@ fn a_set_holds_words_and_numbers_and_sentences_name_them() {
         json!([["007", "B", 9, 10], ["007", "B", "milk", 9, 10]])
     );
     assert_eq!(verdict_letters(world), "HNnH");
-    let name = (SPEC.extensions().value_name)(world.summary(NodeId(1)).state);
+    let name = (SPEC.value_name)(world.summary(NodeId(1)).state);
     assert_eq!(name.as_deref(), Some("{007, B, milk, 9, 10}"));
 }
 

@@ -3,7 +3,7 @@
 use crate::overview::EXPERIMENTS;
 use crate::spec::metrics::{AGAIN, BACKUPS, COPIES, FINISHED};
 use crate::spec::settings;
-use crate::{DATANODES, NAMENODES};
+use crate::{DATANODES, NAMENODES, kinds, rules};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::obstacle;
 use quorumscope_engine::base::time::Span;
@@ -28,11 +28,15 @@ pub(crate) const ALL: &[Demo] = &[Demo {
             [&FINISHED, &MACHINE_TIME],
         ),
         Slider::new(
-            "map_ms",
+            settings::MAP_MS.name,
             &[100, 500, 1000, 2000, 3000, 4000],
             [&FINISHED, &MACHINE_TIME],
         ),
-        Slider::new("replication", &[1, 2, 3, 4], [&COPIES, &FINISHED]),
+        Slider::new(
+            settings::REPLICATION.name,
+            &[1, 2, 3, 4],
+            [&COPIES, &FINISHED],
+        ),
         Slider::latency([&FINISHED, &MACHINE_TIME]),
     ],
     is_premise: |_, _| false,
@@ -47,15 +51,21 @@ pub(crate) const ALL: &[Demo] = &[Demo {
         &["parallelism"],
         &[|world| Some(Step::closing(world, &conclusion(world)?))],
     )
-    .after(&[
-        WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
-            Some(t!(
-                "Store: the file goes into HDFS as {blocks:one block|# blocks}.",
-                blocks = blocks(world.scenario())
-            ))
-        })
-        .passage(130),
-        WrittenStep::at(Trigger::Rule("map"), |Moment { world, .. }| {
+    .after(PASSAGES)
+    .concluding(),
+}];
+
+const PASSAGES: &[WrittenStep] = &[
+    WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
+        Some(t!(
+            "Store: the file goes into HDFS as {blocks:one block|# blocks}.",
+            blocks = blocks(world.scenario())
+        ))
+    })
+    .passage(130),
+    WrittenStep::at(
+        Trigger::Rule(rules::MAP.name),
+        |Moment { world, .. }| {
             let datanodes = u64::from(world.scenario().membership.count(DATANODES));
             Some(match datanodes.min(blocks(world.scenario())) {
                 1 => t!("Map: one DataNode counts the words of every block.").into(),
@@ -64,27 +74,26 @@ pub(crate) const ALL: &[Demo] = &[Demo {
                     n
                 ),
             })
-        })
-        .passage(800),
-        WrittenStep::at(Trigger::Rule("reduce"), |_| {
-            Some(t!("Shuffle: reduce tasks fetch the counts.").into())
-        })
-        .passage(20),
-        WrittenStep::at(Trigger::Send("partition"), |_| {
-            Some(t!("Shuffle: equal words go to the same reduce task.").into())
-        })
-        .passage(6),
-        WrittenStep::at(Trigger::Rule("shuffled"), |_| {
-            Some(t!("Reduce: each word's counts are summed, and stored as output.").into())
-        })
-        .passage(250),
-        WrittenStep::at(Trigger::Rule("finish"), |_| {
-            Some(t!("Result: the client reads the sums.").into())
-        })
-        .passage(50),
-    ])
-    .concluding(),
-}];
+        },
+    )
+    .passage(800),
+    WrittenStep::at(Trigger::Rule(rules::REDUCE.name), |_| {
+        Some(t!("Shuffle: reduce tasks fetch the counts.").into())
+    })
+    .passage(20),
+    WrittenStep::at(Trigger::Send(kinds::PARTITION.name), |_| {
+        Some(t!("Shuffle: equal words go to the same reduce task.").into())
+    })
+    .passage(6),
+    WrittenStep::at(Trigger::Rule(rules::SHUFFLED.name), |_| {
+        Some(t!("Reduce: each word's counts are summed, and stored as output.").into())
+    })
+    .passage(250),
+    WrittenStep::at(Trigger::Rule(rules::FINISH.name), |_| {
+        Some(t!("Result: the client reads the sums.").into())
+    })
+    .passage(50),
+];
 
 /// For how long the job occupies the DataNodes together, busy or not.
 const MACHINE_TIME: Metric = Metric::new("machine_ms", Unit::Ms, |world| {

@@ -10,7 +10,7 @@ use super::settings;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t};
 
 /// Guaranteed unless fencing is missing, a NameNode lost edits or a node is Byzantine.
 fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
@@ -37,12 +37,19 @@ fn base_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     }
 }
 
-/// All properties, in report order.
-pub(super) const ALL: &[&Property] = &[
-    &replicas::DURABLE,
-    &replicas::READABLE,
-    &counts::COUNTS,
-    &counts::COUNTED_ONCE,
-    &split_brain::ONE_MASTER,
-    &progress::PROGRESS,
-];
+declare!(
+    /// All properties, in report order.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const DURABLE: &Property = replicas::DURABLE;
+
+    pub(crate) const READABLE: &Property = replicas::READABLE;
+
+    pub(crate) const COUNTS: &Property = counts::COUNTS;
+
+    pub(crate) const COUNTED_ONCE: &Property = counts::COUNTED_ONCE;
+
+    pub(crate) const ONE_MASTER: &Property = split_brain::ONE_MASTER;
+
+    pub(crate) const PROGRESS: &Property = progress::PROGRESS;
+);

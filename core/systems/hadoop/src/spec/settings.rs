@@ -3,15 +3,18 @@
 use super::super::word_counts::{WordCounts, split};
 use super::super::{DATANODES, STANDBYS, content};
 use crate::namenode::journal::JOURNALS;
+use crate::spec::has_input_text;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::needs::Condition::{On, When};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::workload;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
 /// The replica placement policy [3].
@@ -145,49 +148,66 @@ const REQUESTS: Parameter = workload::REQUESTS.default_value(DefaultValue::Numbe
 pub(super) const WORKLOAD: &[Parameter] =
     &[REQUESTS, workload::GAP, workload::ARRIVALS, workload::RATE];
 
-/// The parameters, in the order that forms show them.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("blocks", count(1, 100_000))
+declare!(
+    /// The parameters, in the order that forms show them.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const BLOCKS: Parameter = Parameter::new("blocks", count(1, 100_000))
         .title("Blocks")
         .description(
             "The number of blocks in the input file, unless an input text gives them. Each block \
              gets one map task.",
         )
-        .default_value(DefaultValue::Number(DEFAULT_BLOCKS)),
-    Parameter::new("reduces", count(1, 1000))
+        .default_value(DefaultValue::Number(DEFAULT_BLOCKS))
+        .needs(&[When(
+            |scenario| !has_input_text(scenario),
+            text!("No effect: the input text gives the blocks and their words."),
+        )]);
+
+    pub(crate) const REDUCES: Parameter = Parameter::new("reduces", count(1, 1000))
         .title("Reduce tasks")
         .description(
             "The number of reduce tasks. Each sums the counts for one partition of the words.",
         )
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("words", count(1, 10_000))
+        .default_value(DefaultValue::Number(2));
+
+    pub(crate) const WORDS: Parameter = Parameter::new("words", count(1, 10_000))
         .title("Words per block")
         .description("The number of words in each input block.")
-        .default_value(DefaultValue::Number(DEFAULT_WORDS)),
-    Parameter::new("text", ParameterType::TEXT)
+        .default_value(DefaultValue::Number(DEFAULT_WORDS))
+        .needs(&[When(
+            |scenario| !has_input_text(scenario),
+            text!("No effect: the input text gives the blocks and their words."),
+        )]);
+
+    pub(crate) const TEXT: Parameter = Parameter::new("text", ParameterType::TEXT)
         .title("Input text")
         .description(
             "The input file, instead of generated words. Each line that is not blank is one block. \
              As in Hadoop's WordCount, spaces and tabs separate words, and case and punctuation \
              count. At most 2000 characters.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("early_shuffle", ParameterType::Flag)
-        .title("Early shuffle")
-        .description(
-            "Reduce tasks start once 5 % of the map tasks have finished, as in Hadoop, and fetch \
-             each map output when it is ready. They still sum only after the last one. Default: \
-             they start after the last map task.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("replication", count(1, 8))
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const EARLY_SHUFFLE: Parameter =
+        Parameter::new("early_shuffle", ParameterType::Flag)
+            .title("Early shuffle")
+            .description(
+                "Reduce tasks start once 5 % of the map tasks have finished, as in Hadoop, and \
+                 fetch each map output when it is ready. They still sum only after the last one. \
+                 Default: they start after the last map task.",
+            )
+            .default_value(DefaultValue::Nothing);
+
+    pub(crate) const REPLICATION: Parameter = Parameter::new("replication", count(1, 8))
         .title("Replication factor")
         .description(
             "The target number of replicas of each block. Default: 3, or the number of DataNodes \
              if that is smaller.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const PLACEMENT: Parameter = Parameter::new(
         "placement",
         ParameterType::Choice(&[text!("rack-aware"), text!("random"), text!("in-turn")]),
     )
@@ -197,19 +217,27 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          second, and a block that is left in one rack is copied to another. Random: any DataNodes. \
          Round robin: consecutive DataNodes.",
     )
-    .default_value(DefaultValue::Name("rack-aware")),
-    Parameter::new("racks", count(1, 1000))
+    .default_value(DefaultValue::Name("rack-aware"))
+    .labels(&[
+        ("rack-aware", text!("Rack-aware")),
+        ("random", text!("random")),
+        ("in-turn", text!("Round robin")),
+    ]);
+
+    pub(crate) const RACKS: Parameter = Parameter::new("racks", count(1, 1000))
         .title("Racks")
         .description("The number of racks over which the DataNodes are spread.")
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("slots", count(1, 16))
+        .default_value(DefaultValue::Number(2));
+
+    pub(crate) const SLOTS: Parameter = Parameter::new("slots", count(1, 16))
         .title("Task slots")
         .description(
             "Each DataNode runs up to this many map tasks and this many reduce tasks at once, each \
              on its own core.",
         )
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new(
+        .default_value(DefaultValue::Number(1));
+
+    pub(crate) const SPEEDS_PER_MILLE: Parameter = Parameter::new(
         "speeds_per_mille",
         ParameterType::Numbers {
             min: 1,
@@ -221,60 +249,79 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "The speed of each DataNode, where 1000 is normal speed. The list repeats if there are \
          more DataNodes.",
     )
-    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1000]))),
-    Parameter::new("map_ms", ParameterType::Span)
+    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1000])));
+
+    pub(crate) const MAP_MS: Parameter = Parameter::new("map_ms", ParameterType::Span)
         .title("Map task time")
         .description("The CPU time of one map task at normal speed.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("reduce_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const REDUCE_MS: Parameter = Parameter::new("reduce_ms", ParameterType::Span)
         .title("Reduce task time")
         .description("The CPU time of one reduce task at normal speed.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("store_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const STORE_MS: Parameter = Parameter::new("store_ms", ParameterType::Span)
         .title("Block write time")
         .description("The time to write one block to disk at normal speed.")
-        .default_value(DefaultValue::Ms(10)),
-    Parameter::new("ack_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(10));
+
+    pub(crate) const ACK_MS: Parameter = Parameter::new("ack_ms", ParameterType::Period)
         .title("Ack timeout")
         .description(
             "How long a node waits for a response. For a block write, it waits this long per \
              DataNode in the pipeline.",
         )
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("fetch_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(500))
+        .means(Meaning::Timeout);
+
+    pub(crate) const FETCH_MS: Parameter = Parameter::new("fetch_ms", ParameterType::Period)
         .title("Read timeout")
         .description(
             "How long a reader waits for a block or a map output before it retries or tries \
              another replica.",
         )
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("heartbeat_ms", ParameterType::Period)
-        .title("Heartbeat interval")
-        .description("The time between a DataNode's heartbeats. HDFS default: 3000 ms.")
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("dead_after_ms", ParameterType::Period)
-        .title("Heartbeat timeout")
-        .description(
-            "A DataNode is declared dead after this long without a heartbeat. HDFS default: 630000 \
-             ms.",
-        )
-        .default_value(DefaultValue::Ms(2000)),
-    Parameter::new("streams", count(1, 100))
+        .default_value(DefaultValue::Ms(500))
+        .means(Meaning::Timeout);
+
+    pub(crate) const HEARTBEAT_MS: Parameter =
+        Parameter::new("heartbeat_ms", ParameterType::Period)
+            .title("Heartbeat interval")
+            .description("The time between a DataNode's heartbeats. HDFS default: 3000 ms.")
+            .default_value(DefaultValue::Ms(500));
+
+    pub(crate) const DEAD_AFTER_MS: Parameter =
+        Parameter::new("dead_after_ms", ParameterType::Period)
+            .title("Heartbeat timeout")
+            .description(
+                "A DataNode is declared dead after this long without a heartbeat. HDFS default: \
+                 630000 ms.",
+            )
+            .default_value(DefaultValue::Ms(2000))
+            .means(Meaning::Timeout);
+
+    pub(crate) const STREAMS: Parameter = Parameter::new("streams", count(1, 100))
         .title("Replication streams")
         .description("How many blocks a DataNode sends at once during re-replication.")
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("safe_extension_ms", ParameterType::Span)
-        .title("Safe mode extension")
-        .description(
-            "How long a starting NameNode stays in safe mode after it has learned the block \
-             locations. HDFS default: 30000 ms.",
-        )
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("job_timeout_ms", ParameterType::Period)
-        .title("Job timeout")
-        .description("How long a client waits for its job to finish before it resubmits it.")
-        .default_value(DefaultValue::Ms(6000)),
-    Parameter::new(
+        .default_value(DefaultValue::Number(2));
+
+    pub(crate) const SAFE_EXTENSION_MS: Parameter =
+        Parameter::new("safe_extension_ms", ParameterType::Span)
+            .title("Safe mode extension")
+            .description(
+                "How long a starting NameNode stays in safe mode after it has learned the block \
+                 locations. HDFS default: 30000 ms.",
+            )
+            .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const JOB_TIMEOUT_MS: Parameter =
+        Parameter::new("job_timeout_ms", ParameterType::Period)
+            .title("Job timeout")
+            .description("How long a client waits for its job to finish before it resubmits it.")
+            .default_value(DefaultValue::Ms(6000))
+            .means(Meaning::Timeout);
+
+    pub(crate) const BACKUPS: Parameter = Parameter::new(
         "backups",
         ParameterType::Choice(&[
             text!("none"),
@@ -290,8 +337,15 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          LATE: the one with the longest estimated time left. Off by default here, but on in Hadoop \
          (mapreduce.map.speculative).",
     )
-    .default_value(DefaultValue::Name("none")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("No speculation")),
+        ("near-end", text!("Backup tasks")),
+        ("gap", text!("Progress gap")),
+        ("late", text!("LATE scheduler")),
+    ]);
+
+    pub(crate) const STANDBY: Parameter = Parameter::new(
         "standby",
         ParameterType::Choice(&[text!("none"), text!("pair"), text!("quorum")]),
     )
@@ -302,23 +356,44 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          accept edits from one NameNode only. Default with a standby: quorum journal, or standby \
          pair with fewer than three DataNodes.",
     )
-    .default_value(DefaultValue::Nothing),
-    Parameter::new("failover_ms", ParameterType::Period)
+    .default_value(DefaultValue::Nothing)
+    .labels(&[
+        ("none", text!("No standby")),
+        ("pair", text!("Standby pair")),
+        ("quorum", text!("Quorum journal")),
+    ]);
+
+    pub(crate) const FAILOVER_MS: Parameter = Parameter::new("failover_ms", ParameterType::Period)
         .title("Failover timeout")
         .description(
             "The standby takes over after this long without a message from the active NameNode.",
         )
-        .default_value(DefaultValue::Ms(1500)),
-    Parameter::new("unverified_writes", ParameterType::Flag)
-        .title("Unverified writes")
-        .description(
-            "DataNodes store a block without verifying its checksum, so only a reader finds a \
-             corrupted replica. Default: they reject a corrupted block, as in HDFS.",
-        )
-        .default_value(DefaultValue::Nothing),
-    demo::setting(&["parallelism"]),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(1500))
+        .needs(&[On("standbys")])
+        .means(Meaning::Timeout);
+
+    pub(crate) const UNVERIFIED_WRITES: Parameter =
+        Parameter::new("unverified_writes", ParameterType::Flag)
+            .title("Unverified writes")
+            .description(
+                "DataNodes store a block without verifying its checksum, so only a reader finds a \
+                 corrupted replica. Default: they reject a corrupted block, as in HDFS.",
+            )
+            .default_value(DefaultValue::Nothing)
+            .needs(&[When(
+                |scenario| {
+                    scenario
+                        .script
+                        .iter()
+                        .any(|action| action.delivers_corruption(scenario.spec))
+                },
+                text!("No effect: no message is corrupted without a checksum."),
+            )]);
+
+    pub(crate) const DEMO: Parameter = demo::setting(&["parallelism"]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 const DEFAULT_BLOCKS: i64 = 8;
 const DEFAULT_WORDS: i64 = 100;
@@ -329,52 +404,52 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let datanodes = u32::from(membership.count(DATANODES));
     let span = |name| args.span(name).unwrap_or_default();
     let count = |name| args.number(name).unwrap_or(1).unsigned_abs().max(1) as u32;
-    let speeds = args.numbers("speeds_per_mille").iter();
+    let speeds = args.numbers(SPEEDS_PER_MILLE.name).iter();
     let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
-    let lines = args.name("text").unwrap_or_default().split(['\n', '\r']);
+    let lines = args.name(TEXT.name).unwrap_or_default().split(['\n', '\r']);
     let lines: Rc<[&str]> = lines.filter(|line| split(line).next().is_some()).collect();
     Settings {
         blocks: match lines.len() {
-            0 => count("blocks"),
+            0 => count(BLOCKS.name),
             lines => lines as u32,
         },
         lines,
-        early_shuffle: args.flag("early_shuffle"),
-        unverified_writes: args.flag("unverified_writes"),
-        words: count("words"),
-        reduces: count("reduces"),
-        replication: match args.number("replication") {
-            Some(_) => count("replication"),
+        early_shuffle: args.flag(EARLY_SHUFFLE.name),
+        unverified_writes: args.flag(UNVERIFIED_WRITES.name),
+        words: count(WORDS.name),
+        reduces: count(REDUCES.name),
+        replication: match args.number(REPLICATION.name) {
+            Some(_) => count(REPLICATION.name),
             None => DEFAULT_REPLICATION.min(datanodes),
         },
-        placement: match args.name("placement") {
+        placement: match args.name(PLACEMENT.name) {
             Some("random") => Placement::Random,
             Some("in-turn") => Placement::RoundRobin,
             _ => Placement::RackAware,
         },
-        racks: count("racks"),
-        slots: count("slots"),
+        racks: count(RACKS.name),
+        slots: count(SLOTS.name),
         speeds: match speeds.is_empty() {
             true => Rc::new([1000]),
             false => speeds,
         },
-        map: span("map_ms"),
-        reduce: span("reduce_ms"),
-        store: span("store_ms"),
-        ack: span("ack_ms"),
-        fetch: span("fetch_ms"),
-        heartbeat: span("heartbeat_ms"),
-        dead_after: span("dead_after_ms"),
-        streams: count("streams"),
-        safe_extension: span("safe_extension_ms"),
-        job_timeout: span("job_timeout_ms"),
-        backups: match args.name("backups") {
+        map: span(MAP_MS.name),
+        reduce: span(REDUCE_MS.name),
+        store: span(STORE_MS.name),
+        ack: span(ACK_MS.name),
+        fetch: span(FETCH_MS.name),
+        heartbeat: span(HEARTBEAT_MS.name),
+        dead_after: span(DEAD_AFTER_MS.name),
+        streams: count(STREAMS.name),
+        safe_extension: span(SAFE_EXTENSION_MS.name),
+        job_timeout: span(JOB_TIMEOUT_MS.name),
+        backups: match args.name(BACKUPS.name) {
             Some("near-end") => Backups::NearEnd,
             Some("gap") => Backups::Gap,
             Some("late") => Backups::Late,
             _ => Backups::None,
         },
-        standby: match args.name("standby") {
+        standby: match args.name(STANDBY.name) {
             Some("pair") => Standby::Pair,
             Some("quorum") => Standby::Quorum,
             None if membership.count(STANDBYS) > 0 && datanodes >= u32::from(JOURNALS) => {
@@ -383,7 +458,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
             None if membership.count(STANDBYS) > 0 => Standby::Pair,
             _ => Standby::None,
         },
-        failover: span("failover_ms"),
+        failover: span(FAILOVER_MS.name),
     }
 }
 
@@ -396,17 +471,17 @@ const MIN_PERIOD: Span = Span::from_ms(1);
 /// Refuses the settings that a given text would override.
 fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
     let lines = settings.blocks;
-    let blocks = args.number("blocks").unwrap_or(DEFAULT_BLOCKS);
+    let blocks = args.number(BLOCKS.name).unwrap_or(DEFAULT_BLOCKS);
     if blocks != DEFAULT_BLOCKS && blocks != i64::from(lines) {
         let why = t!(
             "must be left out, or be {lines}: each line of the input text is one block",
             lines
         );
-        return Err(ValidationError::new("blocks", why));
+        return Err(ValidationError::new(BLOCKS.name, why));
     }
     if i64::from(settings.words) != DEFAULT_WORDS {
         let why = t!("must be left out: the input text gives the words of each block");
-        return Err(ValidationError::new("words", why));
+        return Err(ValidationError::new(WORDS.name, why));
     }
     Ok(())
 }
@@ -433,13 +508,13 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             "must be at most {workers}, the number of DataNodes",
             workers = datanodes
         );
-        return error("replication", why);
+        return error(REPLICATION.name, why);
     }
     let partitions = u64::from(settings.blocks) * u64::from(settings.reduces);
     if partitions > MAX_PARTITIONS {
         let max = MAX_PARTITIONS / u64::from(settings.blocks);
         return error(
-            "reduces",
+            REDUCES.name,
             t!(
                 "must be at most {most}: each of the {blocks} map outputs has one partition per reduce task, \
                     and the limit is {all} partitions",
@@ -449,26 +524,31 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             ),
         );
     }
-    for name in ["heartbeat_ms", "job_timeout_ms", "ack_ms", "fetch_ms"] {
+    for name in [
+        HEARTBEAT_MS.name,
+        JOB_TIMEOUT_MS.name,
+        ACK_MS.name,
+        FETCH_MS.name,
+    ] {
         if args.span(name).is_some_and(|period| period < MIN_PERIOD) {
             return error(name, t!("must be at least 1 ms").into());
         }
     }
     if settings.dead_after <= settings.heartbeat {
         let why = "must be longer than heartbeat_ms, or live DataNodes are declared dead";
-        return error("dead_after_ms", t(why).into());
+        return error(DEAD_AFTER_MS.name, t(why).into());
     }
     match (settings.standby, membership.count(STANDBYS)) {
         (Standby::None, 1) => error(
-            "standby",
+            STANDBY.name,
             t!("must be \"pair\" or \"quorum\" where cast.standbys is 1, or left out").into(),
         ),
         (Standby::Pair | Standby::Quorum, 0) => error(
-            "standby",
+            STANDBY.name,
             t!("needs a standby NameNode: set cast.standbys to 1").into(),
         ),
         (Standby::Quorum, _) if datanodes < u32::from(JOURNALS) => error(
-            "standby",
+            STANDBY.name,
             t!("needs three DataNodes to act as JournalNodes: set cast.workers to 3 or more")
                 .into(),
         ),

@@ -26,7 +26,7 @@ const MAX_GENERATED_WORDS: u32 = 200;
 /// A longer block shows only the shares of its words.
 const MAX_SPELLED: usize = 8;
 
-pub(super) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
+pub(crate) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     let run = &Run::of(world)?;
     let (membership, settings) = (run.membership(), settings(run));
     let is_small = membership.count(DATANODES) <= MAX_DATANODES

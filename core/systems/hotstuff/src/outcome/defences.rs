@@ -3,11 +3,11 @@
 use super::{named, replica};
 use crate::overview::voting;
 use crate::rules;
-use crate::spec::CERTIFIED;
+use crate::spec::settings;
+use crate::spec::stages::index::CERTIFIED;
 use crate::stage::EMPTY;
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
-use quorumscope_bft::outcome::guards;
-use quorumscope_bft::outcome::{Defence, Premise, argue};
+use quorumscope_bft::outcome::{Defence, Premise, argue, guards};
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::fault::Family;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
@@ -84,7 +84,7 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         let heading = t!("Votes in view {view}, from", view);
         return Some(contest::reason(&*past, heading, &both, &WORDING));
     }
-    let has_two_phases = world.scenario().settings.number("phases") == Some(2);
+    let has_two_phases = world.scenario().settings.number(settings::PHASES.name) == Some(2);
     let refusal = reader.refused.into_iter().find_map(|(view, leader)| {
         match world.node_status(leader).honest {
             true => has_two_phases.then_some((HIDDEN_LOCK, (view, leader))),

@@ -1,6 +1,7 @@
 //! The account of basic HotStuff's first view: agreement through the leader alone.
 
-use crate::kinds::{KINDS, NEW_VIEW, REPLY, REQUEST, TIMEOUT};
+use crate::kinds::index::{NEW_VIEW, REPLY, REQUEST, TIMEOUT};
+use crate::kinds::{self, KINDS};
 use crate::stage::EMPTY;
 use quorumscope_bft::stage::batch_name;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -18,27 +19,27 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["hotstuff-phases"], &[l
 const FIRST_VIEW: u32 = 1;
 
 const PHASES: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template = text!("The leader, {node}, proposes a block with request {request}.");
         phase(moment, &["prepare"], template)
     }),
-    WrittenStep::showing(Trigger::Send("prepare-vote"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE_VOTE.name), |moment| {
         let template = text!("Each replica sends its signed vote to the leader alone.");
         phase(moment, &["prepare-vote"], template)
     }),
-    WrittenStep::showing(Trigger::Send("pre-commit"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PRE_COMMIT.name), |moment| {
         let template = text!(
             "The leader sends {quorum} votes on as one quorum certificate. Even a Byzantine leader could not forge their signatures."
         );
         phase(moment, &["pre-commit", "pre-commit-vote"], template)
     }),
-    WrittenStep::showing(Trigger::Send("commit"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::COMMIT.name), |moment| {
         let template = text!(
             "A second round of votes gives a second certificate. It locks the replicas on the block, against rival proposals."
         );
         phase(moment, &["commit", "commit-vote"], template)
     }),
-    WrittenStep::showing(Trigger::Send("decide"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::DECIDE.name), |moment| {
         let template = text!(
             "The third certificate commits the block. The replicas execute {request} and reply."
         );

@@ -1,24 +1,27 @@
 //! The steps in which votes are counted.
 
 use crate::node::Node;
-use crate::rules;
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::overview::{Subject, Vote, Voting};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
 pub(crate) const FIRST: Voting = Voting {
     correction: Some(with_own_vote),
-    ..Voting::new(&["vote", "prepare-vote"], &["proposal", "prepare"])
+    ..Voting::new(
+        &[kinds::VOTE.name, kinds::PREPARE_VOTE.name],
+        &[kinds::PROPOSAL.name, kinds::PREPARE.name],
+    )
 };
 
 /// A leader votes in the step in which it sends a certificate.
 pub(crate) const ALL: &[Voting] = &[
     FIRST,
-    Voting::new(&["pre-commit-vote", "pre-commit"], &[]),
-    Voting::new(&["commit-vote", "commit"], &[]),
+    Voting::new(&[kinds::PRE_COMMIT_VOTE.name, kinds::PRE_COMMIT.name], &[]),
+    Voting::new(&[kinds::COMMIT_VOTE.name, kinds::COMMIT.name], &[]),
     Voting {
         subject: Subject::View,
-        ..Voting::new(&["timeout"], &[])
+        ..Voting::new(&[kinds::TIMEOUT.name], &[])
     },
 ];
 

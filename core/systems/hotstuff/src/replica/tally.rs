@@ -3,7 +3,7 @@
 use super::Replica;
 use crate::Node;
 use crate::block::{Block, Phase, Qc};
-use crate::spec::CERTIFIED;
+use crate::spec::stages::index::CERTIFIED;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Out, Voters};
 use std::rc::Rc;
 

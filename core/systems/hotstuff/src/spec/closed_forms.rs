@@ -51,7 +51,7 @@ impl Load {
             && settings.views_per_leader >= settings.views_to_commit()
             && (0..load.dead).all(crashes);
         let is_covered = scenario.servers() >= 4
-            && scenario.settings.number("quorum").is_none()
+            && scenario.settings.number(settings::QUORUM.name).is_none()
             && removable::removed(&scenario.settings).is_none()
             && workload.name("arrivals") == Some("closed")
             && requests.min(load.clients) == 1

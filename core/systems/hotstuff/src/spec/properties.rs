@@ -6,33 +6,43 @@ use crate::replica::pacemaker::MAX_DOUBLINGS;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
-use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY,
-};
+use quorumscope_engine::check::common_properties;
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stage::Connectivity;
-use quorumscope_engine::t;
 use quorumscope_engine::world::World;
+use quorumscope_engine::{declare, t, text};
 
 const SERVICE: &str = "Yin et al., PODC 2019, section 4";
 
-/// All properties, in the order of reports.
-pub(super) const ALL: &[&Property] = &[
-    &AGREEMENT.source("Yin et al., PODC 2019, section 4.4, Theorem 2"),
-    &VALIDITY.source(SERVICE),
-    &EXACTLY_ONCE.source(SERVICE),
-    &ORDER
+declare!(
+    /// All properties, in the order of reports.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const AGREEMENT: &Property =
+        common_properties::AGREEMENT.source("Yin et al., PODC 2019, section 4.4, Theorem 2");
+
+    pub(crate) const VALIDITY: &Property = common_properties::VALIDITY.source(SERVICE);
+
+    pub(crate) const EXACTLY_ONCE: &Property = common_properties::EXACTLY_ONCE
+        .source(SERVICE)
+        .violation(text!("Duplicate execution"));
+
+    pub(crate) const ORDER: &Property = common_properties::ORDER
         .source(SERVICE)
         // There is no state transfer.
-        .claims(&[ClaimFilter::Applied, ClaimFilter::RolledBack]),
-    &ANSWER.source(SERVICE),
-    &PROGRESS
+        .claims(&[ClaimFilter::Applied, ClaimFilter::RolledBack]);
+
+    pub(crate) const ANSWER: &Property = common_properties::ANSWER
+        .source(SERVICE)
+        .violation(text!("Wrong reply"));
+
+    pub(crate) const PROGRESS: &Property = common_properties::PROGRESS
         .source("Yin et al., PODC 2019, section 4.4, Theorem 4")
-        .guarantee(progress),
-];
+        .guarantee(progress);
+);
 
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, usual) = (

@@ -1,7 +1,7 @@
 //! The closed forms, against runs.
 
 use crate::{document, recorded};
-use quorumscope_hotstuff::EXTRAS;
+use quorumscope_hotstuff::SYSTEM;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::inspect::{latencies, state};
 use quorumscope_testkit::{read, run};
@@ -87,7 +87,7 @@ fn sweeps_predict_what_runs_measure() {
                 "workload": { "requests": requests }, "script": crashes(dead),
                 "settings": { "variant": variant, "phases": phases } })));
             let world = run(&scenario);
-            for form in EXTRAS.closed_forms {
+            for form in SYSTEM.closed_forms {
                 if let Some(predicted) = (form.predict)(&scenario) {
                     let measured = metric(&*world, form.metric);
                     assert!(
@@ -119,7 +119,7 @@ fn sweeps_predict_nothing_outside_their_assumptions() {
         json!({ "script": crashes(1), "settings": { "views_per_leader": 1 } }),
     ] {
         let scenario = read(&document(&fields));
-        let mut forms = EXTRAS.closed_forms.iter();
+        let mut forms = SYSTEM.closed_forms.iter();
         assert!(
             forms.all(|it| (it.predict)(&scenario).is_none()),
             "{fields}"

@@ -7,7 +7,7 @@ use quorumscope_hotstuff::{SPEC, SYSTEM};
 use quorumscope_testkit::stage::at;
 
 fn chain(world: &dyn World, candidates: &[u16]) -> Chain {
-    let Some(NodePanel::Chain(build)) = SPEC.extensions().node_panel else {
+    let Some(NodePanel::Chain(build)) = SPEC.node_panel else {
         panic!("no chain");
     };
     let candidates = Vec::from_iter(candidates.iter().copied().map(NodeId));

@@ -1,5 +1,6 @@
 //! The account of how vector clocks order the events of a run without faults.
 
+use crate::kinds;
 use crate::labels::StampedEvent;
 use crate::message::format_vector;
 use crate::stage::SHORT_VECTOR;
@@ -25,9 +26,9 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["vector-tells"], &[last
 const STEPS: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Where(|event, _| stamp(event).is_some()), first),
     WrittenStep::showing(Trigger::Where(|event, _| stamp(event).is_some()), second),
-    WrittenStep::showing(Trigger::Send("message"), send),
+    WrittenStep::showing(Trigger::Send(kinds::MESSAGE.name), send),
     WrittenStep::showing(Trigger::Where(|event, _| is_receipt(event)), receipt),
-    WrittenStep::showing(Trigger::Send("message"), chain).optional(),
+    WrittenStep::showing(Trigger::Send(kinds::MESSAGE.name), chain).optional(),
 ];
 
 fn stamp(event: &Event) -> Option<StampedEvent> {

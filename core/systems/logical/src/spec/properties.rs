@@ -8,28 +8,34 @@ use quorumscope_engine::check::property::{
 };
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[&CONDITION, &EXACT];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
 
-const CONDITION: Property = Property::builder(text!("clock-condition"))
-    .description("If event a happened before event b, then a has the lower Lamport timestamp.")
-    .source("Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978")
-    .severity(7)
-    .guarantee(honest)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), false)));
+    pub(crate) const CONDITION: &Property = Property::builder(text!("clock-condition"))
+        .title(text!("Clock condition"))
+        .description("If event a happened before event b, then a has the lower Lamport timestamp.")
+        .source(
+            "Lamport, Time, clocks, and the ordering of events in a distributed system, CACM 1978",
+        )
+        .severity(7)
+        .guarantee(honest)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), false)));
 
-const EXACT: Property = Property::builder(text!("vector-exact"))
-    .description(
-        "An event's vector clock counts exactly that event and those that happened before it.",
-    )
-    .source("Mattern, Virtual time and global states of distributed systems, 1989")
-    .severity(6)
-    .guarantee(honest)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), true)));
+    pub(crate) const EXACT: &Property = Property::builder(text!("vector-exact"))
+        .title(text!("Exact causal history"))
+        .description(
+            "An event's vector clock counts exactly that event and those that happened before it.",
+        )
+        .source("Mattern, Virtual time and global states of distributed systems, 1989")
+        .severity(6)
+        .guarantee(honest)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| Box::new(CausalityChecker::new(scenario.membership.total(), true)));
+);
 
 fn honest(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.byzantine {

@@ -1,6 +1,7 @@
 //! The settings of logical clocks: how many events the nodes generate, and how often.
 
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declare;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
@@ -15,24 +16,30 @@ pub struct Settings {
     pub gap: Span,
 }
 
-/// The settings, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("events", ParameterType::Number { min: 0, max: 1000 })
-        .title("Random events per node")
-        .description("How many local or send events each node generates. Actions can add more.")
-        .default_value(DefaultValue::Number(5)),
-    Parameter::new("gap_ms", ParameterType::Period)
+declare!(
+    /// The settings, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const EVENTS: Parameter =
+        Parameter::new("events", ParameterType::Number { min: 0, max: 1000 })
+            .title("Random events per node")
+            .description("How many local or send events each node generates. Actions can add more.")
+            .default_value(DefaultValue::Number(5));
+
+    pub(crate) const GAP_MS: Parameter = Parameter::new("gap_ms", ParameterType::Period)
         .title("Event interval")
         .description("The mean time between the events that a node generates.")
-        .default_value(DefaultValue::Ms(60)),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(60))
+        .needs(&[EVENTS.is_on()]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The settings of a scenario, whose defaults are filled in.
 pub(crate) fn read(args: &Args) -> Settings {
     Settings {
-        events: args.number("events").unwrap_or(0).unsigned_abs() as u32,
-        gap: args.span("gap_ms").unwrap_or_default(),
+        events: args.number(EVENTS.name).unwrap_or(0).unsigned_abs() as u32,
+        gap: args.span(GAP_MS.name).unwrap_or_default(),
     }
 }
 

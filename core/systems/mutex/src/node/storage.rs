@@ -3,7 +3,7 @@
 use super::Node;
 use crate::flaw;
 use crate::message::label;
-use crate::spec::{ACCEPTED, REJECTED};
+use crate::spec::stages::index::{ACCEPTED, REJECTED};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::model::protocol::{NodeId, Out};
 use quorumscope_engine::shared::stages::reached;

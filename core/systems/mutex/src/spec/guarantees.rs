@@ -1,6 +1,6 @@
 //! The assumptions under which each algorithm guarantees each property.
 
-use crate::spec::settings::{Algorithm, Role, longest_stay};
+use crate::spec::settings::{self, Algorithm, Role, longest_stay};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::assumptions::FaultEffect::{Delay, Duplication, Loss, Restart};
@@ -20,7 +20,7 @@ const LOSS: &str =
 /// Makes the guarantees see the longest stay of the scenario as the hold time.
 pub(super) fn include_scripted_stays(world: &dyn World, faults: &mut FaultAssumptions) {
     let longest = Value::Span(longest_stay(world.scenario()));
-    faults.settings.0.insert("hold_ms", longest);
+    faults.settings.0.insert(settings::HOLD_MS.name, longest);
 }
 
 fn role(faults: &FaultAssumptions, node: NodeId) -> Role {

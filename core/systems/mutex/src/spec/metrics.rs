@@ -1,7 +1,7 @@
 //! The metrics of a run, and what theory predicts for them.
 
 use super::properties::MutualExclusion;
-use crate::spec::settings::{Algorithm, Role};
+use crate::spec::settings::{self, Algorithm, Role};
 use crate::voting_sets;
 use quorumscope_engine::declarations::closed_form::ClosedForm;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
@@ -113,7 +113,10 @@ fn predicted_wait(scenario: &Scenario) -> Option<f64> {
 
 /// The node of the scenario's only request.
 fn sole_requester(scenario: &Scenario) -> Option<NodeId> {
-    match (&scenario.script[..], scenario.settings.number("entries")) {
+    match (
+        &scenario.script[..],
+        scenario.settings.number(settings::ENTRIES.name),
+    ) {
         ([only], Some(0)) => only.args.fixed_node("node"),
         _ => None,
     }

@@ -1,7 +1,7 @@
 //! The observer's record of who is in the critical section and who waits for it.
 
-use super::{ENTERED, EXITED, FORGOT, REQUESTED};
 use crate::message::{Request, number_in};
+use crate::spec::stages::index::{ENTERED, EXITED, FORGOT, REQUESTED};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{CheckContext, EnvironmentChange};
 use quorumscope_engine::model::protocol::{Claim, NodeId};

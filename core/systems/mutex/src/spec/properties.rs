@@ -1,11 +1,11 @@
 //! The properties and their checkers: mutual exclusion, progress, fairness and fenced writes.
 
+use super::guarantees;
 use super::occupancy::Occupancy;
-use super::{ACCEPTED, guarantees};
 use crate::message::{Request, number_in};
 use crate::rules::{KLEPPMANN, LAMPORT, TEXTBOOK};
-use crate::spec::ENTERED;
 use crate::spec::settings::Algorithm;
+use crate::spec::stages::index::{ACCEPTED, ENTERED};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{
@@ -16,53 +16,63 @@ use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 
-pub(crate) const ALL: &[&Property] = &[&MUTUAL_EXCLUSION, &PROGRESS, &FAIRNESS, &FENCED_WRITES];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const MUTUAL_EXCLUSION: Property = Property::builder("mutual-exclusion")
-    .description("At most one live node is in the critical section at a time.")
-    .source(TEXTBOOK)
-    .severity(9)
-    .guarantee(guarantees::mutual_exclusion)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(MutualExclusion::default()));
+    pub(crate) const MUTUAL_EXCLUSION: &Property = Property::builder("mutual-exclusion")
+        .title(text!("Mutual exclusion"))
+        .description("At most one live node is in the critical section at a time.")
+        .source(TEXTBOOK)
+        .severity(9)
+        .guarantee(guarantees::mutual_exclusion)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(MutualExclusion::default()))
+        .violation(text!("Two nodes inside"));
 
-const PROGRESS: Property = MUTUAL_EXCLUSION
-    .name(text!("progress"))
-    .description("No live node is still waiting for the critical section when no event is left.")
-    .severity(1)
-    .guarantee(guarantees::progress)
-    .checker(|_| Box::new(Progress::default()));
+    pub(crate) const PROGRESS: &Property = MUTUAL_EXCLUSION
+        .name(text!("progress"))
+        .title(text!("Liveness"))
+        .description(
+            "No live node is still waiting for the critical section when no event is left.",
+        )
+        .severity(1)
+        .guarantee(guarantees::progress)
+        .checker(|_| Box::new(Progress::default()));
 
-const FAIRNESS: Property = MUTUAL_EXCLUSION
-    .name(text!("fairness"))
-    .description(
-        "Nodes enter in the order of their requests: by timestamp, and then by node number.",
-    )
-    .source(LAMPORT)
-    .severity(4)
-    .guarantee(guarantees::fairness)
-    .checker(|scenario| {
-        Box::new(Fairness {
-            applies: Algorithm::of(&scenario.settings).is_fair(),
-            latest: None,
+    pub(crate) const FAIRNESS: &Property = MUTUAL_EXCLUSION
+        .name(text!("fairness"))
+        .description(
+            "Nodes enter in the order of their requests: by timestamp, and then by node number.",
+        )
+        .source(LAMPORT)
+        .severity(4)
+        .guarantee(guarantees::fairness)
+        .checker(|scenario| {
+            Box::new(Fairness {
+                applies: Algorithm::of(&scenario.settings).is_fair(),
+                latest: None,
+            })
         })
-    });
+        .violation(text!("Entry out of order"));
 
-const FENCED_WRITES: Property = MUTUAL_EXCLUSION
-    .name("fenced-writes")
-    .description("The fencing tokens of the writes that the storage accepts never decrease.")
-    .source(KLEPPMANN)
-    .severity(10)
-    .guarantee(guarantees::fenced_writes)
-    .checker(|scenario| {
-        Box::new(FencedWrites {
-            applies: Algorithm::of(&scenario.settings) == Algorithm::Lease,
-            highest: 0,
+    pub(crate) const FENCED_WRITES: &Property = MUTUAL_EXCLUSION
+        .name("fenced-writes")
+        .title(text!("Fenced writes"))
+        .description("The fencing tokens of the writes that the storage accepts never decrease.")
+        .source(KLEPPMANN)
+        .severity(10)
+        .guarantee(guarantees::fenced_writes)
+        .checker(|scenario| {
+            Box::new(FencedWrites {
+                applies: Algorithm::of(&scenario.settings) == Algorithm::Lease,
+                highest: 0,
+            })
         })
-    });
+        .violation(text!("Stale write accepted"));
+);
 
 const NO_REQUEST: &str = text!("No node has requested the critical section.");
 

@@ -3,11 +3,12 @@
 use crate::{flaw, voting_sets};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +30,7 @@ pub(crate) enum Role {
 
 impl Algorithm {
     pub(crate) fn of(args: &Args) -> Self {
-        match args.name("algorithm") {
+        match args.name(ALGORITHM.name) {
             Some("central") => Self::Central,
             Some("token-ring") => Self::TokenRing,
             Some("lamport") => Self::Lamport,
@@ -85,8 +86,10 @@ pub struct Settings {
     pub(crate) other_voters: Vec<Rc<[NodeId]>>,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const ALGORITHM: Parameter = Parameter::new(
         "algorithm",
         ParameterType::Choice(&[
             "central",
@@ -102,8 +105,17 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "Who permits an entry: a server, a circulating token, all other nodes (Lamport, \
          Ricart-Agrawala), a voting set (Maekawa), or a server whose leases expire.",
     )
-    .default_value(DefaultValue::Name("ricart-agrawala")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("ricart-agrawala"))
+    .labels(&[
+        ("central", Algorithm::Central.title()),
+        ("token-ring", Algorithm::TokenRing.title()),
+        ("lamport", Algorithm::Lamport.title()),
+        ("ricart-agrawala", Algorithm::RicartAgrawala.title()),
+        ("maekawa", Algorithm::Maekawa.title()),
+        ("lease", Algorithm::Lease.title()),
+    ]);
+
+    pub(crate) const ENTRIES: Parameter = Parameter::new(
         "entries",
         ParameterType::Number {
             min: 0,
@@ -112,41 +124,52 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     )
     .title("Automatic requests")
     .description("How often each node requests the critical section by itself.")
-    .default_value(DefaultValue::Number(2)),
-    Parameter::new("gap_ms", ParameterType::Span)
+    .default_value(DefaultValue::Number(2));
+
+    pub(crate) const GAP_MS: Parameter = Parameter::new("gap_ms", ParameterType::Span)
         .title("Mean gap")
         .description(
             "Each automatic request follows the start, or the node's last exit, by a uniformly \
              random wait of up to twice this time.",
         )
-        .default_value(DefaultValue::Ms(200)),
-    Parameter::new("hold_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(200))
+        .needs(&[ENTRIES.is_on()]);
+
+    pub(crate) const HOLD_MS: Parameter = Parameter::new("hold_ms", ParameterType::Span)
         .title("Hold time")
         .description("How long a node stays in the critical section.")
-        .default_value(DefaultValue::Ms(50)),
-    Parameter::new("lease_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(50));
+
+    pub(crate) const LEASE_MS: Parameter = Parameter::new("lease_ms", ParameterType::Period)
         .title("Lease duration")
         .description("With leases, the server frees the lock this long after granting it.")
-        .default_value(DefaultValue::Ms(300)),
-    Parameter::new(voting_sets::SETTING, ParameterType::Paths)
-        .title("Voting sets")
-        .description(
-            "For Maekawa's algorithm: each node's list of voters, including itself. Any two lists \
-             must share a node. Default: its row and column in a grid.",
-        )
-        .default_value(DefaultValue::Nothing),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(300))
+        .needs(&[ALGORITHM.is(&["lease"])]);
+
+    pub(crate) const VOTING_SETS: Parameter =
+        Parameter::new(voting_sets::SETTING, ParameterType::Paths)
+            .title("Voting sets")
+            .description(
+                "For Maekawa's algorithm: each node's list of voters, including itself. Any two \
+                 lists must share a node. Default: its row and column in a grid.",
+            )
+            .default_value(DefaultValue::Nothing)
+            .needs(&[ALGORITHM.is(&["maekawa"])])
+            .means(Meaning::PerNode(2))
+            .means(Meaning::Quorums);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let (algorithm, nodes) = (Algorithm::of(args), membership.total());
     let voters = (0..nodes).filter(|_| algorithm == Algorithm::Maekawa);
     Settings {
         algorithm,
-        entries: args.number("entries").unwrap_or(0) as u32,
-        gap: args.span("gap_ms").unwrap_or_default(),
-        hold: args.span("hold_ms").unwrap_or_default(),
-        lease: args.span("lease_ms").unwrap_or_default(),
+        entries: args.number(ENTRIES.name).unwrap_or(0) as u32,
+        gap: args.span(GAP_MS.name).unwrap_or_default(),
+        hold: args.span(HOLD_MS.name).unwrap_or_default(),
+        lease: args.span(LEASE_MS.name).unwrap_or_default(),
         other_voters: voters
             .map(|voter| voting_sets::others(args, NodeId(voter), nodes))
             .collect(),
@@ -155,13 +178,13 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 
 /// The longest stay in the critical section that the settings or the script ask for.
 pub(crate) fn longest_stay(scenario: &Scenario) -> Span {
-    let default = scenario.settings.span("hold_ms").unwrap_or_default();
+    let default = scenario.settings.span(HOLD_MS.name).unwrap_or_default();
     let requests = scenario
         .script
         .iter()
         .filter(|action| scenario.spec.owns(action.fault));
-    let scripted = requests.map(|request| request.args.span("hold_ms").unwrap_or(default));
-    let automatic = (scenario.settings.number("entries") != Some(0)).then_some(default);
+    let scripted = requests.map(|request| request.args.span(HOLD_MS.name).unwrap_or(default));
+    let automatic = (scenario.settings.number(ENTRIES.name) != Some(0)).then_some(default);
     scripted.chain(automatic).max().unwrap_or(default)
 }
 

@@ -2,6 +2,7 @@
 
 use super::{Run, algorithm};
 use crate::node::{Node, Status};
+use crate::spec::properties;
 use crate::spec::settings::Algorithm;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
@@ -17,7 +18,8 @@ pub(super) struct Wait {
 
 fn is_stuck(run: &Run<'_>) -> bool {
     let mut properties = run.world.properties().iter();
-    properties.any(|property| property.promise.name == "progress" && !property.holds())
+    properties
+        .any(|property| property.promise.name == properties::PROGRESS.name && !property.holds())
 }
 
 /// The cycle of a deadlock in Maekawa's algorithm; empty if there is none. While a message is in

@@ -7,8 +7,8 @@ mod stage;
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
+use quorumscope_mutex::SYSTEM;
 use quorumscope_mutex::flaw::REMOVABLE;
-use quorumscope_mutex::{EXTRAS, SYSTEM};
 use quorumscope_testkit::assertions::{
     assert_counterparts, assert_flaw_detected, assert_presets, metric, sent,
 };
@@ -129,7 +129,7 @@ fn costs_equal_the_closed_forms() {
         ("maekawa", 12.0, 20.0),
     ] {
         let alone = play(algorithm, 9, &[acquire(0, 0)]);
-        for (form, expected) in EXTRAS.closed_forms.iter().zip([messages, 20.0]) {
+        for (form, expected) in SYSTEM.closed_forms.iter().zip([messages, 20.0]) {
             assert_eq!(metric(&*alone, form.metric), expected, "{algorithm}");
             assert_eq!(
                 (form.predict)(alone.scenario()),
@@ -143,7 +143,7 @@ fn costs_equal_the_closed_forms() {
             [(0, 20.0), (4, 70.0 + handover)],
             "{algorithm}"
         );
-        assert_eq!((EXTRAS.closed_forms[1].predict)(both.scenario()), None);
+        assert_eq!((SYSTEM.closed_forms[1].predict)(both.scenario()), None);
     }
 }
 

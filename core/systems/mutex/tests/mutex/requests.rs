@@ -1,7 +1,7 @@
 //! Scripted requests: those of the server itself, and those with given arrival times.
 
 use super::{acquire, action, outcome, play, scripted, state};
-use quorumscope_mutex::EXTRAS;
+use quorumscope_mutex::SYSTEM;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::channels::{rejected_field, with};
 use serde_json::{Value, json};
@@ -87,7 +87,7 @@ fn the_closed_forms_leave_out_these_requests() {
         (arriving(0, &json!(40)), [Some(3.0), None]),
     ] {
         let world = play("central", 3, &[request]);
-        let predicted = [0, 1].map(|it| (EXTRAS.closed_forms[it].predict)(world.scenario()));
+        let predicted = [0, 1].map(|it| (SYSTEM.closed_forms[it].predict)(world.scenario()));
         assert_eq!(predicted, expected);
     }
 }

@@ -6,7 +6,7 @@ use quorumscope_mutex::SPEC;
 use quorumscope_testkit::channels::{at, labels};
 
 fn picture(name: &str, ms: u64, selected: Option<NodeId>) -> Illustration {
-    let illustrate = SPEC.extensions().illustration.expect("a picture");
+    let illustrate = SPEC.illustration.expect("a picture");
     illustrate(&*at(&format!("mutex-{name}"), ms), selected)
 }
 

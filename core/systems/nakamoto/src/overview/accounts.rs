@@ -2,6 +2,7 @@
 
 use crate::spec::metrics;
 use crate::spec::settings::{Settings, percent};
+use crate::{kinds, rules};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::model::protocol::NodeId;
@@ -25,7 +26,7 @@ const RACE: &[WrittenStep] = &[
         Some(Step::new(moment.at, sentence))
     }),
     WrittenStep::showing(
-        Trigger::Rule("begin-attack"),
+        Trigger::Rule(rules::BEGIN.name),
         |Moment { world, at, .. }| {
             let template = text!(
                 "{Node} tries to spend a coin twice: it pays a merchant, and mines a secret branch without that payment."
@@ -33,7 +34,7 @@ const RACE: &[WrittenStep] = &[
             Some(Step::new(at, about_attacker(world, template)?))
         },
     ),
-    WrittenStep::showing(Trigger::Send("block"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::BLOCK.name), |moment| {
         let sentence = t!(
             "Honest miners extend the longest chain that they know, whoever mined it. To win, the secret branch must grow longer."
         );
@@ -63,9 +64,9 @@ fn attacker_falls_behind(world: &dyn World) -> Option<Step> {
     let events = &world.event_log().events;
     let end = events
         .iter()
-        .position(|event| Trigger::Rule("abandon-branch").is(event, world))?;
+        .position(|event| Trigger::Rule(rules::GIVE_UP.name).is(event, world))?;
     let mut earlier = events[..end].iter();
-    let last_block = earlier.rfind(|event| Trigger::Send("block").is(event, world))?;
+    let last_block = earlier.rfind(|event| Trigger::Send(kinds::BLOCK.name).is(event, world))?;
     let at = Time(last_block.at.0.saturating_sub(1));
     let template = text!(
         "The longest chain wins, so power counts, not identities. With {share} % of the power, {node} falls behind, and its double spend fails."

@@ -1,5 +1,6 @@
 //! How Nakamoto consensus compares with pBFT.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Comparable, Counterpart};
 use quorumscope_engine::declarations::preset::{Chapter, Expect, Preset};
 use quorumscope_engine::scenario::Scenario;
@@ -24,7 +25,7 @@ fn pbft(scenario: &Scenario) -> Value {
     let mut document = json!({ "protocol": "pbft", "nodes": miners, "clients": miners });
     if scenario
         .settings
-        .span("block_ms")
+        .span(settings::BLOCK_MS.name)
         .is_none_or(|span| span.0 == 0)
     {
         document["workload"] = json!({ "requests": 0 });

@@ -12,37 +12,46 @@ use quorumscope_engine::check::property::{
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::stages::witness;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 
-pub(super) const ALL: &[&Property] = &[&FINALITY, &AGREEMENT];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const FINALITY: Property = Property::builder("finality")
-    .description("No honest miner drops a confirmed block.")
-    .source(NAKAMOTO)
-    .severity(9)
-    .guarantee(only_likely)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| {
-        Box::new(Finality {
-            confirmations: confirmations(scenario),
-            deepest_reorg: 0,
-            absent: Vec::new(),
+    pub(crate) const FINALITY: &Property = Property::builder("finality")
+        .description("No honest miner drops a confirmed block.")
+        .source(NAKAMOTO)
+        .severity(9)
+        .guarantee(only_likely)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| {
+            Box::new(Finality {
+                confirmations: confirmations(scenario),
+                deepest_reorg: 0,
+                absent: Vec::new(),
+            })
         })
-    });
+        .violation(text!("Confirmed block dropped"));
 
-const AGREEMENT: Property = Property::builder("agreement")
-    .description("At the end of the run, no two live honest miners have different confirmed blocks at one height.")
-    .source(NAKAMOTO)
-    .severity(8)
-    .guarantee(only_likely)
-    .checker(|scenario| {
-        Box::new(Agreement {
-            confirmations: confirmations(scenario),
-            tips: vec![None; scenario.total_nodes().into()],
-            absent: Vec::new(), status: RunStatus::default(),
+    pub(crate) const AGREEMENT: &Property = Property::builder("agreement")
+        .title(text!("Agreement"))
+        .description(
+            "At the end of the run, no two live honest miners have different confirmed blocks at \
+             one height.",
+        )
+        .source(NAKAMOTO)
+        .severity(8)
+        .guarantee(only_likely)
+        .checker(|scenario| {
+            Box::new(Agreement {
+                confirmations: confirmations(scenario),
+                tips: vec![None; scenario.total_nodes().into()],
+                absent: Vec::new(),
+                status: RunStatus::default(),
+            })
         })
-    });
+        .violation(text!("Conflicting confirmed blocks"));
+);
 
 fn only_likely(_: &FaultAssumptions) -> Guarantee {
     Guarantee::Never(

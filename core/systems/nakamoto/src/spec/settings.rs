@@ -2,6 +2,8 @@
 
 use crate::flaw;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::needs::Condition::When;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
@@ -9,7 +11,7 @@ use quorumscope_engine::model::parameter::{
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_MINERS: u16 = 64;
 
@@ -26,8 +28,10 @@ pub struct Settings {
     pub(crate) switch_per_mille: u32,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const POWER: Parameter = Parameter::new(
         "power",
         ParameterType::Numbers {
             min: 0,
@@ -39,8 +43,11 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "One weight for all miners, or one for each. A miner finds blocks in proportion to its \
          weight.",
     )
-    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1]))),
-    Parameter::new(
+    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1])))
+    .means(Meaning::PerNode(2))
+    .means(Meaning::Weights);
+
+    pub(crate) const ATTACKER_PERCENT: Parameter = Parameter::new(
         "attacker_percent",
         ParameterType::Number { min: 0, max: 100 },
     )
@@ -49,8 +56,16 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "The share of all power that the attacker's miner has; the others divide the rest by their \
          weights. Default: what its weight gives it.",
     )
-    .default_value(DefaultValue::Nothing),
-    Parameter::new(
+    .default_value(DefaultValue::Nothing)
+    .needs(&[When(
+        powers_an_attacker,
+        text!(
+            "This power goes to a miner that the script leaves honest: set attacker to the \
+             Byzantine miner."
+        ),
+    )]);
+
+    pub(crate) const ATTACKER: Parameter = Parameter::new(
         "attacker",
         ParameterType::Number {
             min: 0,
@@ -63,15 +78,24 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
          honestly until it is made Byzantine. Default: the first miner that the script makes \
          Byzantine at 0 ms, or else miner 0.",
     )
-    .default_value(DefaultValue::Nothing),
-    Parameter::new("block_ms", ParameterType::Span)
+    .default_value(DefaultValue::Nothing)
+    .needs(&[When(
+        |it| {
+            it.settings.0.contains_key(ATTACKER_PERCENT.name)
+                || it.behaviour_of(attackers_miner(it), it.until).is_some()
+        },
+        text!("No effect: it needs attacker_percent."),
+    )]);
+
+    pub(crate) const BLOCK_MS: Parameter = Parameter::new("block_ms", ParameterType::Span)
         .title("Block interval")
         .description(
             "T: the mean time between two blocks of the whole network. With 0, miners find blocks \
              only by script.",
         )
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const CONFIRMATIONS: Parameter = Parameter::new(
         "confirmations",
         ParameterType::Number {
             min: 1,
@@ -80,8 +104,9 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     )
     .title("Confirmations")
     .description("z: a block is confirmed once it and the blocks above it are this many.")
-    .default_value(DefaultValue::Number(3)),
-    Parameter::new(
+    .default_value(DefaultValue::Number(3));
+
+    pub(crate) const SWITCH_PER_MILLE: Parameter = Parameter::new(
         "switch_per_mille",
         ParameterType::Number { min: 0, max: 1000 },
     )
@@ -89,9 +114,10 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     .description(
         "γ: the probability that a miner switches to a new block that is only as high as its tip.",
     )
-    .default_value(DefaultValue::Number(0)),
-    flaw::SETTING,
-];
+    .default_value(DefaultValue::Number(0));
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 impl Settings {
     /// The settings of a scenario, whose script may decide who has the attacker's power.
@@ -109,7 +135,7 @@ impl Settings {
     }
 
     fn with_attacker(args: &Args, membership: &Membership, attacker: NodeId) -> Self {
-        let power = args.numbers("power");
+        let power = args.numbers(POWER.name);
         let weight = |node| {
             power
                 .get(usize::from(node))
@@ -117,7 +143,7 @@ impl Settings {
                 .map_or(1, |it| *it as u64)
         };
         let mut weights: Vec<u64> = (0..membership.total()).map(weight).collect();
-        if let Some(percent) = args.number("attacker_percent").map(i64::unsigned_abs) {
+        if let Some(percent) = args.number(ATTACKER_PERCENT.name).map(i64::unsigned_abs) {
             let attacker = attacker.index();
             let others = weights.iter().sum::<u64>() - weights[attacker];
             for weight in &mut weights {
@@ -128,9 +154,9 @@ impl Settings {
         Self {
             total_weight: weights.iter().sum(),
             weights,
-            interval: args.span("block_ms").unwrap_or_default(),
-            confirmations: args.number("confirmations").unwrap_or(1) as u32,
-            switch_per_mille: args.number("switch_per_mille").unwrap_or(0) as u32,
+            interval: args.span(BLOCK_MS.name).unwrap_or_default(),
+            confirmations: args.number(CONFIRMATIONS.name).unwrap_or(1) as u32,
+            switch_per_mille: args.number(SWITCH_PER_MILLE.name).unwrap_or(0) as u32,
         }
     }
 
@@ -176,7 +202,7 @@ pub(crate) fn with_attackers_miner(scenario: &Scenario) -> Args {
     let miner = Value::Number(attackers_miner(scenario).0.into());
     scenario
         .spec
-        .with(&scenario.settings, "attacker", Some(miner))
+        .with(&scenario.settings, ATTACKER.name, Some(miner))
 }
 
 /// Whether the miner with the attacker's power is Byzantine, if any miner is.
@@ -187,7 +213,7 @@ pub(crate) fn powers_an_attacker(scenario: &Scenario) -> bool {
 
 /// The miner in the setting `attacker`, or else miner 0.
 fn named_miner(args: &Args, membership: &Membership) -> NodeId {
-    NodeId((args.number("attacker").unwrap_or(0) as u16).min(membership.total() - 1))
+    NodeId((args.number(ATTACKER.name).unwrap_or(0) as u16).min(membership.total() - 1))
 }
 
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
@@ -199,23 +225,23 @@ pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) 
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
-    if ![1, count].contains(&args.numbers("power").len()) {
+    if ![1, count].contains(&args.numbers(POWER.name).len()) {
         let message = t!(
             "must have one weight for all miners, or one for each: {count}",
             count
         );
-        return Err(ValidationError::new("power", message));
+        return Err(ValidationError::new(POWER.name, message));
     }
     let settings = Settings::read(args, membership);
     if settings.total_weight == 0 {
         return Err(ValidationError::new(
-            "power",
+            POWER.name,
             t!("must give an honest miner a weight above 0"),
         ));
     }
     if settings.interval > Span::ZERO && settings.interval < Span::from_ms(1) {
         return Err(ValidationError::new(
-            "block_ms",
+            BLOCK_MS.name,
             t!("must be at least 1 ms"),
         ));
     }

@@ -3,7 +3,7 @@
 use super::{corrupt, preset_with};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_exploration::sweep::{Status, Sweep};
-use quorumscope_nakamoto::EXTRAS;
+use quorumscope_nakamoto::SYSTEM;
 use quorumscope_testkit::assertions::metric;
 use quorumscope_testkit::channels::with;
 use quorumscope_testkit::inspect::state;
@@ -18,7 +18,7 @@ fn attack(behaviour: &str, settings: &Value) -> Value {
 }
 
 fn predictions(scenario: &Scenario, metric: &str) -> Vec<f64> {
-    let forms = EXTRAS
+    let forms = SYSTEM
         .closed_forms
         .iter()
         .filter(|form| form.metric == metric);

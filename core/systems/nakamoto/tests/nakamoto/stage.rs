@@ -8,7 +8,7 @@ use quorumscope_testkit::channels::{at, figures};
 use serde_json::json;
 
 fn picture(world: &dyn World) -> Illustration {
-    let illustrate = SPEC.extensions().illustration;
+    let illustrate = SPEC.illustration;
     illustrate.unwrap_or_else(|| panic!("no illustration"))(world, None)
 }
 

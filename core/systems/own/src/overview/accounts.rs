@@ -2,8 +2,8 @@
 
 use crate::node::Node;
 use crate::presets::OWN_SET;
-use crate::spec::COMPLETED;
 use crate::spec::metrics::operations;
+use crate::spec::stages::index::COMPLETED;
 use crate::spec::workload::Workload;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::model::protocol::{Claim, NodeId};

@@ -4,6 +4,7 @@ use crate::delivery::Instance;
 use crate::node::Node;
 use crate::server::Server;
 use crate::spec::properties::{Deadline, operations};
+use crate::spec::settings;
 use crate::votes::{Poll, ROUNDS};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::facts::Violation;
@@ -33,7 +34,7 @@ pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
             "{server} had caught up by {at}, but the deadline is {period} (the setting settle_ms).",
             server = clash.last.server_address(),
             at,
-            period = world.scenario().settings.span("settle_ms")?
+            period = world.scenario().settings.span(settings::SETTLE_MS.name)?
         );
         diagnosis.clues.push((at, line));
     }

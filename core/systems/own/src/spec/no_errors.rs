@@ -1,22 +1,25 @@
 //! The property `no-errors`: no server's program fails.
 
-use crate::spec::STOPPED;
+use crate::spec::stages::index::STOPPED;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
-use quorumscope_engine::t;
+use quorumscope_engine::{t, text};
 use quorumscope_sandbox::{Address, Failure, FailureKind, Step};
 use std::any::Any;
 
-pub(crate) const NO_ERRORS: Property = Property::builder("no-errors")
+pub(crate) const NO_ERRORS: Declared<Property> = Property::builder("no-errors")
+    .title(text!("No program errors"))
     .description("No correct server stops with an error or exceeds a limit.")
     .source("Kingsbury, Maelstrom: protocol and workloads")
     .severity(10)
     .guarantee(|_| Guarantee::Promised)
     .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(NoErrors::default()));
+    .checker(|_| Box::new(NoErrors::default()))
+    .violation(text!("Program error"));
 
 #[derive(Clone, Default)]
 struct NoErrors {

@@ -12,32 +12,32 @@ mod settling;
 mod sums;
 mod validity;
 
-use crate::spec::no_errors::NO_ERRORS;
+use crate::spec::no_errors;
 use crate::spec::workload::Workload;
+pub(crate) use history_checker::Deadline;
 use history_checker::{CLAIMS, Clash, HistoryCheck, checker, clash};
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::declarations::facts::Violation;
-use quorumscope_engine::model::extensions::Focus;
+use quorumscope_engine::model::spec::Focus;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
+use quorumscope_engine::{declare, text};
 use settling::Settling;
-
-pub(crate) use history_checker::Deadline;
 
 /// The operations of a violation of a workload's property.
 pub(crate) fn operations<'a>(violation: &Violation<'a>) -> Option<&'a Clash> {
     match violation.property {
-        "validity" => clash::<validity::Validity>(violation),
-        "progress" => clash::<progress::Progress>(violation),
-        "unique" => clash::<pairs::Unique>(violation),
-        "convergence" => clash::<convergence::Convergence>(violation),
-        "linearizable" => clash::<linearizable::Linearizable>(violation),
-        "agreement" => clash::<pairs::Agreement>(violation),
-        "exclusion" => clash::<pairs::Exclusion>(violation),
-        "broadcast-validity" => clash::<broadcast::BroadcastValidity>(violation),
-        "integrity" => clash::<broadcast::Integrity>(violation),
-        "consistency" => clash::<broadcast::Consistency>(violation),
-        "totality" => clash::<broadcast::Totality>(violation),
+        name::VALIDITY => clash::<validity::Validity>(violation),
+        name::PROGRESS => clash::<progress::Progress>(violation),
+        name::UNIQUE => clash::<pairs::Unique>(violation),
+        name::CONVERGENCE => clash::<convergence::Convergence>(violation),
+        name::LINEARIZABLE => clash::<linearizable::Linearizable>(violation),
+        name::AGREEMENT => clash::<pairs::Agreement>(violation),
+        name::EXCLUSION => clash::<pairs::Exclusion>(violation),
+        name::BROADCAST_VALIDITY => clash::<broadcast::BroadcastValidity>(violation),
+        name::INTEGRITY => clash::<broadcast::Integrity>(violation),
+        name::CONSISTENCY => clash::<broadcast::Consistency>(violation),
+        name::TOTALITY => clash::<broadcast::Totality>(violation),
         _ => None,
     }
 }
@@ -49,16 +49,16 @@ pub(crate) fn applies(scenario: &Scenario, property: &Property) -> bool {
             && (!C::IS_LIVENESS || Settling::new(scenario).is_latency_low)
     }
     match property.name {
-        "progress" => of::<progress::Progress>(scenario),
-        "unique" => of::<pairs::Unique>(scenario),
-        "convergence" => of::<convergence::Convergence>(scenario),
-        "linearizable" => of::<linearizable::Linearizable>(scenario),
-        "agreement" => of::<pairs::Agreement>(scenario),
-        "exclusion" => of::<pairs::Exclusion>(scenario),
-        "broadcast-validity" => of::<broadcast::BroadcastValidity>(scenario),
-        "integrity" => of::<broadcast::Integrity>(scenario),
-        "consistency" => of::<broadcast::Consistency>(scenario),
-        "totality" => of::<broadcast::Totality>(scenario),
+        name::PROGRESS => of::<progress::Progress>(scenario),
+        name::UNIQUE => of::<pairs::Unique>(scenario),
+        name::CONVERGENCE => of::<convergence::Convergence>(scenario),
+        name::LINEARIZABLE => of::<linearizable::Linearizable>(scenario),
+        name::AGREEMENT => of::<pairs::Agreement>(scenario),
+        name::EXCLUSION => of::<pairs::Exclusion>(scenario),
+        name::BROADCAST_VALIDITY => of::<broadcast::BroadcastValidity>(scenario),
+        name::INTEGRITY => of::<broadcast::Integrity>(scenario),
+        name::CONSISTENCY => of::<broadcast::Consistency>(scenario),
+        name::TOTALITY => of::<broadcast::Totality>(scenario),
         _ => true,
     }
 }
@@ -71,73 +71,120 @@ pub(crate) fn focus(world: &dyn World) -> Focus {
     })
 }
 
-/// Those of every workload come first.
-pub(crate) const ALL: &[&Property] = &[
-    &NO_ERRORS,
-    &Property::builder("validity")
-        .description("A reply has the right form, and holds only values that clients have submitted.")
+declare!(
+    /// Those of every workload come first.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const NO_ERRORS: &Property = no_errors::NO_ERRORS;
+
+    pub(crate) const VALIDITY: &Property = Property::builder("validity")
+        .title(text!("Validity"))
+        .description(
+            "A reply has the right form, and holds only values that clients have submitted.",
+        )
         .source("Maelstrom, Workloads")
         .severity(8)
         .claims(CLAIMS)
-        .checker(checker::<validity::Validity>),
-    &Property::builder("progress")
-        .description("A request succeeds if there was no fault from the settling time before it until its end.")
+        .checker(checker::<validity::Validity>);
+
+    pub(crate) const PROGRESS: &Property = Property::builder("progress")
+        .title(text!("Liveness"))
+        .description(
+            "A request succeeds if there was no fault from the settling time before it until its \
+             end.",
+        )
         .source("Alpern and Schneider 1985")
         .severity(3)
         .claims(CLAIMS)
-        .checker(checker::<progress::Progress>),
-    &Property::builder("unique")
+        .checker(checker::<progress::Progress>);
+
+    pub(crate) const UNIQUE: &Property = Property::builder("unique")
+        .title(text!("Unique IDs"))
         .description("No ID is returned twice.")
         .source("Maelstrom, Workloads")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<pairs::Unique>),
-    &Property::builder("convergence")
-        .description("After the settling time without faults, a read reflects every update that was acknowledged before that time.")
+        .checker(checker::<pairs::Unique>)
+        .violation(text!("Duplicate ID"));
+
+    pub(crate) const CONVERGENCE: &Property = Property::builder("convergence")
+        .title(text!("Convergence"))
+        .description(
+            "After the settling time without faults, a read reflects every update that was \
+             acknowledged before that time.",
+        )
         .source("Shapiro et al. 2011")
         .severity(5)
         .claims(CLAIMS)
-        .checker(checker::<convergence::Convergence>),
-    &Property::builder("linearizable")
-        .description("Each operation on a key appears to take effect at one instant between its request and its reply.")
+        .checker(checker::<convergence::Convergence>);
+
+    pub(crate) const LINEARIZABLE: &Property = Property::builder("linearizable")
+        .title(text!("Linearizability"))
+        .description(
+            "Each operation on a key appears to take effect at one instant between its request and \
+             its reply.",
+        )
         .source("Herlihy and Wing 1990")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<linearizable::Linearizable>),
-    &Property::builder("agreement")
+        .checker(checker::<linearizable::Linearizable>);
+
+    pub(crate) const AGREEMENT: &Property = Property::builder("agreement")
+        .title(text!("Agreement"))
         .description("All proposals return the same value.")
         .source("Lamport 2001")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<pairs::Agreement>),
-    &Property::builder("exclusion")
-        .description("At most one client holds the lock, from the grant until it first sends a release.")
+        .checker(checker::<pairs::Agreement>);
+
+    pub(crate) const EXCLUSION: &Property = Property::builder("exclusion")
+        .title(text!("Mutual exclusion"))
+        .description(
+            "At most one client holds the lock, from the grant until it first sends a release.",
+        )
         .source("Dijkstra 1965")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<pairs::Exclusion>),
-    &Property::builder("broadcast-validity")
-        .description("After the settling time, every correct server has delivered what a correct server has broadcast.")
+        .checker(checker::<pairs::Exclusion>);
+
+    pub(crate) const BROADCAST_VALIDITY: &Property = Property::builder("broadcast-validity")
+        .title(text!("Broadcast validity"))
+        .description(
+            "After the settling time, every correct server has delivered what a correct server has \
+             broadcast.",
+        )
         .source("Cachin, Guerraoui and Rodrigues 2011")
         .severity(4)
         .claims(CLAIMS)
-        .checker(checker::<broadcast::BroadcastValidity>),
-    &Property::builder("integrity")
-        .description("A correct server delivers at most once in each broadcast, and from a correct sender only what that has broadcast.")
+        .checker(checker::<broadcast::BroadcastValidity>);
+
+    pub(crate) const INTEGRITY: &Property = Property::builder("integrity")
+        .title(text!("Integrity"))
+        .description(
+            "A correct server delivers at most once in each broadcast, and from a correct sender \
+             only what that has broadcast.",
+        )
         .source("Cachin, Guerraoui and Rodrigues 2011")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<broadcast::Integrity>),
-    &Property::builder("consistency")
+        .checker(checker::<broadcast::Integrity>);
+
+    pub(crate) const CONSISTENCY: &Property = Property::builder("consistency")
+        .title(text!("Consistency"))
         .description("No two correct servers deliver different messages in the same broadcast.")
         .source("Cachin, Guerraoui and Rodrigues 2011")
         .severity(7)
         .claims(CLAIMS)
-        .checker(checker::<broadcast::Consistency>),
-    &Property::builder("totality")
-        .description("The settling time after one correct server has delivered in a broadcast, every correct server has.")
+        .checker(checker::<broadcast::Consistency>);
+
+    pub(crate) const TOTALITY: &Property = Property::builder("totality")
+        .title(text!("Totality"))
+        .description(
+            "The settling time after one correct server has delivered in a broadcast, every \
+             correct server has.",
+        )
         .source("Cachin, Guerraoui and Rodrigues 2011")
         .severity(5)
         .claims(CLAIMS)
-        .checker(checker::<broadcast::Totality>),
-];
+        .checker(checker::<broadcast::Totality>);
+);

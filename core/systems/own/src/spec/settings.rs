@@ -4,11 +4,14 @@ use crate::spec::scripted::{RESERVED, REUSE_VALUES};
 use crate::spec::workload::Workload;
 use crate::topology;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::needs::Condition::Is;
 use quorumscope_engine::model::parameter::{Args, DefaultValue, Parameter, ParameterType};
-use quorumscope_engine::model::programmable::NO_SERVICES;
+use quorumscope_engine::model::programmable;
 use quorumscope_engine::model::workload::{GAP, KEYS, READS, REQUESTS};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::scenario::code::Code;
+use quorumscope_engine::{declare, text};
 use quorumscope_sandbox::{Limits, Program};
 use std::rc::Rc;
 
@@ -58,7 +61,15 @@ pub(crate) const WORKLOAD: &[Parameter] = &[
     )
     .title("Workload")
     .description("The requests that clients send, and so the properties that are checked.")
-    .default_value(DefaultValue::Name("echo")),
+    .default_value(DefaultValue::Name("echo"))
+    .labels(&[
+        ("unique-ids", text!("Unique IDs")),
+        ("g-set", text!("Grow-only set")),
+        ("g-counter", text!("Grow-only counter")),
+        ("pn-counter", text!("PN-counter")),
+        ("lin-kv", text!("Key-value store")),
+        ("byzantine-broadcast", text!("Byzantine broadcast")),
+    ]),
     REQUESTS,
     GAP.default_value(DefaultValue::Ms(200)),
     READS.default_value(DefaultValue::Number(500)),
@@ -78,21 +89,26 @@ pub(crate) const WORKLOAD: &[Parameter] = &[
         .default_value(DefaultValue::Flag(false)),
 ];
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("timeout_ms", ParameterType::Period)
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Client timeout")
         .description(
             "How long a client waits for a reply. After that, the outcome of its request is \
              unknown.",
         )
-        .default_value(DefaultValue::Ms(2000)),
-    Parameter::new("settle_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(2000))
+        .means(Meaning::Timeout);
+
+    pub(crate) const SETTLE_MS: Parameter = Parameter::new("settle_ms", ParameterType::Span)
         .title("Settling time")
         .description(
             "How long the program may take to recover from a fault, or to spread an update.",
         )
-        .default_value(DefaultValue::Ms(3000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(3000));
+
+    pub(crate) const TOLERATES: Parameter = Parameter::new(
         "tolerates",
         ParameterType::Choice(&["network", "crashes", "byzantine"]),
     )
@@ -102,27 +118,42 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
          restarts and crashes of a minority; or also Byzantine faults in fewer than a third of the \
          servers.",
     )
-    .default_value(DefaultValue::Name("network")),
-    Parameter::new("topology", ParameterType::Choice(topology::NAMES))
-        .title("Topology")
-        .description(
-            "The neighbours that the broadcast workload suggests to each server. Any server can \
-             still reach any other.",
-        )
-        .default_value(DefaultValue::Name("grid")),
-    Parameter::new(NO_SERVICES, ParameterType::Flag)
-        .title("No services")
-        .description("A message to a service, such as lin-kv, is an error. Labs set this.")
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("step_limit", ParameterType::Number { min: 1, max: 100 })
-        .title("Step limit")
-        .description("How much one step of the program may compute, in millions of ticks.")
-        .default_value(DefaultValue::Number(10)),
-    Parameter::new("memory_mb", ParameterType::Number { min: 4, max: 64 })
-        .title("Memory limit")
-        .description("How much memory the program may use on each server, in MB.")
-        .default_value(DefaultValue::Number(16)),
-];
+    .default_value(DefaultValue::Name("network"))
+    .labels(&[
+        ("network", text!("Network faults")),
+        ("crashes", text!("Network faults and crashes")),
+        ("byzantine", text!("Network and Byzantine faults")),
+    ]);
+
+    pub(crate) const TOPOLOGY: Parameter =
+        Parameter::new("topology", ParameterType::Choice(topology::NAMES))
+            .title("Topology")
+            .description(
+                "The neighbours that the broadcast workload suggests to each server. Any server \
+                 can still reach any other.",
+            )
+            .default_value(DefaultValue::Name("grid"))
+            .labels(&[("total", text!("Complete graph"))])
+            .needs(&[Is("type", &["broadcast"])]);
+
+    pub(crate) const NO_SERVICES: Parameter =
+        Parameter::new(programmable::NO_SERVICES, ParameterType::Flag)
+            .title("No services")
+            .description("A message to a service, such as lin-kv, is an error. Labs set this.")
+            .default_value(DefaultValue::Flag(false));
+
+    pub(crate) const STEP_LIMIT: Parameter =
+        Parameter::new("step_limit", ParameterType::Number { min: 1, max: 100 })
+            .title("Step limit")
+            .description("How much one step of the program may compute, in millions of ticks.")
+            .default_value(DefaultValue::Number(10));
+
+    pub(crate) const MEMORY_MB: Parameter =
+        Parameter::new("memory_mb", ParameterType::Number { min: 4, max: 64 })
+            .title("Memory limit")
+            .description("How much memory the program may use on each server, in MB.")
+            .default_value(DefaultValue::Number(16));
+);
 
 impl Settings {
     /// Reads the settings; [`Self::read_workload`] adds the rest.
@@ -136,9 +167,9 @@ impl Settings {
             program: Program::new(code.main(), code.files(), limits),
             code: code.into(),
             secret: 0,
-            topology: args.name("topology").unwrap_or_default(),
-            has_services: !args.flag(NO_SERVICES),
-            timeout: args.span("timeout_ms").unwrap_or_default(),
+            topology: args.name(TOPOLOGY.name).unwrap_or_default(),
+            has_services: !args.flag(NO_SERVICES.name),
+            timeout: args.span(TIMEOUT_MS.name).unwrap_or_default(),
             workload: "",
             requests: 0,
             keys: 1,
@@ -160,17 +191,17 @@ fn number(args: &Args, name: &str) -> u32 {
 }
 
 pub(super) fn tolerates_crashes(args: &Args) -> bool {
-    args.name("tolerates") == Some("crashes")
+    args.name(TOLERATES.name) == Some("crashes")
 }
 
 pub(crate) fn tolerates_traitors(args: &Args) -> bool {
-    args.name("tolerates") == Some("byzantine")
+    args.name(TOLERATES.name) == Some("byzantine")
 }
 
 /// Byzantine reliable broadcast is defined over reliable links. Delays may use half of the settling
 /// time, which leaves the other half to the program.
 pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
-    let settle = scenario.settings.span("settle_ms")?;
+    let settle = scenario.settings.span(SETTLE_MS.name)?;
     let is_broadcast = Workload::of(scenario) == Workload::ByzantineBroadcast;
     (is_broadcast && tolerates_traitors(&scenario.settings)).then_some(Span(settle.0 / 2))
 }
@@ -178,5 +209,5 @@ pub(super) fn reliable_links(scenario: &Scenario) -> Option<Span> {
 /// The time to settle, and then for a pending request and a new one to time out.
 pub(super) fn settling_time(args: &Args) -> Span {
     let span = |name| args.span(name).unwrap_or_default();
-    span("settle_ms") + span("timeout_ms").times(2)
+    span(SETTLE_MS.name) + span(TIMEOUT_MS.name).times(2)
 }

@@ -1,8 +1,8 @@
 //! The account of a value that is chosen before any node knows it, and that a later ballot keeps.
 
-use crate::message::KINDS;
+use crate::kinds::{self, KINDS};
 use crate::spec::properties::Agreement;
-use crate::spec::{DECIDED, PREPARING, PROPOSED};
+use crate::spec::stages::index::{DECIDED, PREPARING, PROPOSED};
 use crate::{Proposal, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::FaultInjection;
@@ -18,18 +18,18 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["paxos-two-values"], &[
     .concluding()];
 
 const TWO_BALLOTS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template =
             text!("{Node} wants {value}. First it asks the acceptors to promise ballot {round}.");
         in_ballot(moment, 0, &["prepare", "promise"], template)
     }),
-    WrittenStep::showing(Trigger::Send("accept"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::ACCEPT.name), |moment| {
         let template = text!(
             "A majority has promised, and reports no earlier value. So {node} is free to propose {value}."
         );
         in_ballot(moment, 0, &["accept"], template)
     }),
-    WrittenStep::showing(Trigger::Send("accepted"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::ACCEPTED.name), |moment| {
         let at = moment.world.checker::<Agreement>()?.first_chosen?;
         let template = text!(
             "A majority has accepted {value}, so it is chosen. No node knows that yet: each acceptor sees only its own vote."
@@ -45,7 +45,7 @@ const TWO_BALLOTS: &[WrittenStep] = &[
             in_ballot(moment, 0, &["decided"], template)
         },
     ),
-    WrittenStep::showing(Trigger::Send("prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template = text!(
             "{Node} wants {value}. But the promises for its ballot report {first}, so it must propose {first} instead."
         );

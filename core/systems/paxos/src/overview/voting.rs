@@ -1,8 +1,8 @@
 //! The steps in which votes are counted.
 
-use crate::Proposal;
 use crate::quorums::Quorums;
 use crate::spec::ACCEPTORS;
+use crate::{Proposal, kinds};
 use quorumscope_engine::declarations::overview::{Subject, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Hue;
@@ -18,7 +18,7 @@ pub(crate) const ALL: &[Voting] = &[
             )
         }),
         electorate: Some(|world| Some(acceptors(world, |it| it.prepare))),
-        ..Voting::new(&["promise"], &["prepare"])
+        ..Voting::new(&[kinds::PROMISE.name], &[kinds::PREPARE.name])
     },
     Voting {
         subject: Subject::Named(text!("Acceptances"), |_, it| {
@@ -26,7 +26,7 @@ pub(crate) const ALL: &[Voting] = &[
             (value.shown().into(), value.hue())
         }),
         electorate: Some(|world| Some(acceptors(world, |it| it.accept))),
-        ..Voting::new(&["accepted"], &["accept"])
+        ..Voting::new(&[kinds::ACCEPTED.name], &[kinds::ACCEPT.name])
     },
 ];
 

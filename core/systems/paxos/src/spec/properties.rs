@@ -2,10 +2,8 @@
 
 use crate::quorums::Quorums;
 use crate::rules::PAPER;
-use crate::spec::settings;
-use crate::spec::{
-    ACCEPTED, ACCEPTORS, DECIDED, LEARNED, LEARNERS, PREPARING, PROPOSED, PROPOSERS,
-};
+use crate::spec::stages::index::{ACCEPTED, DECIDED, LEARNED, PREPARING, PROPOSED};
+use crate::spec::{ACCEPTORS, LEARNERS, PROPOSERS, settings};
 use crate::votes::Votes;
 use crate::{Proposal, Value};
 use litemap::LiteMap;
@@ -22,51 +20,58 @@ use quorumscope_engine::shared::liveness::Deadline;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::World;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 
-pub(crate) const ALL: &[&Property] = &[&AGREEMENT, &VALIDITY, &LEARNED_CHOSEN, &PROGRESS];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const AGREEMENT: Property = Property::builder(text!("agreement"))
-    .description("At most one value is chosen for a slot.")
-    .source(PAPER)
-    .severity(9)
-    .guarantee(agrees)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| {
-        Box::new(Agreement {
-            quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
-            ..Agreement::default()
+    pub(crate) const AGREEMENT: &Property = Property::builder(text!("agreement"))
+        .title(text!("Agreement"))
+        .description("At most one value is chosen for a slot.")
+        .source(PAPER)
+        .severity(9)
+        .guarantee(agrees)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| {
+            Box::new(Agreement {
+                quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
+                ..Agreement::default()
+            })
+        });
+
+    pub(crate) const VALIDITY: &Property = AGREEMENT
+        .name(text!("validity"))
+        .title(text!("Validity"))
+        .description("Only a value that was proposed, or a no-op, is accepted.")
+        .severity(8)
+        .guarantee(always)
+        .checker(|_| Box::new(Validity::default()));
+
+    pub(crate) const LEARNED_CHOSEN: &Property = AGREEMENT
+        .name("learned-chosen")
+        .title(text!("Only chosen values are learned"))
+        .description("A proposer or a learner decides a value only if it is chosen.")
+        .severity(7)
+        .guarantee(intact)
+        .checker(|scenario| {
+            Box::new(LearnedChosen {
+                quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
+                votes: Votes::default(),
+            })
         })
-    });
+        .violation(text!("Unchosen value learned"));
 
-const VALIDITY: Property = AGREEMENT
-    .name(text!("validity"))
-    .description("Only a value that was proposed, or a no-op, is accepted.")
-    .severity(8)
-    .guarantee(always)
-    .checker(|_| Box::new(Validity::default()));
-
-const LEARNED_CHOSEN: Property = AGREEMENT
-    .name("learned-chosen")
-    .description("A proposer or a learner decides a value only if it is chosen.")
-    .severity(7)
-    .guarantee(intact)
-    .checker(|scenario| {
-        Box::new(LearnedChosen {
-            quorum: Quorums::of(&scenario.settings, &scenario.membership).accept,
-            votes: Votes::default(),
-        })
-    });
-
-const PROGRESS: Property = AGREEMENT
-    .name(text!("progress"))
-    .description(
-        "At the end of the run, every proposer that is up has a decision for what it proposed.",
-    )
-    .severity(1)
-    .guarantee(progresses)
-    .checker(|scenario| Box::new(Progress::new(scenario)));
+    pub(crate) const PROGRESS: &Property = AGREEMENT
+        .name(text!("progress"))
+        .title(text!("Liveness"))
+        .description(
+            "At the end of the run, every proposer that is up has a decision for what it proposed.",
+        )
+        .severity(1)
+        .guarantee(progresses)
+        .checker(|scenario| Box::new(Progress::new(scenario)));
+);
 
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     // A learner has no disk.

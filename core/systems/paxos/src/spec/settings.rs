@@ -9,7 +9,7 @@ use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::shared::timeouts::fitting;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 /// The settings of one run.
 #[derive(Clone, Copy, Debug)]
@@ -27,59 +27,76 @@ pub struct Settings {
 const QUORUMS: [&str; 3] = ["quorum", "prepare_quorum", "accept_quorum"];
 const QUORUM_SIZE: ParameterType = ParameterType::Number { min: 1, max: 200 };
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("multi", ParameterType::Flag)
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const MULTI: Parameter = Parameter::new("multi", ParameterType::Flag)
         .title("Multi-Paxos")
         .description(
             "Chooses a sequence of values. One prepare round covers all slots and makes its \
              proposer the leader.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("learn", ParameterType::Choice(&["proposer", "all"]))
-        .title("Learning")
-        .description(
-            "Learners hear the decision from the proposer, or one message delay earlier from all \
-             acceptors.",
-        )
-        .default_value(DefaultValue::Name("proposer")),
-    Parameter::new("starters", ParameterType::Number { min: 0, max: 26 })
-        .title("Initial proposals")
-        .description(
-            "How many proposers propose at the start of the run: the first A, the second B, and so \
-             on.",
-        )
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new("retry_ms", ParameterType::Span)
+        .default_value(DefaultValue::Flag(false));
+
+    pub(crate) const LEARN: Parameter =
+        Parameter::new("learn", ParameterType::Choice(&["proposer", "all"]))
+            .title("Learning")
+            .description(
+                "Learners hear the decision from the proposer, or one message delay earlier from \
+                 all acceptors.",
+            )
+            .default_value(DefaultValue::Name("proposer"))
+            .labels(&[
+                ("proposer", text!("From the proposer")),
+                ("all", text!("From all acceptors")),
+            ]);
+
+    pub(crate) const STARTERS: Parameter =
+        Parameter::new("starters", ParameterType::Number { min: 0, max: 26 })
+            .title("Initial proposals")
+            .description(
+                "How many proposers propose at the start of the run: the first A, the second B, \
+                 and so on.",
+            )
+            .default_value(DefaultValue::Number(1));
+
+    pub(crate) const RETRY_MS: Parameter = Parameter::new("retry_ms", ParameterType::Span)
         .title("Retry timeout")
         .description(
             "How long a proposer waits for a decision before it starts a higher ballot; 0 means \
              forever. Default: 200, or five times the maximum latency if that is 50 ms or more.",
         )
-        .default_value(DefaultValue::Ms(300)),
-    Parameter::new("backoff_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(300));
+
+    pub(crate) const BACKOFF_MS: Parameter = Parameter::new("backoff_ms", ParameterType::Span)
         .title("Random backoff")
         .description(
             "The longest random time that is added to the retry timeout, so that proposers stop \
              preempting each other.",
         )
-        .default_value(DefaultValue::Ms(100)),
-    Parameter::new("quorum", QUORUM_SIZE)
+        .default_value(DefaultValue::Ms(100))
+        .needs(&[RETRY_MS.is_on()]);
+
+    pub(crate) const QUORUM: Parameter = Parameter::new("quorum", QUORUM_SIZE)
         .title("Quorum")
         .description("How many acceptors each phase needs. Default: a majority.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("prepare_quorum", QUORUM_SIZE)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const PREPARE_QUORUM: Parameter = Parameter::new("prepare_quorum", QUORUM_SIZE)
         .title("Phase 1 quorum")
         .description("How many promises a proposer needs. Default: the quorum.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("accept_quorum", QUORUM_SIZE)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const ACCEPT_QUORUM: Parameter = Parameter::new("accept_quorum", QUORUM_SIZE)
         .title("Phase 2 quorum")
         .description(
             "How many acceptances choose a value. Agreement needs that the quorums of the two \
              phases add up to more than the number of acceptors. Default: the quorum.",
         )
-        .default_value(DefaultValue::Nothing),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 /// A ballot takes four message delays.
 pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
@@ -88,11 +105,11 @@ pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span>
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     Settings {
-        multi: args.flag("multi"),
-        all_learn: args.name("learn") == Some("all"),
-        starters: args.number("starters").unwrap_or(0) as u16,
-        retry: args.span("retry_ms").filter(|span| *span > Span::ZERO),
-        backoff: args.span("backoff_ms").unwrap_or_default(),
+        multi: args.flag(MULTI.name),
+        all_learn: args.name(LEARN.name) == Some("all"),
+        starters: args.number(STARTERS.name).unwrap_or(0) as u16,
+        retry: args.span(RETRY_MS.name).filter(|span| *span > Span::ZERO),
+        backoff: args.span(BACKOFF_MS.name).unwrap_or_default(),
         quorums: Quorums::of(args, membership),
     }
 }
@@ -112,7 +129,7 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     let count = membership.count(PROPOSERS);
     match read(args, membership).starters > count {
         true => Err(ValidationError::new(
-            "starters",
+            STARTERS.name,
             t!("must not exceed the number of proposers, {count}", count),
         )),
         false => Ok(()),

@@ -2,12 +2,13 @@
 
 use super::super::acceptor::Acceptor;
 use super::super::learner::Decisions;
-use super::super::message::{KINDS, accepted};
+use super::super::message::accepted;
 use super::super::node::Role;
 use super::super::proposer::Proposer;
 use super::super::spec::properties::Agreement;
 use super::super::{Ballot, Proposal, Value};
 use super::{Run, is_multi, quorums};
+use crate::kinds::KINDS;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
 use quorumscope_engine::t;

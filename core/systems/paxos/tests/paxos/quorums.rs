@@ -1,7 +1,7 @@
 //! Quorums other than majorities, and different ones for the two phases.
 
 use super::{decided, document, propose};
-use quorumscope_paxos::EXTRAS;
+use quorumscope_paxos::SYSTEM;
 use quorumscope_testkit::short_runs::{act, alert, assert_card, figures, verdict, with};
 use quorumscope_testkit::{read, report_on};
 use serde_json::{Value, json};
@@ -49,7 +49,7 @@ fn agreement_holds_exactly_if_the_quorums_of_the_two_phases_intersect() {
             "{document}"
         );
         assert_eq!(report["metrics"]["first_learned_ms"], 40, "{document}");
-        let bound = (EXTRAS.overview.bound)(&read(&document)).unwrap();
+        let bound = (SYSTEM.bound)(&read(&document)).unwrap();
         assert_eq!(bound.holds, is_safe, "{document}");
     }
 }

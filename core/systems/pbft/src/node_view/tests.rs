@@ -73,7 +73,7 @@ fn details_show_each_slot_with_value_and_votes() {
         slot: 1,
         name: None,
         round: 0,
-        stage: Some(spec::EXECUTED),
+        stage: Some(spec::stages::index::EXECUTED),
         age: None,
         arrival_stats: None,
         digest: Some(label.digest),

@@ -2,7 +2,8 @@
 
 use super::{kind_name, named};
 use crate::replica::primary;
-use crate::spec::{COMMITTED, PREPARED};
+use crate::spec::properties;
+use crate::spec::stages::index::{COMMITTED, PREPARED};
 use crate::stage::EMPTY;
 use quorumscope_bft::outcome::{Side, fork};
 use quorumscope_engine::base::quorum::Quorums;
@@ -52,8 +53,9 @@ pub(super) async fn explain(
     witness: &Witness,
 ) -> Option<Reason> {
     let is_executed = property.name == AGREEMENT.name;
+    let is_prepared = property.name == properties::PREPARED_UNIQUENESS.name;
     let holders = match witness.nodes[..] {
-        [first, .., last] if is_executed || property.name == "prepared-uniqueness" => [first, last],
+        [first, .., last] if is_executed || is_prepared => [first, last],
         _ => return None,
     };
     let mut reader = Reader {

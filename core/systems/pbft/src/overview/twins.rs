@@ -1,6 +1,7 @@
 //! Why 3f + 1: one quorum must pass two tests, against a traitor that lies and one that is silent.
 
 use super::voting::PREPARE;
+use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Side, Step, Trigger, Twins, Written};
 use quorumscope_engine::declarations::overview::VoteCount;
@@ -116,7 +117,7 @@ fn safety(
         return None;
     }
     let mut properties = world.properties().iter();
-    let agreement = properties.find(|status| status.promise.name == "agreement")?;
+    let agreement = properties.find(|status| status.promise.name == properties::AGREEMENT.name)?;
     let share_honest = 2 * quorum > n + 1;
     let passed = usize::from(one.len() >= quorum) + usize::from(other.len() >= quorum);
     match (passed, agreement.witnesses.first()) {

@@ -1,7 +1,7 @@
 //! The steps in which votes are counted.
 
 use crate::replica::primary;
-use crate::rules;
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::overview::{Subject, Vote, Voting};
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
@@ -9,15 +9,15 @@ use quorumscope_engine::world::World;
 /// The PRE-PREPARE is the primary's own vote.
 pub(crate) const PREPARE: Voting = Voting {
     correction: Some(with_new_view),
-    ..Voting::new(&["prepare", "pre-prepare"], &[])
+    ..Voting::new(&[kinds::PREPARE.name, kinds::PRE_PREPARE.name], &[])
 };
 
 pub(crate) const ALL: &[Voting] = &[
     PREPARE,
-    Voting::new(&["commit"], &[]),
+    Voting::new(&[kinds::COMMIT.name], &[]),
     Voting {
         subject: Subject::View,
-        ..Voting::new(&["view-change"], &[])
+        ..Voting::new(&[kinds::VIEW_CHANGE.name], &[])
     },
 ];
 

@@ -8,7 +8,7 @@ use super::disk::Write;
 use super::log::{Slot, Stage};
 use crate::certificate::{Committed, Prepared};
 use crate::message::{Batch, Msg, digest};
-use crate::spec::{COMMITTED, PREPARED};
+use crate::spec::stages::index::{COMMITTED, PREPARED};
 use crate::{Pbft, flaw, rules};
 use quorumscope_engine::model::omission::Fact;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Label, Op, Out, Voters};

@@ -43,7 +43,7 @@ fn messages(scenario: &Scenario) -> Option<f64> {
         "checkpoint_interval",
         "window",
         audit::SETTING.name,
-        super::MACS,
+        super::MACS.name,
     ];
     let reset = |args, name| spec.with(&args, name, None);
     let is_plain = scenario.script.is_empty()

@@ -6,48 +6,106 @@ mod reads;
 mod unmoved;
 
 use super::behaviours::UNVERIFIABLE;
-use super::{COMMITTED, PREPARED};
+use crate::spec::settings;
+use crate::spec::stages::index::{COMMITTED, PREPARED};
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
-use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY, reply_checker,
-};
+use quorumscope_engine::check::common_properties::{self, reply_checker};
 use quorumscope_engine::check::property::{
     ByzantineEvent, CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
 };
 use quorumscope_engine::model::protocol::{About, AuthenticatedSender, Claim, Label, Voters};
 use quorumscope_engine::text::template::{Arg, Fields, say};
-use quorumscope_engine::{t, text};
-use reads::READS;
-use unmoved::UNMOVED;
+use quorumscope_engine::{declare, t, text};
 
-/// All properties, in the order of reports.
-pub(super) const ALL: &[&Property] = &[
-    &AGREEMENT.source("Castro & Liskov, OSDI 1999, section 3 (safety)"),
-    &VALIDITY.source("Castro & Liskov, OSDI 1999, sections 2 and 4.4"),
-    &EXACTLY_ONCE
+declare!(
+    /// All properties, in the order of reports.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const AGREEMENT: &Property =
+        common_properties::AGREEMENT.source("Castro & Liskov, OSDI 1999, section 3 (safety)");
+
+    pub(crate) const VALIDITY: &Property =
+        common_properties::VALIDITY.source("Castro & Liskov, OSDI 1999, sections 2 and 4.4");
+
+    pub(crate) const EXACTLY_ONCE: &Property = common_properties::EXACTLY_ONCE
         .source("Castro & Liskov, OSDI 1999, section 4.1")
         // After a fork, a state transfer can replace a replica's record of what it has executed.
-        .guarantee(FaultAssumptions::agreement),
-    &ORDER.source("Castro & Liskov, OSDI 1999, section 4.2"),
-    &PREPARED_UNIQUENESS,
-    &COMMITTED_LOCAL,
-    &UNMOVED,
-    &READS,
-    &ANSWER
+        .guarantee(FaultAssumptions::agreement)
+        .violation(text!("Duplicate execution"));
+
+    pub(crate) const ORDER: &Property =
+        common_properties::ORDER.source("Castro & Liskov, OSDI 1999, section 4.2");
+
+    pub(crate) const PREPARED_UNIQUENESS: &Property =
+        Property::builder(text!("prepared-uniqueness"))
+            .title(text!("Unique prepared request"))
+            .description(
+                "No two honest replicas hold prepared certificates for different digests at one \
+                 view and sequence number.",
+            )
+            .source("Castro & Liskov, OSDI 1999, section 4.2")
+            .severity(5)
+            .guarantee(FaultAssumptions::agreement)
+            .claims(&[ClaimFilter::Reached])
+            .checker(|_| Box::new(PreparedUniqueness::default()))
+            .violation(text!("Conflicting prepared requests"));
+
+    pub(crate) const COMMITTED_LOCAL: &Property = Property::builder(text!("committed-local"))
+        .title(text!("Committed implies prepared"))
+        .description(
+            "A request that is committed at one honest replica is prepared at f + 1 honest \
+             replicas.",
+        )
+        .source("Castro & Liskov, OSDI 1999, section 4.2")
+        .severity(5)
+        .guarantee(|assumptions| {
+            match assumptions
+                .quorums
+                .has_correct_weak_quorum_with(assumptions.unreliable())
+            {
+                true => Guarantee::Promised,
+                false => Guarantee::NotNow(
+                    t!(
+                        "A quorum may contain fewer than f + 1 replicas that are honest and have \
+                         kept their state."
+                    )
+                    .into(),
+                ),
+            }
+        })
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| {
+            Box::new(CommittedLocal {
+                quorums: scenario.votes(),
+                prepared: Prepared::default(),
+                equivocators: Voters::default(),
+            })
+        })
+        .violation(text!("Unsafe commit"));
+
+    pub(crate) const UNMOVED: &Property = unmoved::UNMOVED;
+
+    pub(crate) const READS: &Property = reads::READS;
+
+    pub(crate) const ANSWER: &Property = common_properties::ANSWER
         .source("Castro & Liskov, OSDI 1999, section 4.1")
         .guarantee(correct_replies)
-        .checker(|scenario| reply_checker(!scenario.settings.flag("read_only"))),
-    &PROGRESS
+        .checker(|scenario| reply_checker(!scenario.settings.flag(settings::READ_ONLY.name)))
+        .violation(text!("Wrong reply"));
+
+    pub(crate) const PROGRESS: &Property = common_properties::PROGRESS
         .source("Castro & Liskov, OSDI 1999, sections 3 (liveness) and 4.5.2")
-        .guarantee(progress),
-];
+        .guarantee(progress);
+);
 
 /// A tentative result survives a view change only if two quorums share a reliable replica.
 fn correct_replies(assumptions: &FaultAssumptions) -> Guarantee {
     match assumptions.reply_guarantee() {
-        Guarantee::Promised if assumptions.settings.flag("tentative") => assumptions.agreement(),
+        Guarantee::Promised if assumptions.settings.flag(settings::TENTATIVE.name) => {
+            assumptions.agreement()
+        }
         other => other,
     }
 }
@@ -61,47 +119,6 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
                have to wait for several view changes, with timeouts that double.";
     Guarantee::NotNow(t(why).into())
 }
-
-const PREPARED_UNIQUENESS: Property = Property::builder(text!("prepared-uniqueness"))
-    .description(
-        "No two honest replicas hold prepared certificates for different digests at one view and \
-         sequence number.",
-    )
-    .source("Castro & Liskov, OSDI 1999, section 4.2")
-    .severity(5)
-    .guarantee(FaultAssumptions::agreement)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(PreparedUniqueness::default()));
-
-const COMMITTED_LOCAL: Property = Property::builder(text!("committed-local"))
-    .description(
-        "A request that is committed at one honest replica is prepared at f + 1 honest replicas.",
-    )
-    .source("Castro & Liskov, OSDI 1999, section 4.2")
-    .severity(5)
-    .guarantee(|assumptions| {
-        match assumptions
-            .quorums
-            .has_correct_weak_quorum_with(assumptions.unreliable())
-        {
-            true => Guarantee::Promised,
-            false => Guarantee::NotNow(
-                t!(
-                    "A quorum may contain fewer than f + 1 replicas that are honest and have \
-                     kept their state."
-                )
-                .into(),
-            ),
-        }
-    })
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| {
-        Box::new(CommittedLocal {
-            quorums: scenario.votes(),
-            prepared: Prepared::default(),
-            equivocators: Voters::default(),
-        })
-    });
 
 /// Above this limit, the older half of the certificates is dropped and no longer checked.
 const MAX_CERTIFICATES: usize = 4096;

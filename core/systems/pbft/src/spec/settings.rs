@@ -1,17 +1,17 @@
 //! The settings of pBFT: their definitions and their parsed values.
 
 use super::behaviours::UNVERIFIABLE;
-use quorumscope_engine::audit;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
-use quorumscope_engine::check::assumptions::REPLY_QUORUM;
+use quorumscope_engine::check::assumptions;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::t;
+use quorumscope_engine::{audit, declare, t};
 
 /// The settings of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,104 +54,124 @@ const COUNT: ParameterType = ParameterType::Number {
     max: MAX_COUNT,
 };
 
-/// The setting under which the audit treats messages as unsigned (section 5.2).
-pub(crate) const MACS: &str = "macs";
+declare!(
+    /// The parameters, in the order of the settings form.
+    pub(crate) const PARAMETERS: &[Parameter];
 
-/// The parameters, in the order of the settings form.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("quorum", ParameterType::Votes)
+    pub(crate) const QUORUM: Parameter = Parameter::new("quorum", ParameterType::Votes)
         .title("Quorum")
         .description(
             "Matching votes needed to prepare and to commit. Default: the smallest safe quorum, 2f \
              + 1 when n = 3f + 1.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("view_timeout_ms", ParameterType::Period)
-        .title("View-change timeout")
-        .description(
-            "How long a backup waits for a request to execute before it starts a view change.",
-        )
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("client_timeout_ms", ParameterType::Period)
-        .title("Client timeout")
-        .description(
-            "How long a client waits for a result before it broadcasts its request to all \
-             replicas.",
-        )
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("checkpoint_interval", COUNT)
+        .default_value(DefaultValue::Nothing)
+        .means(Meaning::MovesBound);
+
+    pub(crate) const VIEW_TIMEOUT_MS: Parameter =
+        Parameter::new("view_timeout_ms", ParameterType::Period)
+            .title("View-change timeout")
+            .description(
+                "How long a backup waits for a request to execute before it starts a view change.",
+            )
+            .default_value(DefaultValue::Ms(500));
+
+    pub(crate) const CLIENT_TIMEOUT_MS: Parameter =
+        Parameter::new("client_timeout_ms", ParameterType::Period)
+            .title("Client timeout")
+            .description(
+                "How long a client waits for a result before it broadcasts its request to all \
+                 replicas.",
+            )
+            .default_value(DefaultValue::Ms(1000));
+
+    pub(crate) const CHECKPOINT_INTERVAL: Parameter = Parameter::new("checkpoint_interval", COUNT)
         .title("Checkpoint interval (K)")
         .description(
             "Replicas take a checkpoint every K sequence numbers. A stable checkpoint lets them \
              truncate the log.",
         )
-        .default_value(DefaultValue::Number(10)),
-    Parameter::new("window", COUNT)
+        .default_value(DefaultValue::Number(10));
+
+    pub(crate) const WINDOW: Parameter = Parameter::new("window", COUNT)
         .title("Watermark window (L)")
         .description(
             "The distance from the low watermark (the last stable checkpoint) to the high \
              watermark: at least K. Default: 2K, but at most 1000000.",
         )
-        .default_value(DefaultValue::Of(twice_the_interval)),
-    Parameter::new("batch", COUNT)
+        .default_value(DefaultValue::Of(twice_the_interval));
+
+    pub(crate) const BATCH: Parameter = Parameter::new("batch", COUNT)
         .title("Batch size")
         .description("The most requests that the primary orders under one sequence number.")
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new("tentative", ParameterType::Flag)
+        .default_value(DefaultValue::Number(1));
+
+    pub(crate) const TENTATIVE: Parameter = Parameter::new("tentative", ParameterType::Flag)
         .title("Tentative execution")
         .description("Execute when prepared, before commit (section 5.1).")
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("read_only", ParameterType::Flag)
+        .default_value(DefaultValue::Flag(false));
+
+    pub(crate) const READ_ONLY: Parameter = Parameter::new("read_only", ParameterType::Flag)
         .title("Read-only requests")
         .description(
             "Answer reads without ordering them, once what they reflect is committed (section \
              5.1).",
         )
-        .default_value(DefaultValue::Flag(false)),
-    REPLY_QUORUM.default_value(DefaultValue::Of(default_reply_quorum)),
-    Parameter::new("status_ms", ParameterType::Span)
+        .default_value(DefaultValue::Flag(false));
+
+    pub(crate) const REPLY_QUORUM: Parameter =
+        assumptions::REPLY_QUORUM.default_value(DefaultValue::Of(default_reply_quorum));
+
+    pub(crate) const STATUS_MS: Parameter = Parameter::new("status_ms", ParameterType::Span)
         .title("STATUS interval")
         .description(
             "How often replicas report their progress, so that a lagging replica learns what it \
              missed (Castro 2001). 0: never.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    audit::SETTING,
-    Parameter::new(MACS, ParameterType::Flag)
+        .default_value(DefaultValue::Ms(0));
+
+    pub(crate) const AUDIT: Parameter = audit::SETTING;
+
+    pub(crate) const MACS: Parameter = Parameter::new("macs", ParameterType::Flag)
         .title("MACs instead of signatures")
         .description(
             "For the audit: a message authentication code (MAC) convinces only its recipient, so a \
              replica may know that another is faulty, but cannot prove it. The run stays the same.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("without_commit", ParameterType::Flag)
-        .title("Leave out COMMIT")
-        .description(
-            "Replicas execute a request as soon as it is prepared. This broken variant shows why \
-             pBFT needs the COMMIT phase.",
-        )
         .default_value(DefaultValue::Flag(false))
-        .voids_guarantees(
-            "Without the COMMIT phase nothing is guaranteed: a view change may lose a request that \
-             one replica has executed.",
-        ),
-    Parameter::new("without_pre_prepare", ParameterType::Flag)
-        .title("Leave out PRE-PREPARE")
-        .description(
-            "Clients broadcast, and each replica numbers requests as they arrive. This broken \
-             variant shows why pBFT needs a primary.",
-        )
-        .default_value(DefaultValue::Flag(false))
-        .voids_guarantees(
-            "Without the PRE-PREPARE phase nothing is guaranteed: replicas that receive requests \
-             in different orders agree on a sequence number only by chance.",
-        ),
-    super::super::flaw::SETTING,
-];
+        .needs(&[AUDIT.is_on()]);
+
+    pub(crate) const WITHOUT_COMMIT: Parameter =
+        Parameter::new("without_commit", ParameterType::Flag)
+            .title("Leave out COMMIT")
+            .description(
+                "Replicas execute a request as soon as it is prepared. This broken variant shows \
+                 why pBFT needs the COMMIT phase.",
+            )
+            .default_value(DefaultValue::Flag(false))
+            .voids_guarantees(
+                "Without the COMMIT phase nothing is guaranteed: a view change may lose a request \
+                 that one replica has executed.",
+            );
+
+    pub(crate) const WITHOUT_PRE_PREPARE: Parameter =
+        Parameter::new("without_pre_prepare", ParameterType::Flag)
+            .title("Leave out PRE-PREPARE")
+            .description(
+                "Clients broadcast, and each replica numbers requests as they arrive. This broken \
+                 variant shows why pBFT needs a primary.",
+            )
+            .default_value(DefaultValue::Flag(false))
+            .voids_guarantees(
+                "Without the PRE-PREPARE phase nothing is guaranteed: replicas that receive \
+                 requests in different orders agree on a sequence number only by chance.",
+            );
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The default window: twice the checkpoint interval (section 4.3).
 fn twice_the_interval(args: &Args) -> Value {
-    let interval = args.number("checkpoint_interval").unwrap_or(10);
+    let interval = args.number(CHECKPOINT_INTERVAL.name).unwrap_or(10);
     Value::Number((2 * interval).min(MAX_COUNT))
 }
 
@@ -159,7 +179,7 @@ fn twice_the_interval(args: &Args) -> Value {
 /// Reiser & Bessani, Making reads in BFT state machine replication fast, linearizable, and live,
 /// SRDS 2021).
 fn default_reply_quorum(args: &Args) -> Value {
-    Value::Flag(args.flag("read_only"))
+    Value::Flag(args.flag(READ_ONLY.name))
 }
 
 /// Parses a scenario's settings. `args` must already include the defaults.
@@ -167,17 +187,17 @@ pub(crate) fn read(args: &Args) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let count = |name| args.number(name).unwrap_or(1).unsigned_abs();
     Settings {
-        view_timeout: span("view_timeout_ms"),
-        client_timeout: span("client_timeout_ms"),
-        checkpoint_interval: count("checkpoint_interval"),
-        window: count("window"),
-        batch: count("batch") as u32,
-        tentative: args.flag("tentative"),
-        read_only: args.flag("read_only"),
-        reply_quorum: args.flag("reply_quorum"),
-        status: span("status_ms"),
-        without_commit: args.flag("without_commit"),
-        without_pre_prepare: args.flag("without_pre_prepare"),
+        view_timeout: span(VIEW_TIMEOUT_MS.name),
+        client_timeout: span(CLIENT_TIMEOUT_MS.name),
+        checkpoint_interval: count(CHECKPOINT_INTERVAL.name),
+        window: count(WINDOW.name),
+        batch: count(BATCH.name) as u32,
+        tentative: args.flag(TENTATIVE.name),
+        read_only: args.flag(READ_ONLY.name),
+        reply_quorum: args.flag(REPLY_QUORUM.name),
+        status: span(STATUS_MS.name),
+        without_commit: args.flag(WITHOUT_COMMIT.name),
+        without_pre_prepare: args.flag(WITHOUT_PRE_PREPARE.name),
     }
 }
 
@@ -198,7 +218,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         interval = checkpoint_interval,
         window
     );
-    Err(ValidationError::new("window", message))
+    Err(ValidationError::new(WINDOW.name, message))
 }
 
 /// The liveness bound with a quorum: four client timeouts, plus the doubling view-change
@@ -220,6 +240,6 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
 
 /// The quorum sizes.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
-    let set = args.number("quorum").map(|quorum| quorum as u32);
+    let set = args.number(QUORUM.name).map(|quorum| quorum as u32);
     Quorums::byzantine(membership.servers().into()).overridden(set)
 }

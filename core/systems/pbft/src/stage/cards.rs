@@ -5,7 +5,7 @@ use crate::Pbft;
 use crate::kinds::KINDS;
 use crate::replica::Replica;
 use crate::replica::log::{Slot, Stage};
-use crate::spec::PREPARED;
+use crate::spec::stages::index::PREPARED;
 use quorumscope_bft::stage::{batch_hue, client_card, client_principal, vote_gauge};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::model::protocol::{Claim, NodeId, Op, value_name};

@@ -182,7 +182,7 @@ fn each_offence_exposes_a_planted_bug_of_a_replica_that_is_not_byzantine() {
         ("hidden-certificate", flaw::FORGETS_PREPARED),
         ("invalid-new-view", flaw::OWN_START),
     ];
-    let declared = quorumscope_pbft::EXTRAS.accountability.unwrap().offences;
+    let declared = quorumscope_pbft::SYSTEM.accountability.unwrap().offences;
     assert!(declared.iter().map(|it| it.name).eq(bugs.map(|it| it.0)));
     for (offence, flaw) in bugs {
         let fixture = FIXTURES.iter().find(|it| it.flaw == flaw).unwrap();

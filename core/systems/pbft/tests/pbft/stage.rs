@@ -157,7 +157,7 @@ fn a_vote_for_an_unproposed_request_names_it_and_only_an_invented_digest_is_forg
         let mut world = at(preset, 0);
         world.record(true);
         world.run_until(Time(100_000), u64::MAX);
-        let values = world.scenario().spec.extensions().values.unwrap();
+        let values = world.scenario().spec.values.unwrap();
         let mut names = BTreeSet::new();
         world.in_flight(&mut |flight| {
             let (kind, label) = (flight.transit.kind, flight.transit.label);

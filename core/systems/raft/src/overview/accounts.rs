@@ -16,26 +16,26 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["raft-failover"], &[cau
     .concluding()];
 
 const FAILOVER: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Rule("stand"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::BECOME_CANDIDATE.name), |moment| {
         let template = text!(
             "{Node} times out first, and asks for votes. A majority makes it the leader of term {round}."
         );
         by_leader(moment, 0, template)
     }),
-    WrittenStep::showing(Trigger::Rule("write"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::APPEND.name), |moment| {
         let template = text!(
             "{Node} replicates a command. It is committed once {quorum} of the {count} servers store it."
         );
         by_leader(moment, 0, template)
     }),
     WrittenStep::showing(Trigger::Action(names::CRASH), leader_crashes),
-    WrittenStep::showing(Trigger::Rule("stand"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::BECOME_CANDIDATE.name), |moment| {
         let template = text!(
             "{Node} times out, and asks for votes in term {round}. A voter with a newer log would refuse."
         );
         by_leader(moment, 1, template)
     }),
-    WrittenStep::showing(Trigger::Rule("lead"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::BECOME_LEADER.name), |moment| {
         let template = text!(
             "{Node} wins and takes over. The running servers are still a majority, so entries commit again."
         );

@@ -17,7 +17,7 @@ pub(crate) const ALL: &[Voting] = &[
         }),
         electorate: Some(electorate),
         correction: Some(granted),
-        ..Voting::new(&["vote"], &["request-vote"])
+        ..Voting::new(&[kinds::VOTE.name], &[kinds::REQUEST_VOTE.name])
     },
     Voting {
         subject: Subject::Named(text!("Copies"), |_, it| {
@@ -29,7 +29,7 @@ pub(crate) const ALL: &[Voting] = &[
         electorate: Some(electorate),
         correction: Some(stored),
         is_cumulative: true,
-        ..Voting::new(&["appended", "append"], &[])
+        ..Voting::new(&[kinds::APPENDED.name, kinds::APPEND.name], &[])
     },
 ];
 
@@ -60,7 +60,7 @@ fn granted(world: &dyn World, event: &Event, _: Option<Vote>) -> Option<Vote> {
         _ => None,
     };
     match event.kind {
-        EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::VOTE => {
+        EventKind::Delivered(reply) if usize::from(reply.kind) == kinds::index::VOTE => {
             let events = &world.event_log().events;
             let earlier = events[..event_index(events, event.id)].iter().rev();
             let mut own =

@@ -8,29 +8,69 @@ mod matching;
 
 use super::settings::{self, Reads};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
-use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, ATOMIC, EXACTLY_ONCE, ORDER, PROGRESS,
-};
+use quorumscope_engine::check::common_properties;
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 
-/// All properties, in the order in which reports list them.
-pub(super) const ALL: &[&Property] = &[
-    &elections::ONE_LEADER,
-    &elections::ONE_VOTE,
-    &elections::MONOTONIC_TERMS,
-    &durability::APPENDS_ONLY,
-    &matching::MATCHING,
-    &completeness::COMPLETENESS,
-    &durability::COMMITTED_STAYS,
-    &SAFETY,
-    &ORDER.source("Raft §5.3"),
-    &EXACTLY_ONCE.source("Raft (extended version) §8"),
-    &CORRECT_REPLIES,
-    &LINEARIZABLE,
-    &LIVENESS,
-];
+declare!(
+    /// All properties, in the order in which reports list them.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const ONE_LEADER: &Property = elections::ONE_LEADER;
+
+    pub(crate) const ONE_VOTE: &Property = elections::ONE_VOTE;
+
+    pub(crate) const MONOTONIC_TERMS: &Property = elections::MONOTONIC_TERMS;
+
+    pub(crate) const APPENDS_ONLY: &Property = durability::APPENDS_ONLY;
+
+    pub(crate) const MATCHING: &Property = matching::MATCHING;
+
+    pub(crate) const COMPLETENESS: &Property = completeness::COMPLETENESS;
+
+    pub(crate) const COMMITTED_STAYS: &Property = durability::COMMITTED_STAYS;
+
+    pub(crate) const SAFETY: &Property = common_properties::AGREEMENT
+        .name(text!("state-machine-safety"))
+        .title(text!("State Machine Safety"))
+        .description("No two servers apply different entries at the same index.")
+        .source("Raft §5.4.3")
+        .guarantee(safety_guarantee);
+
+    pub(crate) const ORDER: &Property = common_properties::ORDER.source("Raft §5.3");
+
+    pub(crate) const EXACTLY_ONCE: &Property = common_properties::EXACTLY_ONCE
+        .source("Raft (extended version) §8")
+        .violation(text!("Duplicate execution"));
+
+    pub(crate) const CORRECT_REPLIES: &Property = common_properties::ANSWER
+        .source("Raft (extended version) §8")
+        .guarantee(|assumptions| voided_by_byzantine(assumptions).unwrap_or(Guarantee::Promised))
+        .violation(text!("Wrong reply"));
+
+    pub(crate) const LINEARIZABLE: &Property = common_properties::ATOMIC
+        .name(text!("linearizable"))
+        .title(text!("Linearizability"))
+        .source("Raft (extended version) §8")
+        .guarantee(|assumptions| {
+            let settings = settings::read(&assumptions.settings, &assumptions.membership);
+            match settings.reads {
+                Reads::Local => Guarantee::Never(
+                    t!(
+                        "With local reads, a partitioned leader may not know that it was deposed, \
+                         and returns stale values."
+                    )
+                    .into(),
+                ),
+                _ => safety_guarantee(assumptions),
+            }
+        });
+
+    pub(crate) const LIVENESS: &Property = common_properties::PROGRESS
+        .source("Raft §5.6")
+        .guarantee(liveness_guarantee);
+);
 
 /// Withdraws the guarantee if any server is Byzantine.
 fn voided_by_byzantine(assumptions: &FaultAssumptions) -> Option<Guarantee> {
@@ -43,7 +83,7 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let state_lost = "A server has lost persistent state, and the cluster membership has changed.";
     let disjoint =
         "The quorum size is fixed, so quorums of a larger configuration need not intersect.";
-    let fixed = assumptions.settings.number("quorum");
+    let fixed = assumptions.settings.number(settings::QUORUM.name);
     let too_small =
         fixed.is_some_and(|quorum| 2 * quorum <= i64::from(assumptions.membership.servers()));
     let unchanged = voided_by_byzantine(assumptions).unwrap_or_else(|| assumptions.agreement());
@@ -62,35 +102,6 @@ fn if_state_persists(assumptions: &FaultAssumptions) -> Guarantee {
         true => Guarantee::NotNow(t(why).into()),
     }
 }
-
-const SAFETY: Property = AGREEMENT
-    .name(text!("state-machine-safety"))
-    .description("No two servers apply different entries at the same index.")
-    .source("Raft §5.4.3")
-    .guarantee(safety_guarantee);
-
-const CORRECT_REPLIES: Property = ANSWER
-    .source("Raft (extended version) §8")
-    .guarantee(|assumptions| voided_by_byzantine(assumptions).unwrap_or(Guarantee::Promised));
-
-const LINEARIZABLE: Property = ATOMIC
-    .name(text!("linearizable"))
-    .source("Raft (extended version) §8")
-    .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.membership);
-        match settings.reads {
-            Reads::Local => Guarantee::Never(
-                t!(
-                    "With local reads, a partitioned leader may not know that it was deposed, \
-                     and returns stale values."
-                )
-                .into(),
-            ),
-            _ => safety_guarantee(assumptions),
-        }
-    });
-
-const LIVENESS: Property = PROGRESS.source("Raft §5.6").guarantee(liveness_guarantee);
 
 /// Liveness needs safety, a connected quorum, and elections that terminate.
 fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {

@@ -3,13 +3,14 @@
 use crate::server::members::Configuration;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
 /// How a leader answers reads [32].
@@ -124,90 +125,111 @@ const fn period(
         .default_value(DefaultValue::Ms(ms))
 }
 
-/// The parameters, in the order of the settings form.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("quorum", ParameterType::Votes)
+declare!(
+    /// The parameters, in the order of the settings form.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const QUORUM: Parameter = Parameter::new("quorum", ParameterType::Votes)
         .title("Quorum size")
         .description("Servers needed to elect a leader or commit an entry. Default: a majority.")
-        .default_value(DefaultValue::Nothing),
-    period(
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const ELECTION_MIN_MS: Parameter = period(
         "election_min_ms",
         "Min. election timeout",
         "The shortest time that a follower waits to hear from a leader before it starts an \
          election.",
         400,
-    ),
-    period(
+    )
+    .means(Meaning::FailoverTimeout);
+
+    pub(crate) const ELECTION_MAX_MS: Parameter = period(
         "election_max_ms",
         "Max. election timeout",
         "The longest election timeout. Each timeout is drawn at random from this range, which \
          makes split votes rare.",
         800,
-    ),
-    period(
+    )
+    .means(Meaning::FailoverTimeout);
+
+    pub(crate) const HEARTBEAT_MS: Parameter = period(
         "heartbeat_ms",
         "Heartbeat interval",
         "The leader sends a heartbeat to a follower after sending it nothing for this long.",
         100,
-    ),
-    period(
+    );
+
+    pub(crate) const REPEAT_MS: Parameter = period(
         "repeat_ms",
         "RPC timeout",
         "The leader retransmits entries that are not acknowledged within this time.",
         150,
-    ),
-    period(
+    );
+
+    pub(crate) const CLIENT_TIMEOUT_MS: Parameter = period(
         "client_timeout_ms",
         "Client timeout",
         "How long a client waits for a reply before it retries with the next server.",
         1000,
-    ),
-    flag(
+    );
+
+    pub(crate) const NO_OP: Parameter = flag(
         "no_op",
         "No-op entry",
         "A new leader appends a no-op entry, so that entries of earlier terms commit without \
          waiting for the next command.",
         true,
-    ),
-    flag(
+    );
+
+    pub(crate) const PRE_VOTE: Parameter = flag(
         "pre_vote",
         "PreVote",
         "A server starts an election only if a majority would vote for it, so a rejoining server \
          does not depose the leader.",
         false,
-    ),
-    flag(
+    );
+
+    pub(crate) const CHECK_QUORUM: Parameter = flag(
         "check_quorum",
         "CheckQuorum",
         "A leader steps down if it loses contact with a majority, and servers ignore RequestVote \
          while they have a live leader.",
         false,
-    ),
-    Parameter::new(
+    );
+
+    pub(crate) const READS: Parameter = Parameter::new(
         "reads",
         ParameterType::Choice(&[text!("log"), text!("index"), text!("local")]),
     )
     .title("Read mode")
     .description(
         "Through the log: a read is committed like a write. ReadIndex: the leader confirms its \
-         leadership with a majority, then reads its state. Local read: it replies at once, and \
-         the value may be stale.",
+         leadership with a majority, then reads its state. Local read: it replies at once, and the \
+         value may be stale.",
     )
-    .default_value(DefaultValue::Name("log")),
-    flag(
+    .default_value(DefaultValue::Name("log"))
+    .labels(&[
+        ("log", text!("Through the log")),
+        ("index", text!("ReadIndex")),
+        ("local", text!("Local read")),
+    ]);
+
+    pub(crate) const BY_TERM: Parameter = flag(
         "by_term",
         "Fast backtracking",
         "After a rejected AppendEntries, the leader lowers nextIndex by a whole term instead of \
          one entry.",
         false,
-    ),
-    flag(
+    );
+
+    pub(crate) const TELL_COMMITS: Parameter = flag(
         "tell_commits",
         "Broadcast commit index",
         "The leader sends a new commit index at once, instead of with the next AppendEntries.",
         false,
-    ),
-    Parameter::new(
+    );
+
+    pub(crate) const SNAPSHOT_EVERY: Parameter = Parameter::new(
         "snapshot_every",
         ParameterType::Number {
             min: 0,
@@ -216,11 +238,12 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     )
     .title("Snapshot interval")
     .description(
-        "Log compaction: after this many entries a server takes a snapshot and discards the log \
-         up to it. 0 turns it off.",
+        "Log compaction: after this many entries a server takes a snapshot and discards the log up \
+         to it. 0 turns it off.",
     )
-    .default_value(DefaultValue::Number(0)),
-    Parameter::new(
+    .default_value(DefaultValue::Number(0));
+
+    pub(crate) const CHANGE: Parameter = Parameter::new(
         "change",
         ParameterType::Choice(&[text!("joint"), text!("single")]),
     )
@@ -229,15 +252,21 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "Joint consensus: the transition needs majorities of both the old and the new \
          configuration. Single server: one server is added or removed at a time.",
     )
-    .default_value(DefaultValue::Name("joint")),
-    Parameter::new("voters", ParameterType::Votes)
+    .default_value(DefaultValue::Name("joint"))
+    .labels(&[
+        ("joint", text!("Joint consensus")),
+        ("single", text!("Single server")),
+    ]);
+
+    pub(crate) const VOTERS: Parameter = Parameter::new("voters", ParameterType::Votes)
         .title("Initial members")
         .description(
             "How many servers are in the initial configuration; the others can be added later. \
              Default: all.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const TIMEOUTS_MS: Parameter = Parameter::new(
         "timeouts_ms",
         ParameterType::Numbers {
             min: 1,
@@ -248,16 +277,20 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     .description(
         "A fixed election timeout for each server, in milliseconds. Default: all are randomized.",
     )
-    .default_value(DefaultValue::Nothing),
-    Parameter::new("logs", ParameterType::SEQUENCES)
+    .default_value(DefaultValue::Nothing)
+    // A shorter list leaves the other default servers as they are.
+    .means(Meaning::PerNode(6));
+
+    pub(crate) const LOGS: Parameter = Parameter::new("logs", ParameterType::SEQUENCES)
         .title("Initial logs")
         .description(
-            "The initial log of each server, as a list of the terms of its entries, such as [1, \
-             1, 10]. A number has one digit per entry: 112 means [1, 1, 2]. Default: all are \
-             empty.",
+            "The initial log of each server, as a list of the terms of its entries, such as [1, 1, \
+             10]. A number has one digit per entry: 112 means [1, 1, 2]. Default: all are empty.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing)
+        .means(Meaning::PerNode(6));
+
+    pub(crate) const TERMS: Parameter = Parameter::new(
         "terms",
         ParameterType::Numbers {
             min: 0,
@@ -266,57 +299,63 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     )
     .title("Initial terms")
     .description("The initial term of each server. Default: the highest term in any log.")
-    .default_value(DefaultValue::Nothing),
-    Parameter::new("votes", ParameterType::Numbers { min: -1, max: 1023 })
-        .title("Initial votes")
-        .description(
-            "Each server's votedFor in its initial term: a server number, or -1 for none. \
-             Default: none.",
-        )
-        .default_value(DefaultValue::Nothing),
-    super::super::flaw::SETTING,
-];
+    .default_value(DefaultValue::Nothing)
+    .means(Meaning::PerNode(6));
+
+    pub(crate) const VOTES: Parameter =
+        Parameter::new("votes", ParameterType::Numbers { min: -1, max: 1023 })
+            .title("Initial votes")
+            .description(
+                "Each server's votedFor in its initial term: a server number, or -1 for none. \
+                 Default: none.",
+            )
+            .default_value(DefaultValue::Nothing)
+            .needs(&[TERMS.is_on()])
+            .means(Meaning::PerNode(6));
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// Parses a scenario's settings. `args` must already include the defaults.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let span = |name| args.span(name).unwrap_or_default();
     let number = |name| args.number(name).map(i64::unsigned_abs);
-    let voters = number("voters").unwrap_or_else(|| membership.servers().into());
-    let votes = args.numbers("votes").iter();
+    let voters = number(VOTERS.name).unwrap_or_else(|| membership.servers().into());
+    let votes = args.numbers(VOTES.name).iter();
     Settings {
         election: (
-            span("election_min_ms"),
-            span("election_max_ms").max(span("election_min_ms")),
+            span(ELECTION_MIN_MS.name),
+            span(ELECTION_MAX_MS.name).max(span(ELECTION_MIN_MS.name)),
         ),
         fixed_timeouts: args
-            .numbers("timeouts_ms")
+            .numbers(TIMEOUTS_MS.name)
             .iter()
             .map(|ms| Span::from_ms(ms.unsigned_abs()))
             .collect(),
-        heartbeat: span("heartbeat_ms"),
-        rpc_timeout: span("repeat_ms"),
-        no_op: args.flag("no_op"),
-        fast_backtracking: args.flag("by_term"),
-        broadcast_commit: args.flag("tell_commits"),
-        pre_vote: args.flag("pre_vote"),
-        check_quorum: args.flag("check_quorum"),
-        reads: match args.name("reads") {
+        heartbeat: span(HEARTBEAT_MS.name),
+        rpc_timeout: span(REPEAT_MS.name),
+        no_op: args.flag(NO_OP.name),
+        fast_backtracking: args.flag(BY_TERM.name),
+        broadcast_commit: args.flag(TELL_COMMITS.name),
+        pre_vote: args.flag(PRE_VOTE.name),
+        check_quorum: args.flag(CHECK_QUORUM.name),
+        reads: match args.name(READS.name) {
             Some("index") => Reads::Index,
             Some("local") => Reads::Local,
             _ => Reads::Log,
         },
-        client_timeout: span("client_timeout_ms"),
-        snapshot_every: number("snapshot_every").unwrap_or(0),
-        joint: args.name("change") != Some("single"),
+        client_timeout: span(CLIENT_TIMEOUT_MS.name),
+        snapshot_every: number(SNAPSHOT_EVERY.name).unwrap_or(0),
+        joint: args.name(CHANGE.name) != Some("single"),
         members: Rc::new(Configuration {
             current: (0..voters as u16).map(NodeId).collect(),
             next: None,
-            quorum_override: number("quorum").map(|quorum| quorum as u32),
+            quorum_override: number(QUORUM.name).map(|quorum| quorum as u32),
         }),
         request_bytes: 0,
-        logs: args.sequences("logs"),
+        logs: args.sequences(LOGS.name),
         terms: args
-            .numbers("terms")
+            .numbers(TERMS.name)
             .iter()
             .map(|term| *term as u32)
             .collect(),
@@ -334,18 +373,21 @@ const MIN_PERIOD: Span = Span::from_ms(1);
 
 /// Validates the settings.
 pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let (min, max) = (args.span("election_min_ms"), args.span("election_max_ms"));
+    let (min, max) = (
+        args.span(ELECTION_MIN_MS.name),
+        args.span(ELECTION_MAX_MS.name),
+    );
     if max < min {
         return Err(ValidationError::new(
-            "election_max_ms",
+            ELECTION_MAX_MS.name,
             t!("must be at least election_min_ms"),
         ));
     }
     for name in [
-        "election_min_ms",
-        "heartbeat_ms",
-        "repeat_ms",
-        "client_timeout_ms",
+        ELECTION_MIN_MS.name,
+        HEARTBEAT_MS.name,
+        REPEAT_MS.name,
+        CLIENT_TIMEOUT_MS.name,
     ] {
         if args.span(name).is_some_and(|span| span < MIN_PERIOD) {
             return Err(ValidationError::new(name, t!("must be at least 1 ms")));
@@ -360,9 +402,13 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         }
     }
     let servers = i64::from(membership.servers());
-    if let Some(vote) = args.numbers("votes").iter().find(|vote| **vote >= servers) {
+    if let Some(vote) = args
+        .numbers(VOTES.name)
+        .iter()
+        .find(|vote| **vote >= servers)
+    {
         return Err(ValidationError::new(
-            "votes",
+            VOTES.name,
             t!("there is no server {vote}", vote),
         ));
     }
@@ -375,7 +421,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
     for log in &settings.logs {
         if log.contains(&0) || !log.is_sorted() {
             return error(
-                "logs",
+                LOGS.name,
                 "terms start at 1 and never decrease within a log; a number has digits from 1 to 9, \
                     so write higher terms in a list, such as [9, 10]",
             );
@@ -386,7 +432,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
             let upto = same.map_or(0, |last| last + 1);
             if log[..upto] != other[..upto] {
                 let message = "two logs with the same term at an index must be identical up to that index (Log Matching)";
-                return error("logs", message);
+                return error(LOGS.name, message);
             }
         }
     }
@@ -394,7 +440,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
     let last = |node| settings.log_of(node).last().copied().unwrap_or(0);
     if nodes().any(|node| settings.term_of(node) < last(node)) {
         return error(
-            "terms",
+            TERMS.name,
             "a server cannot be in an earlier term than its last log entry",
         );
     }
@@ -404,7 +450,7 @@ fn check_logs(settings: &Settings, membership: &Membership) -> Result<(), Valida
         .has_quorum(|node| settings.term_of(node) >= highest)
     {
         let message = "a majority must have reached the highest term in any log, since it elected that term's leader";
-        return error("terms", message);
+        return error(TERMS.name, message);
     }
     Ok(())
 }
@@ -426,7 +472,7 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
 
 /// The quorum sizes of the initial configuration.
 pub(super) fn quorums(args: &Args, membership: &Membership) -> Quorums {
-    let voters = args.number("voters").map(|voters| voters as u32);
-    let set = args.number("quorum").map(|quorum| quorum as u32);
+    let voters = args.number(VOTERS.name).map(|voters| voters as u32);
+    let set = args.number(QUORUM.name).map(|quorum| quorum as u32);
     Quorums::majority(voters.unwrap_or_else(|| membership.servers().into())).overridden(set)
 }

@@ -39,7 +39,8 @@ pub(crate) const ACCOUNTS: &[Written] = &[
 /// Whether the servers answer by themselves, and call no procedure and no provider.
 fn is_plain(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    scenario.settings.name("procedure") == Some("none") && scenario.membership.count(PROVIDERS) == 0
+    scenario.settings.name(settings::PROCEDURE.name) == Some("none")
+        && scenario.membership.count(PROVIDERS) == 0
 }
 
 fn is_faultless(world: &dyn World) -> bool {

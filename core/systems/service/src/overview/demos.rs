@@ -4,8 +4,6 @@ mod availability;
 mod delegation;
 mod scaling;
 
-pub(crate) use scaling::capacity_bound;
-
 use super::accounts::last_arrival;
 use crate::spec::{metrics, settings};
 use crate::{BALANCERS, PROVIDERS, SERVERS};
@@ -23,6 +21,7 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
+pub(crate) use scaling::capacity_bound;
 
 pub(crate) const ALL: &[Demo] = &[
     scaling::DEMO,
@@ -213,7 +212,7 @@ fn fails_after_fault(world: &dyn World, struck: &Struck<'_>) -> bool {
 /// Whether a load balancer takes its servers in turn, and never checks them.
 fn is_blind(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    scenario.settings.name("policy") == Some("round-robin")
+    scenario.settings.name(settings::POLICY.name) == Some("round-robin")
         && settings(&scenario.settings, &scenario.membership)
             .probe
             .is_none()

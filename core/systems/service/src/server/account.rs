@@ -1,5 +1,6 @@
 //! A server's application state: a balance, and the table of calls that it has executed [21, 22].
 
+use crate::spec::settings;
 use litemap::LiteMap;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{Args, ValidationError};
@@ -33,7 +34,7 @@ impl Procedure {
         let fits = |number| u32::try_from(number).is_ok();
         let message = if !args.0.contains_key("value") {
             return Ok(());
-        } else if matches!(settings.name("procedure"), None | Some("none")) {
+        } else if matches!(settings.name(settings::PROCEDURE.name), None | Some("none")) {
             t!("is the argument of a remote procedure: set procedure to add or set").into()
         } else if !args.number("value").is_some_and(fits) {
             t!("must be a whole number from 0 to {most}", most = u32::MAX)

@@ -7,12 +7,19 @@ mod once;
 mod recovery;
 
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declare;
 
-/// The properties, in report order.
-pub(super) const ALL: &[&Property] = &[
-    &conservation::CONSERVATION,
-    &once::ONCE,
-    &done_once::DONE_ONCE,
-    &recovery::RECOVERY,
-    &no_single_point::NO_SINGLE_POINT,
-];
+declare!(
+    /// The properties, in report order.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const CONSERVATION: &Property = conservation::CONSERVATION;
+
+    pub(crate) const ONCE: &Property = once::ONCE;
+
+    pub(crate) const DONE_ONCE: &Property = done_once::DONE_ONCE;
+
+    pub(crate) const RECOVERY: &Property = recovery::RECOVERY;
+
+    pub(crate) const NO_SINGLE_POINT: &Property = no_single_point::NO_SINGLE_POINT;
+);

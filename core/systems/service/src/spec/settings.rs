@@ -5,11 +5,13 @@ use super::super::server::{Procedure, Storage};
 use super::super::{BALANCERS, PROVIDERS, SERVERS};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::demo;
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::needs::Condition::On;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::rc::Rc;
 
 /// The settings of one run.
@@ -105,28 +107,45 @@ const fn count(min: i64, max: i64) -> ParameterType {
     ParameterType::Number { min, max }
 }
 
-/// The parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("policy", ParameterType::Choice(Policy::NAMES))
-        .title("Load balancing policy")
-        .description(
-            "Which server gets a request. Direct: each client addresses one server by name. \
-             Central queue: requests wait at the load balancer for an idle server. Fan-out: each \
-             request goes to all servers.",
-        )
-        .default_value(DefaultValue::Name("round-robin")),
-    Parameter::new("wait_for", count(1, 900))
+declare!(
+    /// The parameters, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const POLICY: Parameter =
+        Parameter::new("policy", ParameterType::Choice(Policy::NAMES))
+            .title("Load balancing policy")
+            .description(
+                "Which server gets a request. Direct: each client addresses one server by name. \
+                 Central queue: requests wait at the load balancer for an idle server. Fan-out: \
+                 each request goes to all servers.",
+            )
+            .default_value(DefaultValue::Name("round-robin"))
+            .labels(&[
+                ("by-name", text!("Direct, by name")),
+                ("central", text!("Central queue")),
+                ("round-robin", text!("Round robin")),
+                ("random", text!("Random")),
+                ("two-choices", text!("Power of two choices")),
+                ("least-loaded", text!("Least loaded")),
+                ("fastest", text!("Shortest expected delay")),
+                ("fan-out", text!("Fan-out")),
+            ]);
+
+    pub(crate) const WAIT_FOR: Parameter = Parameter::new("wait_for", count(1, 900))
         .title("Replies needed")
         .description("How many servers must reply to a fan-out request. Default: all of them.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("cores", count(1, 64))
+        .default_value(DefaultValue::Nothing)
+        .needs(&[POLICY.is(&["fan-out"])]);
+
+    pub(crate) const CORES: Parameter = Parameter::new("cores", count(1, 64))
         .title("Cores")
         .description(
             "How many requests each server processes in parallel. Adding cores is vertical \
              scaling.",
         )
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new(
+        .default_value(DefaultValue::Number(1));
+
+    pub(crate) const SPEEDS_PER_MILLE: Parameter = Parameter::new(
         "speeds_per_mille",
         ParameterType::Numbers {
             min: 1,
@@ -138,69 +157,90 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "The speed of each server, in thousandths of normal speed; the list repeats. Raising it is \
          vertical scaling.",
     )
-    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1000]))),
-    Parameter::new("timeout_ms", ParameterType::Period)
+    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![1000])));
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Timeout")
         .description("How long a client waits for the response to one attempt.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new("attempts", count(1, 20))
+        .default_value(DefaultValue::Ms(1000))
+        .means(Meaning::Timeout);
+
+    pub(crate) const ATTEMPTS: Parameter = Parameter::new("attempts", count(1, 20))
         .title("Attempts")
         .description(
             "How many times a client sends a request before it gives up; 1 means no retries.",
         )
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new("backoff_ms", ParameterType::Span)
+        .default_value(DefaultValue::Number(1));
+
+    pub(crate) const BACKOFF_MS: Parameter = Parameter::new("backoff_ms", ParameterType::Span)
         .title("Exponential backoff")
         .description(
             "The delay before the first retry; it doubles with each further retry. No jitter \
              (random variation) is added.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("budget_per_mille", count(0, 1000))
-        .title("Retry budget")
-        .description("How many retries are allowed, as a share of requests. Default: no limit.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("queue", count(0, 100_000))
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[ATTEMPTS.at_least(2)]);
+
+    pub(crate) const BUDGET_PER_MILLE: Parameter =
+        Parameter::new("budget_per_mille", count(0, 1000))
+            .title("Retry budget")
+            .description("How many retries are allowed, as a share of requests. Default: no limit.")
+            .default_value(DefaultValue::Nothing)
+            .needs(&[ATTEMPTS.at_least(2)]);
+
+    pub(crate) const QUEUE: Parameter = Parameter::new("queue", count(0, 100_000))
         .title("Queue capacity")
         .description(
             "How many requests may wait at a server or in the central queue; the rest are rejected \
              (load shedding). Default: no limit.",
         )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("drop_after_ms", ParameterType::Span)
-        .title("Queue timeout")
-        .description(
-            "A request that has waited longer is rejected when it reaches the head of the queue. \
-             Default: no limit.",
-        )
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("probe_ms", ParameterType::Span)
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const DROP_AFTER_MS: Parameter =
+        Parameter::new("drop_after_ms", ParameterType::Span)
+            .title("Queue timeout")
+            .description(
+                "A request that has waited longer is rejected when it reaches the head of the \
+                 queue. Default: no limit.",
+            )
+            .default_value(DefaultValue::Nothing)
+            .means(Meaning::Timeout);
+
+    pub(crate) const PROBE_MS: Parameter = Parameter::new("probe_ms", ParameterType::Span)
         .title("Health check interval")
         .description(
             "How often a load balancer checks that each server is alive; 0 turns health checks \
              off.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("fall", count(1, 100))
+        .default_value(DefaultValue::Ms(0))
+        // A health check is missed if it is unanswered when the next one is sent.
+        .means(Meaning::Timeout);
+
+    pub(crate) const FALL: Parameter = Parameter::new("fall", count(1, 100))
         .title("Fall threshold")
         .description(
             "A server is taken out of rotation after this many consecutive missed health checks.",
         )
-        .default_value(DefaultValue::Number(3)),
-    Parameter::new("rise", count(1, 100))
+        .default_value(DefaultValue::Number(3))
+        .needs(&[PROBE_MS.is_on()]);
+
+    pub(crate) const RISE: Parameter = Parameter::new("rise", count(1, 100))
         .title("Rise threshold")
         .description(
             "A server returns to rotation after this many consecutive successful health checks.",
         )
-        .default_value(DefaultValue::Number(2)),
-    Parameter::new("hedge_ms", ParameterType::Span)
+        .default_value(DefaultValue::Number(2))
+        .needs(&[PROBE_MS.is_on()]);
+
+    pub(crate) const HEDGE_MS: Parameter = Parameter::new("hedge_ms", ParameterType::Span)
         .title("Hedging delay")
         .description(
             "After this long without a result, the load balancer sends a hedged request to another \
              server; 0 turns hedging off.",
         )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(0));
+
+    pub(crate) const SHARE: Parameter = Parameter::new(
         "share",
         ParameterType::Choice(&[text!("none"), text!("tell"), text!("tell-all")]),
     )
@@ -209,65 +249,96 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "One-to-all: after each request, the server sends a state update to all others. \
          All-to-all: each of them also relays it to all others.",
     )
-    .default_value(DefaultValue::Name("none")),
-    Parameter::new("share_ms", ParameterType::Span)
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("No coordination")),
+        ("tell", text!("One-to-all")),
+        ("tell-all", text!("All-to-all")),
+    ]);
+
+    pub(crate) const SHARE_MS: Parameter = Parameter::new("share_ms", ParameterType::Span)
         .title("Coordination cost")
         .description("How long a server takes to process one state update.")
-        .default_value(DefaultValue::Ms(1)),
-    Parameter::new("scale_every_ms", ParameterType::Span)
-        .title("Autoscaling interval")
-        .description(
-            "How often the load balancer adjusts the number of servers to the request rate \
-             (horizontal scaling); 0 keeps all servers running.",
-        )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("target", count(1, 100_000))
+        .default_value(DefaultValue::Ms(1))
+        .needs(&[SHARE.is(&["tell", "tell-all"])]);
+
+    pub(crate) const SCALE_EVERY_MS: Parameter =
+        Parameter::new("scale_every_ms", ParameterType::Span)
+            .title("Autoscaling interval")
+            .description(
+                "How often the load balancer adjusts the number of servers to the request rate \
+                 (horizontal scaling); 0 keeps all servers running.",
+            )
+            .default_value(DefaultValue::Ms(0));
+
+    pub(crate) const TARGET: Parameter = Parameter::new("target", count(1, 100_000))
         .title("Target rate per server")
         .description("How many requests per second autoscaling aims to give each server.")
-        .default_value(DefaultValue::Number(50)),
-    Parameter::new("boot_ms", ParameterType::Span)
+        .default_value(DefaultValue::Number(50))
+        .needs(&[SCALE_EVERY_MS.is_on()]);
+
+    pub(crate) const BOOT_MS: Parameter = Parameter::new("boot_ms", ParameterType::Span)
         .title("Boot time")
         .description("How long a newly added server takes to become ready.")
-        .default_value(DefaultValue::Ms(2000)),
-    Parameter::new("cool_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(2000))
+        .needs(&[SCALE_EVERY_MS.is_on()]);
+
+    pub(crate) const COOL_MS: Parameter = Parameter::new("cool_ms", ParameterType::Span)
         .title("Scale-in cooldown")
         .description(
             "Autoscaling keeps the largest number of servers that it needed within this time.",
         )
-        .default_value(DefaultValue::Ms(10_000)),
-    Parameter::new("start_servers", count(1, 900))
+        .default_value(DefaultValue::Ms(10_000))
+        .needs(&[SCALE_EVERY_MS.is_on()]);
+
+    pub(crate) const START_SERVERS: Parameter = Parameter::new("start_servers", count(1, 900))
         .title("Initial servers")
         .description("How many servers run when autoscaling starts.")
-        .default_value(DefaultValue::Number(1)),
-    Parameter::new("provider_ms", ParameterType::Span)
+        .default_value(DefaultValue::Number(1))
+        .needs(&[SCALE_EVERY_MS.is_on()]);
+
+    pub(crate) const PROVIDER_MS: Parameter = Parameter::new("provider_ms", ParameterType::Span)
         .title("Provider service time")
         .description("How long an external provider takes to process one call.")
-        .default_value(DefaultValue::Ms(1)),
-    Parameter::new("call_timeout_ms", ParameterType::Period)
-        .title("Provider timeout")
-        .description("How long a server waits for a provider.")
-        .default_value(DefaultValue::Ms(200)),
-    Parameter::new("fallback", ParameterType::Flag)
+        .default_value(DefaultValue::Ms(1))
+        .needs(&[On("providers")]);
+
+    pub(crate) const CALL_TIMEOUT_MS: Parameter =
+        Parameter::new("call_timeout_ms", ParameterType::Period)
+            .title("Provider timeout")
+            .description("How long a server waits for a provider.")
+            .default_value(DefaultValue::Ms(200))
+            .needs(&[On("providers")])
+            .means(Meaning::Timeout);
+
+    pub(crate) const FALLBACK: Parameter = Parameter::new("fallback", ParameterType::Flag)
         .title("Fallback")
         .description(
             "If no provider replies, clients get a fallback response instead of a rejection \
              (graceful degradation).",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("breaker", count(0, 1000))
+        .default_value(DefaultValue::Flag(false))
+        .needs(&[On("providers")]);
+
+    pub(crate) const BREAKER: Parameter = Parameter::new("breaker", count(0, 1000))
         .title("Circuit breaker threshold")
         .description(
             "After this many consecutive timeouts the circuit breaker opens, and the server stops \
              calling that provider for a while; 0 turns it off.",
         )
-        .default_value(DefaultValue::Number(5)),
-    Parameter::new("open_ms", ParameterType::Period)
+        .default_value(DefaultValue::Number(5))
+        .needs(&[On("providers")]);
+
+    pub(crate) const OPEN_MS: Parameter = Parameter::new("open_ms", ParameterType::Period)
         .title("Breaker open time")
         .description(
             "How long the circuit breaker stays open before it lets one trial call through.",
         )
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(1000))
+        .needs(&[On("providers")])
+        .needs(&[BREAKER.is_on()]);
+
+    pub(crate) const PROCEDURE: Parameter = Parameter::new(
         "procedure",
         ParameterType::Choice(&[text!("none"), text!("add"), text!("set")]),
     )
@@ -277,8 +348,14 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          to it is not. The argument is the value of a scripted write, or else 10 for the first \
          client, 20 for the second, and so on.",
     )
-    .default_value(DefaultValue::Name("none")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("No effect")),
+        ("add", text!("Add to the balance")),
+        ("set", text!("Set the balance")),
+    ]);
+
+    pub(crate) const DUPLICATE_TABLE: Parameter = Parameter::new(
         "duplicate_table",
         ParameterType::Choice(&[text!("none"), text!("memory"), text!("disk")]),
     )
@@ -287,10 +364,18 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "Where each server records the calls that it has begun or executed, so that it can answer \
          a retry without executing it again. A crash erases a table in memory.",
     )
-    .default_value(DefaultValue::Name("none")),
-    demo::setting(&["scaling", "availability", "delegation", "provider"]),
-    super::super::flaw::SETTING,
-];
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("No table")),
+        ("memory", text!("In memory")),
+        ("disk", text!("On disk")),
+    ]);
+
+    pub(crate) const DEMO: Parameter =
+        demo::setting(&["scaling", "availability", "delegation", "provider"]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// Parses a scenario's settings. `args` must already include the defaults.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
@@ -298,48 +383,48 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let nonzero = |name| Some(span(name)).filter(|span| span.0 > 0);
     let count = |name| args.number(name).unwrap_or(0).unsigned_abs() as u32;
     let limit = |name| args.number(name).map(|limit| limit.unsigned_abs() as u32);
-    let policy = Policy::from_name(args.name("policy").unwrap_or_default());
-    let share = args.name("share").unwrap_or_default();
-    let speeds = args.numbers("speeds_per_mille").iter();
+    let policy = Policy::from_name(args.name(POLICY.name).unwrap_or_default());
+    let share = args.name(SHARE.name).unwrap_or_default();
+    let speeds = args.numbers(SPEEDS_PER_MILLE.name).iter();
     let speeds: Rc<[u32]> = speeds.map(|speed| *speed as u32).collect();
     Settings {
         policy,
         by_name: policy == Policy::ByName || membership.count(BALANCERS) == 0,
-        wait_for: limit("wait_for").map(|servers| servers as u16),
-        cores: count("cores").max(1) as u16,
+        wait_for: limit(WAIT_FOR.name).map(|servers| servers as u16),
+        cores: count(CORES.name).max(1) as u16,
         speeds: match speeds.is_empty() {
             true => Rc::new([1000]),
             false => speeds,
         },
-        timeout: span("timeout_ms"),
-        attempts: count("attempts").max(1),
-        backoff: span("backoff_ms"),
-        budget: limit("budget_per_mille"),
-        queue: limit("queue"),
-        drop_after: args.span("drop_after_ms"),
-        probe: nonzero("probe_ms"),
-        fall: count("fall").max(1),
-        rise: count("rise").max(1),
-        hedge: nonzero("hedge_ms"),
+        timeout: span(TIMEOUT_MS.name),
+        attempts: count(ATTEMPTS.name).max(1),
+        backoff: span(BACKOFF_MS.name),
+        budget: limit(BUDGET_PER_MILLE.name),
+        queue: limit(QUEUE.name),
+        drop_after: args.span(DROP_AFTER_MS.name),
+        probe: nonzero(PROBE_MS.name),
+        fall: count(FALL.name).max(1),
+        rise: count(RISE.name).max(1),
+        hedge: nonzero(HEDGE_MS.name),
         shares_updates: share != "none",
         relays_updates: share == "tell-all",
-        share_work: span("share_ms"),
-        scale_every: nonzero("scale_every_ms"),
-        target: count("target").max(1),
-        boot: span("boot_ms"),
-        cooldown: span("cool_ms"),
-        start_servers: count("start_servers").max(1) as u16,
-        provider_work: span("provider_ms"),
-        call_timeout: span("call_timeout_ms"),
-        fallback: args.flag("fallback"),
-        breaker: count("breaker"),
-        open: span("open_ms"),
-        procedure: match args.name("procedure") {
+        share_work: span(SHARE_MS.name),
+        scale_every: nonzero(SCALE_EVERY_MS.name),
+        target: count(TARGET.name).max(1),
+        boot: span(BOOT_MS.name),
+        cooldown: span(COOL_MS.name),
+        start_servers: count(START_SERVERS.name).max(1) as u16,
+        provider_work: span(PROVIDER_MS.name),
+        call_timeout: span(CALL_TIMEOUT_MS.name),
+        fallback: args.flag(FALLBACK.name),
+        breaker: count(BREAKER.name),
+        open: span(OPEN_MS.name),
+        procedure: match args.name(PROCEDURE.name) {
             Some("add") => Some(Procedure::Add),
             Some("set") => Some(Procedure::Set),
             _ => None,
         },
-        duplicate_table: match args.name("duplicate_table") {
+        duplicate_table: match args.name(DUPLICATE_TABLE.name) {
             Some("memory") => Some(Storage::Memory),
             Some("disk") => Some(Storage::Disk),
             _ => None,
@@ -358,7 +443,7 @@ type Precondition = (
 );
 
 const PRECONDITIONS: &[Precondition] = &[
-    (&["wait_for"], |args, _| match args.name("policy") {
+    (&["wait_for"], |args, _| match args.name(POLICY.name) {
         Some("fan-out") => None,
         _ => Some(t!("applies only to fan-out: set policy to \"fan-out\"").into()),
     }),
@@ -376,7 +461,7 @@ const PRECONDITIONS: &[Precondition] = &[
         }
         },
     ),
-    (&["share_ms"], |args, _| match args.name("share") {
+    (&["share_ms"], |args, _| match args.name(SHARE.name) {
         Some("none") => {
             Some(t!("applies only to coordination: set share to \"tell\" or \"tell-all\"").into())
         }
@@ -399,23 +484,25 @@ const PRECONDITIONS: &[Precondition] = &[
     ),
     (
         &["target", "boot_ms", "cool_ms", "start_servers"],
-        |args, _| match args.span("scale_every_ms") {
+        |args, _| match args.span(SCALE_EVERY_MS.name) {
             Some(Span(0)) => {
                 Some(t!("applies only to autoscaling: set scale_every_ms above 0").into())
             }
             _ => None,
         },
     ),
-    (&["fall", "rise"], |args, _| match args.span("probe_ms") {
-        Some(Span(0)) => Some(t!("applies only to health checks: set probe_ms above 0").into()),
-        _ => None,
+    (&["fall", "rise"], |args, _| {
+        match args.span(PROBE_MS.name) {
+            Some(Span(0)) => Some(t!("applies only to health checks: set probe_ms above 0").into()),
+            _ => None,
+        }
     }),
 ];
 
 /// Rejects impossible settings, and those without effect.
 pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let servers = i64::from(membership.count(SERVERS));
-    let policy = args.name("policy").unwrap_or_default();
+    let policy = args.name(POLICY.name).unwrap_or_default();
     if membership.count(BALANCERS) == 0 && !matches!(policy, "by-name" | "round-robin") {
         return Err(ValidationError::new(
             "cast.balancers",
@@ -437,7 +524,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             return Err(ValidationError::new(parameter.name, why));
         }
     }
-    for name in ["wait_for", "start_servers"] {
+    for name in [WAIT_FOR.name, START_SERVERS.name] {
         let excessive = args.number(name).filter(|count| *count > servers);
         if let Some(count) = excessive {
             let message = t!(
@@ -448,7 +535,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             return Err(ValidationError::new(name, message));
         }
     }
-    for name in ["probe_ms", "scale_every_ms"] {
+    for name in [PROBE_MS.name, SCALE_EVERY_MS.name] {
         let period = args.span(name).unwrap_or_default();
         if period.0 > 0 && period < MIN_PERIOD {
             return Err(ValidationError::new(
@@ -458,12 +545,12 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         }
     }
     if args
-        .span("scale_every_ms")
+        .span(SCALE_EVERY_MS.name)
         .is_some_and(|interval| interval.0 > 0)
         && membership.count(BALANCERS) > 1
     {
         return Err(ValidationError::new(
-            "scale_every_ms",
+            SCALE_EVERY_MS.name,
             t!("needs exactly one load balancer: with two, neither sees the whole request rate"),
         ));
     }

@@ -44,7 +44,11 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, balancer: &Balancer) -> Card {
 }
 
 pub(super) fn policy(run: &Run<'_>) -> Text {
-    let name = run.world.scenario().settings.name("policy");
+    let name = run
+        .world
+        .scenario()
+        .settings
+        .name(crate::spec::settings::POLICY.name);
     let text = Text::from(SPEC.choice_label("policy", name.unwrap_or_default()));
     match settings(run).policy {
         Policy::TwoChoices => text.or(t!("Two choices")),

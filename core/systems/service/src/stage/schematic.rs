@@ -21,7 +21,7 @@ const MAX_CORES: u16 = 32;
 const MAX_CLIENTS: u16 = 64;
 
 /// Remote procedure calls keep their cards, since their subject is the server's state.
-pub(super) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
+pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
     let run = &Run::of(world)?;
     let (membership, settings) = (run.membership(), settings(run));
     if settings.procedure.is_some()

@@ -324,7 +324,7 @@ fn parallel_availability_needs_failover_and_takes_either_spelling_of_the_servers
         let run = scenario(&json!({ "nodes": 2, "settings": settings, "script": script,
             "latency": { "model": "constant", "ms": 1 },
             "workload": { "arrivals": "even", "rate_per_s": 5, "work_ms": 1 } }));
-        let mut forms = quorumscope_service::EXTRAS.closed_forms.iter();
+        let mut forms = quorumscope_service::SYSTEM.closed_forms.iter();
         (forms
             .find(|form| form.metric == "service_availability")?
             .predict)(&run)

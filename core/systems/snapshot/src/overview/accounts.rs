@@ -1,8 +1,10 @@
 //! The account of a snapshot that begins while one transfer is in flight.
 
+use crate::kinds;
 use crate::message::amount_in;
 use crate::spec::properties::Conservation;
-use crate::spec::{IN_CHANNEL, RECORDED, money, settings};
+use crate::spec::stages::index::{IN_CHANNEL, RECORDED};
+use crate::spec::{money, settings};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::model::removable::removed;
 use quorumscope_engine::shared::stages::claimed;
@@ -17,9 +19,9 @@ pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["snapshot-in-flight"], 
     .concluding()];
 
 const STEPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("transfer"), departure),
+    WrittenStep::showing(Trigger::Send(kinds::TRANSFER.name), departure),
     WrittenStep::at(
-        Trigger::Send("marker"),
+        Trigger::Send(kinds::MARKER.name),
         |Moment { world, event, .. }| {
             let mut events = world.event_log().events.iter();
             let balance = events.find_map(|recording| amount_at(recording, RECORDED))?;
@@ -41,7 +43,7 @@ const STEPS: &[WrittenStep] = &[
             Some(Step::naming(at, say(template, &transfer(world)?)))
         },
     ),
-    WrittenStep::showing(Trigger::Send("marker"), other_markers),
+    WrittenStep::showing(Trigger::Send(kinds::MARKER.name), other_markers),
 ];
 
 /// Whether the run has one transfer, then one Chandy-Lamport snapshot, and no fault.

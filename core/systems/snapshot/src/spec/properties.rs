@@ -2,55 +2,62 @@
 
 use crate::message::{amount_in, sender_in, snapshot_in, transfers_in};
 use crate::rules::PAPER;
-use crate::spec::settings;
-use crate::spec::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED, money};
+use crate::spec::stages::index::{COMPLETE, IN_CHANNEL, RECEIVED, RECORDED};
+use crate::spec::{money, settings};
 use litemap::LiteMap;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::{FaultAssumptions, FaultEffect};
-use quorumscope_engine::check::property::EnvironmentChange;
 use quorumscope_engine::check::property::{
-    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
-    RunStatus,
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property, RunStatus,
 };
 use quorumscope_engine::model::protocol::{Claim, NodeId, Voters};
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::any::Any;
 
-pub(crate) const ALL: &[&Property] = &[&CONSISTENT_CUT, &CONSERVATION, &TERMINATION];
+declare!(
+    pub(crate) const ALL: &[&Property];
 
-const CONSISTENT_CUT: Property = Property::builder("consistent-cut")
-    .description(
-        "No transfer that is sent after its sender has recorded is received before its recipient \
-         records.",
-    )
-    .source(PAPER)
-    .severity(9)
-    .guarantee(consistent)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(ConsistentCut::default()));
+    pub(crate) const CONSISTENT_CUT: &Property = Property::builder("consistent-cut")
+        .title(text!("Consistent cut"))
+        .description(
+            "No transfer that is sent after its sender has recorded is received before its \
+             recipient records.",
+        )
+        .source(PAPER)
+        .severity(9)
+        .guarantee(consistent)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(ConsistentCut::default()))
+        .violation(text!("Inconsistent cut"));
 
-const CONSERVATION: Property = CONSISTENT_CUT
-    .name(text!("conservation"))
-    .description(
-        "In a complete snapshot, the balances and the channel states add up to the initial total.",
-    )
-    .severity(8)
-    .checker(|scenario| {
-        let balances = settings::read(&scenario.settings, &scenario.membership).balances;
-        Box::new(Conservation {
-            total: balances.iter().sum(),
-            ..Conservation::default()
+    pub(crate) const CONSERVATION: &Property = CONSISTENT_CUT
+        .name(text!("conservation"))
+        .title(text!("Conservation of money"))
+        .description(
+            "In a complete snapshot, the balances and the channel states add up to the initial \
+             total.",
+        )
+        .severity(8)
+        .checker(|scenario| {
+            let balances = settings::read(&scenario.settings, &scenario.membership).balances;
+            Box::new(Conservation {
+                total: balances.iter().sum(),
+                ..Conservation::default()
+            })
         })
-    });
+        .violation(text!("Wrong total"));
 
-const TERMINATION: Property = CONSISTENT_CUT
-    .name(text!("termination"))
-    .description("At the end of the run, every snapshot that has begun is complete.")
-    .severity(1)
-    .guarantee(reliable)
-    .checker(|_| Box::new(Termination::default()));
+    pub(crate) const TERMINATION: &Property = CONSISTENT_CUT
+        .name(text!("termination"))
+        .title(text!("Termination"))
+        .description("At the end of the run, every snapshot that has begun is complete.")
+        .severity(1)
+        .guarantee(reliable)
+        .checker(|_| Box::new(Termination::default()));
+);
 
 fn reliable(faults: &FaultAssumptions) -> Guarantee {
     if faults.may_have_crashed(|_| true) {
@@ -65,7 +72,7 @@ fn reliable(faults: &FaultAssumptions) -> Guarantee {
 }
 
 fn consistent(faults: &FaultAssumptions) -> Guarantee {
-    if faults.settings.name("algorithm") == Some("naive") {
+    if faults.settings.name(settings::ALGORITHM.name) == Some("naive") {
         Guarantee::Never(t!("The naive algorithm records no channel state, and does not coordinate the moments of recording.").into())
     } else if !faults.is_fifo {
         Guarantee::Never(t!("The algorithm needs FIFO channels: otherwise a transfer and a marker may overtake each other.").into())

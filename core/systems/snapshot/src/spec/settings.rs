@@ -3,11 +3,12 @@
 use crate::flaw;
 use crate::topology::{self, Topology};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
 pub(crate) const MAX_MONEY: i64 = 1_000_000_000;
 
@@ -25,8 +26,10 @@ pub struct Settings {
     pub(crate) snapshot_at: Option<Span>,
 }
 
-pub(crate) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const ALGORITHM: Parameter = Parameter::new(
         "algorithm",
         ParameterType::Choice(&["chandy-lamport", "naive"]),
     )
@@ -35,14 +38,26 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
         "Chandy-Lamport records nodes and channels with markers. The naive algorithm only asks \
          every node for its balance.",
     )
-    .default_value(DefaultValue::Name("chandy-lamport")),
-    Parameter::new("topology", ParameterType::Choice(&["complete", "ring"]))
-        .title("Topology")
-        .description(
-            "Channels between all pairs of nodes, or only from each node to the next in a ring.",
-        )
-        .default_value(DefaultValue::Name("complete")),
-    Parameter::new(
+    .default_value(DefaultValue::Name("chandy-lamport"))
+    .labels(&[
+        ("chandy-lamport", "Chandy-Lamport"),
+        ("naive", text!("Naive snapshot")),
+    ]);
+
+    pub(crate) const TOPOLOGY: Parameter =
+        Parameter::new("topology", ParameterType::Choice(&["complete", "ring"]))
+            .title("Topology")
+            .description(
+                "Channels between all pairs of nodes, or only from each node to the next in a \
+                 ring.",
+            )
+            .default_value(DefaultValue::Name("complete"))
+            .labels(&[
+                ("complete", text!("Complete graph")),
+                ("ring", text!("Ring")),
+            ]);
+
+    pub(crate) const BALANCES: Parameter = Parameter::new(
         "balances",
         ParameterType::Numbers {
             min: 0,
@@ -51,8 +66,10 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     )
     .title("Initial balances")
     .description("The money that each node starts with: one number for all, or one for each node.")
-    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![100]))),
-    Parameter::new(
+    .default_value(DefaultValue::Of(|_| Value::Numbers(vec![100])))
+    .means(Meaning::PerNode(2));
+
+    pub(crate) const TRANSFERS: Parameter = Parameter::new(
         "transfers",
         ParameterType::Number {
             min: 0,
@@ -63,50 +80,57 @@ pub(crate) const PARAMETERS: &[Parameter] = &[
     .description(
         "How many transfers of 1 to 10 each node makes by itself, on random outgoing channels.",
     )
-    .default_value(DefaultValue::Number(5)),
-    Parameter::new("gap_ms", ParameterType::Span)
+    .default_value(DefaultValue::Number(5));
+
+    pub(crate) const GAP_MS: Parameter = Parameter::new("gap_ms", ParameterType::Span)
         .title("Mean gap")
         .description(
             "Each automatic transfer follows a uniformly random wait of up to twice this time.",
         )
-        .default_value(DefaultValue::Ms(40)),
-    Parameter::new("snapshot_ms", ParameterType::Span)
+        .default_value(DefaultValue::Ms(40))
+        .needs(&[TRANSFERS.is_on()]);
+
+    pub(crate) const SNAPSHOT_MS: Parameter = Parameter::new("snapshot_ms", ParameterType::Span)
         .title("Automatic snapshot")
         .description("When node 0 initiates snapshot 1 by itself; 0 means never.")
-        .default_value(DefaultValue::Ms(100)),
-    Parameter::new("channels", ParameterType::Paths)
+        .default_value(DefaultValue::Ms(100));
+
+    pub(crate) const CHANNELS: Parameter = Parameter::new("channels", ParameterType::Paths)
         .title("Channels")
         .description(
             "The only channels that exist, each as its sender and its recipient. A longer entry is \
              a path of channels. Default: those of the topology.",
         )
-        .default_value(DefaultValue::Nothing),
-    flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const BROKEN: Parameter = flaw::SETTING;
+);
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
     let balances = args
-        .numbers("balances")
+        .numbers(BALANCES.name)
         .iter()
         .cycle()
         .map(|it| it.unsigned_abs());
     Settings {
-        is_naive: args.name("algorithm") == Some("naive"),
-        is_ring: args.name("topology") == Some("ring"),
+        is_naive: args.name(ALGORITHM.name) == Some("naive"),
+        is_ring: args.name(TOPOLOGY.name) == Some("ring"),
         topology: Topology::of(args, membership),
         balances: balances.take(membership.total().into()).collect(),
-        transfers: args.number("transfers").unwrap_or(0) as u32,
-        gap: args.span("gap_ms").unwrap_or_default(),
-        snapshot_at: args.span("snapshot_ms").filter(|span| *span > Span::ZERO),
+        transfers: args.number(TRANSFERS.name).unwrap_or(0) as u32,
+        gap: args.span(GAP_MS.name).unwrap_or_default(),
+        snapshot_at: args
+            .span(SNAPSHOT_MS.name)
+            .filter(|span| *span > Span::ZERO),
     }
 }
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
-    match [1, count].contains(&args.numbers("balances").len()) {
+    match [1, count].contains(&args.numbers(BALANCES.name).len()) {
         true => topology::check(args, membership),
         false => Err(ValidationError::new(
-            "balances",
+            BALANCES.name,
             t!("must be one number, or one for each node: {count}", count),
         )),
     }

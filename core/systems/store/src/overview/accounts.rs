@@ -3,6 +3,7 @@
 mod overlap;
 mod split_brain;
 
+use crate::spec::properties;
 use crate::stage::schematic;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -96,7 +97,8 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
         .nodes("who", &quorums.read)
         .text("value", Operations::of(world).result(read.op, result)?);
     let mut properties = world.properties().iter();
-    let fresh = properties.find(|status| status.promise.name == "fresh" && status.checked)?;
+    let fresh = properties
+        .find(|status| status.promise.name == properties::FRESH.name && status.checked)?;
     let template = match fresh.holds() {
         true => text!(
             "{Node} was down during the last write. A read from {who} returns the latest value, {value}."

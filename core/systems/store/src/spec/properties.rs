@@ -12,16 +12,22 @@ pub(crate) use converges::stores;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 pub(super) use quorumscope_engine::check::common_properties::{Write, describe_write, times};
 use quorumscope_engine::check::property::{Guarantee, Property};
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t};
 
-/// The properties, in report order.
-pub(super) const ALL: &[&Property] = &[
-    &fresh::FRESH,
-    &atomic::ATOMIC,
-    &durability::KEPT,
-    &converges::CONVERGES,
-    &available::AVAILABLE,
-];
+declare!(
+    /// The properties, in report order.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const FRESH: &Property = fresh::FRESH;
+
+    pub(crate) const ATOMIC: &Property = atomic::ATOMIC;
+
+    pub(crate) const KEPT: &Property = durability::KEPT;
+
+    pub(crate) const CONVERGES: &Property = converges::CONVERGES;
+
+    pub(crate) const AVAILABLE: &Property = available::AVAILABLE;
+);
 
 /// Withdraws the guarantee if a replica is Byzantine, because its contents cannot be checked.
 fn why_unobservable(assumptions: &FaultAssumptions) -> Option<Guarantee> {

@@ -2,13 +2,14 @@
 
 use crate::{Stored, Version};
 use quorumscope_engine::base::time::Span;
+use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
 };
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::workload;
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 use std::ops::Deref;
 
 /// When a primary acknowledges a write [24].
@@ -135,9 +136,11 @@ pub(super) const WORKLOAD: &[Parameter] = &[
     workload::ZIPF,
 ];
 
-/// The parameters, in display order.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new(
+declare!(
+    /// The parameters, in display order.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const MODE: Parameter = Parameter::new(
         "mode",
         ParameterType::Choice(&[text!("quorum"), text!("primary")]),
     )
@@ -146,16 +149,25 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "Quorum: clients write to W replicas and read from R. Primary-backup: the primary orders \
          all writes and replicates them to the backups.",
     )
-    .default_value(DefaultValue::Name("quorum")),
-    Parameter::new("r", count(1, 64))
+    .default_value(DefaultValue::Name("quorum"))
+    .labels(&[
+        ("quorum", text!("Quorum")),
+        ("primary", text!("Primary-backup")),
+    ]);
+
+    pub(crate) const R: Parameter = Parameter::new("r", count(1, 64))
         .title("Read quorum, R")
         .description("R: how many replicas must reply to a read. Default: a majority.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new("w", count(1, 64))
+        .default_value(DefaultValue::Nothing)
+        .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const W: Parameter = Parameter::new("w", count(1, 64))
         .title("Write quorum, W")
         .description("W: how many replicas must acknowledge a write. Default: a majority.")
-        .default_value(DefaultValue::Nothing),
-    Parameter::new(
+        .default_value(DefaultValue::Nothing)
+        .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const ASK: Parameter = Parameter::new(
         "ask",
         ParameterType::Choice(&[text!("all"), text!("exact")]),
     )
@@ -164,12 +176,20 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "All replicas: a request goes to all, and the first R or W replies count. Exact quorum: it \
          goes to only R or W replicas, chosen at random.",
     )
-    .default_value(DefaultValue::Name("all")),
-    Parameter::new("timeout_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("all"))
+    .labels(&[
+        ("all", text!("All replicas")),
+        ("exact", text!("Exact quorum")),
+    ])
+    .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const TIMEOUT_MS: Parameter = Parameter::new("timeout_ms", ParameterType::Period)
         .title("Timeout")
         .description("How long a client waits before an operation fails.")
-        .default_value(DefaultValue::Ms(1000)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(1000))
+        .means(Meaning::Timeout);
+
+    pub(crate) const STAMP: Parameter = Parameter::new(
         "stamp",
         ParameterType::Choice(&[
             text!("read-first"),
@@ -186,40 +206,61 @@ pub(super) const PARAMETERS: &[Parameter] = &[
          wins. Vector clock: a write supersedes what its client has read or written, and \
          concurrent versions stay as siblings.",
     )
-    .default_value(DefaultValue::Name("read-first")),
-    Parameter::new("repair", ParameterType::Flag)
+    .default_value(DefaultValue::Name("read-first"))
+    .labels(&[
+        ("read-first", text!("Read before write")),
+        ("own", text!("Client counter")),
+        ("clock", text!("Timestamp")),
+        ("vector", text!("Vector clock")),
+    ])
+    .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const REPAIR: Parameter = Parameter::new("repair", ParameterType::Flag)
         .title("Read repair")
         .description(
             "After a read, the client sends the latest version to the replicas that returned a \
              stale one.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("write_back", ParameterType::Flag)
+        .default_value(DefaultValue::Flag(false))
+        .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const WRITE_BACK: Parameter = Parameter::new("write_back", ParameterType::Flag)
         .title("Write-back (ABD)")
         .description("Before a read returns, the client writes its value back to W replicas.")
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("anti_entropy_ms", ParameterType::Span)
-        .title("Anti-entropy interval")
-        .description(
-            "How often each replica reconciles all its keys with another replica; 0 for never.",
-        )
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new("sloppy", count(0, 63))
+        .default_value(DefaultValue::Flag(false))
+        .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const ANTI_ENTROPY_MS: Parameter =
+        Parameter::new("anti_entropy_ms", ParameterType::Span)
+            .title("Anti-entropy interval")
+            .description(
+                "How often each replica reconciles all its keys with another replica; 0 for never.",
+            )
+            .default_value(DefaultValue::Ms(0))
+            .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const SLOPPY: Parameter = Parameter::new("sloppy", count(0, 63))
         .title("Fallback replicas")
         .description(
             "Sloppy quorum: how many of the replicas store no keys of their own, but accept writes \
              for unresponsive replicas.",
         )
-        .default_value(DefaultValue::Number(0)),
-    Parameter::new("hint_ms", ParameterType::Period)
+        .default_value(DefaultValue::Number(0))
+        .needs(&[MODE.is(&["quorum"])]);
+
+    pub(crate) const HINT_MS: Parameter = Parameter::new("hint_ms", ParameterType::Period)
         .title("Hint timeout")
         .description(
             "How long a client waits for a replica's ack before it writes to a fallback replica, \
              and for a read quorum before it writes without one. Hinted handoff is retried at the \
              same interval.",
         )
-        .default_value(DefaultValue::Ms(200)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(200))
+        .needs(&[MODE.is(&["quorum"])])
+        .needs(&[SLOPPY.is_on()])
+        .means(Meaning::Timeout);
+
+    pub(crate) const ACK: Parameter = Parameter::new(
         "ack",
         ParameterType::Choice(&[text!("one"), text!("majority"), text!("all")]),
     )
@@ -228,12 +269,21 @@ pub(super) const PARAMETERS: &[Parameter] = &[
         "When the primary acknowledges a write: at once (asynchronous replication), or once a \
          majority or all replicas store it (synchronous).",
     )
-    .default_value(DefaultValue::Name("majority")),
-    Parameter::new("ship_ms", ParameterType::Span)
+    .default_value(DefaultValue::Name("majority"))
+    .labels(&[
+        ("one", text!("Primary only")),
+        ("majority", text!("Majority")),
+        ("all", text!("All replicas")),
+    ])
+    .needs(&[MODE.is(&["primary"])]);
+
+    pub(crate) const SHIP_MS: Parameter = Parameter::new("ship_ms", ParameterType::Span)
         .title("Replication interval")
         .description("How often the primary sends new writes to the backups; 0 for at once.")
-        .default_value(DefaultValue::Ms(0)),
-    Parameter::new(
+        .default_value(DefaultValue::Ms(0))
+        .needs(&[MODE.is(&["primary"])]);
+
+    pub(crate) const FAILOVER: Parameter = Parameter::new(
         "failover",
         ParameterType::Choice(&[text!("none"), text!("timeout")]),
     )
@@ -241,50 +291,62 @@ pub(super) const PARAMETERS: &[Parameter] = &[
     .description(
         "On timeout: when the primary's heartbeats stop, the next backup becomes the primary.",
     )
-    .default_value(DefaultValue::Name("none")),
-    Parameter::new("failover_ms", ParameterType::Period)
+    .default_value(DefaultValue::Name("none"))
+    .labels(&[
+        ("none", text!("No failover")),
+        ("timeout", text!("On timeout")),
+    ])
+    .needs(&[MODE.is(&["primary"])]);
+
+    pub(crate) const FAILOVER_MS: Parameter = Parameter::new("failover_ms", ParameterType::Period)
         .title("Failover timeout")
         .description("How long the next backup waits without a heartbeat before it takes over.")
-        .default_value(DefaultValue::Ms(500)),
-    Parameter::new("beat_ms", ParameterType::Period)
+        .default_value(DefaultValue::Ms(500))
+        .needs(&[MODE.is(&["primary"])])
+        .needs(&[FAILOVER.is(&["timeout"])])
+        .means(Meaning::Timeout);
+
+    pub(crate) const BEAT_MS: Parameter = Parameter::new("beat_ms", ParameterType::Period)
         .title("Heartbeat interval")
         .description("How often the primary sends a heartbeat.")
-        .default_value(DefaultValue::Ms(100)),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Ms(100))
+        .needs(&[MODE.is(&["primary"])]);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// Parses a scenario's settings. `args` must already include the defaults.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
     let span = |name| args.span(name).unwrap_or_default();
     let nonzero = |name| Some(span(name)).filter(|span| span.0 > 0);
     let number = |name| args.number(name).map(|count| count.unsigned_abs() as u16);
-    let fallbacks = number("sloppy").unwrap_or(0);
+    let fallbacks = number(SLOPPY.name).unwrap_or(0);
     let replicas = membership.servers().saturating_sub(fallbacks).max(1);
     let majority = replicas / 2 + 1;
     let is = |name, value| args.name(name) == Some(value);
     let settings = Settings {
         replicas,
         fallbacks,
-        r: number("r").unwrap_or(majority).clamp(1, replicas),
-        w: number("w").unwrap_or(majority).clamp(1, replicas),
-        exact: is("ask", "exact"),
-        timeout: span("timeout_ms"),
-        read_first: is("stamp", "read-first"),
-        repair: args.flag("repair"),
-        write_back: args.flag("write_back"),
-        anti_entropy_interval: nonzero("anti_entropy_ms"),
-        hint: (fallbacks > 0).then_some(span("hint_ms")),
-        primary: is("mode", "primary"),
-        acks: match args.name("ack") {
+        r: number(R.name).unwrap_or(majority).clamp(1, replicas),
+        w: number(W.name).unwrap_or(majority).clamp(1, replicas),
+        exact: is(ASK.name, "exact"),
+        timeout: span(TIMEOUT_MS.name),
+        read_first: is(STAMP.name, "read-first"),
+        repair: args.flag(REPAIR.name),
+        write_back: args.flag(WRITE_BACK.name),
+        anti_entropy_interval: nonzero(ANTI_ENTROPY_MS.name),
+        hint: (fallbacks > 0).then_some(span(HINT_MS.name)),
+        primary: is(MODE.name, "primary"),
+        acks: match args.name(ACK.name) {
             Some("one") => Acks::One,
             Some("all") => Acks::All,
             _ => Acks::Majority,
         },
-        replication_interval: span("ship_ms"),
-        failover: is("failover", "timeout").then_some(span("failover_ms")),
-        heartbeat_interval: span("beat_ms"),
+        replication_interval: span(SHIP_MS.name),
+        failover: is(FAILOVER.name, "timeout").then_some(span(FAILOVER_MS.name)),
+        heartbeat_interval: span(BEAT_MS.name),
     };
-    let versioning = match args.name("stamp") {
+    let versioning = match args.name(STAMP.name) {
         Some("clock") => Versioning::Timestamp,
         Some("vector") => Versioning::Vector,
         _ => Versioning::Counter,
@@ -342,16 +404,16 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         i64::from(settings.replicas),
         i64::from(membership.servers()),
     );
-    let fallbacks = args.number("sloppy").unwrap_or(0);
+    let fallbacks = args.number(SLOPPY.name).unwrap_or(0);
     if fallbacks >= nodes {
         let message = t!(
             "must be at most {most}, not {stand_ins}: one replica has to store the keys",
             most = nodes - 1,
             stand_ins = fallbacks
         );
-        return Err(ValidationError::new("sloppy", message));
+        return Err(ValidationError::new(SLOPPY.name, message));
     }
-    for name in ["r", "w"] {
+    for name in [R.name, W.name] {
         if let Some(count) = args.number(name).filter(|count| *count > replicas) {
             let message = t!(
                 "must be at most {homes}, the number of replicas that store keys, not {count}",
@@ -363,18 +425,18 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
     }
     if fallbacks == 0 && is_set(&&"hint_ms") {
         return Err(ValidationError::new(
-            "hint_ms",
+            HINT_MS.name,
             t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
         ));
     }
     if settings.vectors() && settings.write_back {
         let message =
             t!("cannot be combined with stamp \"vector\": ABD needs totally ordered versions");
-        return Err(ValidationError::new("write_back", message));
+        return Err(ValidationError::new(WRITE_BACK.name, message));
     }
     if settings.failover.is_none() && is_set(&&"failover_ms") {
         return Err(ValidationError::new(
-            "failover_ms",
+            FAILOVER_MS.name,
             t!("applies only to failover \"timeout\""),
         ));
     }
@@ -383,18 +445,18 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         .is_some_and(|timeout| settings.heartbeat_interval.times(2) > timeout)
     {
         let message = "must be at most half of failover_ms, or a live primary will be suspected";
-        return Err(ValidationError::new("beat_ms", t(message)));
+        return Err(ValidationError::new(BEAT_MS.name, t(message)));
     }
     check_periods(args)
 }
 
 fn check_periods(args: &Args) -> Result<(), ValidationError> {
     for name in [
-        "anti_entropy_ms",
-        "ship_ms",
-        "beat_ms",
-        "hint_ms",
-        "failover_ms",
+        ANTI_ENTROPY_MS.name,
+        SHIP_MS.name,
+        BEAT_MS.name,
+        HINT_MS.name,
+        FAILOVER_MS.name,
     ] {
         let period = args.span(name).unwrap_or_default();
         if period.0 > 0 && period < MIN_PERIOD {

@@ -1,6 +1,6 @@
 //! The account of a lost proposal, after which the next round has the next proposer.
 
-use crate::kinds::{PRECOMMIT, PREVOTE, PROPOSAL};
+use crate::kinds::index::{PRECOMMIT, PREVOTE, PROPOSAL};
 use crate::rules;
 use crate::stage::batch_name;
 use crate::validator::proposer;

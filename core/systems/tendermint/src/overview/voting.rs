@@ -1,7 +1,8 @@
 //! The steps in which votes are counted.
 
+use crate::kinds;
 use quorumscope_engine::declarations::overview::Voting;
 
-pub(crate) const PREVOTE: Voting = Voting::new(&["prevote"], &["proposal"]);
+pub(crate) const PREVOTE: Voting = Voting::new(&[kinds::PREVOTE.name], &[kinds::PROPOSAL.name]);
 
-pub(crate) const ALL: &[Voting] = &[PREVOTE, Voting::new(&["precommit"], &[])];
+pub(crate) const ALL: &[Voting] = &[PREVOTE, Voting::new(&[kinds::PRECOMMIT.name], &[])];

@@ -3,27 +3,34 @@
 use super::settings::{self, Settings};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
-use quorumscope_engine::check::common_properties::{
-    AGREEMENT, ANSWER, EXACTLY_ONCE, ORDER, PROGRESS, VALIDITY,
-};
+use quorumscope_engine::check::common_properties;
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::t;
+use quorumscope_engine::{declare, t, text};
 
-/// All properties, in the order of reports.
-pub(super) const ALL: &[&Property] = &[
-    &AGREEMENT.source("Buchman, Kwon & Milosevic 2018 (agreement)"),
-    &VALIDITY,
-    &EXACTLY_ONCE,
-    &ORDER
+declare!(
+    /// All properties, in the order of reports.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const AGREEMENT: &Property =
+        common_properties::AGREEMENT.source("Buchman, Kwon & Milosevic 2018 (agreement)");
+
+    pub(crate) const VALIDITY: &Property = common_properties::VALIDITY;
+
+    pub(crate) const EXACTLY_ONCE: &Property =
+        common_properties::EXACTLY_ONCE.violation(text!("Duplicate execution"));
+
+    pub(crate) const ORDER: &Property = common_properties::ORDER
         // A validator that is behind executes every height, and takes over no state.
-        .claims(&[ClaimFilter::Applied, ClaimFilter::RolledBack]),
-    &ANSWER,
-    &PROGRESS
+        .claims(&[ClaimFilter::Applied, ClaimFilter::RolledBack]);
+
+    pub(crate) const ANSWER: &Property = common_properties::ANSWER.violation(text!("Wrong reply"));
+
+    pub(crate) const PROGRESS: &Property = common_properties::PROGRESS
         .source("Buchman, Kwon & Milosevic 2018 (termination)")
-        .guarantee(progress),
-];
+        .guarantee(progress);
+);
 
 /// The paper's Δ: what one correct validator holds, all do within this time. What a Byzantine
 /// validator shows only to some reaches the others by gossip.

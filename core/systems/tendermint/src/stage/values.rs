@@ -2,7 +2,8 @@
 
 use super::{EMPTY, batch_name};
 use crate::Node;
-use crate::kinds::{KINDS, PRECOMMIT, PROPOSAL};
+use crate::kinds::KINDS;
+use crate::kinds::index::{PRECOMMIT, PROPOSAL};
 use crate::message::NIL;
 use quorumscope_bft::stage::{INVENTED, execution, ranked_name, stated_value};
 use quorumscope_engine::check::property::Witness;

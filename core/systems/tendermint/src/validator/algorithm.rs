@@ -5,7 +5,7 @@ use super::{Previous, Step, Validator};
 use crate::log::{Decided, Polka, Round, WhyNil};
 use crate::message::{Msg, NIL, Proposal, Value, VoteKind, label};
 use crate::node::{Node, Timer};
-use crate::spec::{DECIDED, LOCKED};
+use crate::spec::stages::index::{DECIDED, LOCKED};
 use crate::{audit, flaw, rules};
 use quorumscope_bft::request::altered;
 use quorumscope_engine::audit::Suspects;

@@ -4,14 +4,14 @@ use super::{document, preset};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_tendermint::{EXTRAS, SPEC};
+use quorumscope_tendermint::{SPEC, SYSTEM};
 use quorumscope_testkit::short_runs::{act, with};
 use quorumscope_testkit::{broken, read, report_on, run};
 use serde_json::{Value, json};
 
 fn attacked(n: u16, f: u16, behaviour: &str) -> Scenario {
     let plain = read(&json!({ "protocol": "tendermint", "nodes": n }));
-    EXTRAS.attacks.with_traitors(&plain, f.into(), behaviour)
+    SYSTEM.attacks.with_traitors(&plain, f.into(), behaviour)
 }
 
 #[test]

@@ -1,14 +1,14 @@
 //! The closed forms, against the formulas written out and against runs.
 
 use super::document;
-use quorumscope_tendermint::EXTRAS;
+use quorumscope_tendermint::SYSTEM;
 use quorumscope_testkit::assertions::{metric, sent};
 use quorumscope_testkit::short_runs::{act, with};
 use quorumscope_testkit::{read, run};
 use serde_json::{Value, json};
 
 fn predicted(document: &Value, name: &str) -> Option<f64> {
-    let form = EXTRAS.closed_forms.iter().find(|form| form.metric == name);
+    let form = SYSTEM.closed_forms.iter().find(|form| form.metric == name);
     (form.expect(name).predict)(&read(document))
 }
 
@@ -85,7 +85,7 @@ fn a_closed_form_is_silent_outside_its_assumptions() {
             json!({ "model": "uniform", "min_ms": 1, "max_ms": 9 }),
         ),
     ] {
-        for form in EXTRAS.closed_forms {
+        for form in SYSTEM.closed_forms {
             assert_eq!(predicted(&document, form.metric), None, "{document}");
         }
     }

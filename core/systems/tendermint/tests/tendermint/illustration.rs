@@ -8,7 +8,7 @@ use quorumscope_tendermint::{SPEC, SYSTEM};
 use quorumscope_testkit::short_runs::{self, at};
 
 fn table(world: &dyn World, candidates: &[u16]) -> VoteTable {
-    let Some(NodePanel::Votes(build)) = SPEC.extensions().node_panel else {
+    let Some(NodePanel::Votes(build)) = SPEC.node_panel else {
         panic!("no vote table");
     };
     let candidates = Vec::from_iter(candidates.iter().copied().map(NodeId));

@@ -1,5 +1,6 @@
 //! The steps in which votes are counted.
 
+use crate::kinds;
 use crate::spec::settings;
 use quorumscope_engine::declarations::overview::{Subject, Voting};
 use quorumscope_engine::model::protocol::NodeId;
@@ -12,13 +13,20 @@ pub(crate) const ALL: &[Voting] = &[
         subject: Subject::Kind(text!("Reports"), &["0", "1"]),
         electorate: Some(|world| Some((voters(world), voters(world).len() / 2 + 1))),
         limit: Some(awaited),
-        ..Voting::new(&["report-0", "report-1"], &[])
+        ..Voting::new(&[kinds::REPORT_0.name, kinds::REPORT_1.name], &[])
     },
     Voting {
         subject: Subject::Kind(text!("Proposals"), &["0", "1", "?"]),
         electorate: Some(|world| Some((voters(world), tolerated(world) + 1))),
         limit: Some(awaited),
-        ..Voting::new(&["propose-0", "propose-1", "propose-none"], &[])
+        ..Voting::new(
+            &[
+                kinds::PROPOSE_0.name,
+                kinds::PROPOSE_1.name,
+                kinds::PROPOSE_NONE.name,
+            ],
+            &[],
+        )
     },
 ];
 

@@ -3,73 +3,78 @@
 use super::settings;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
-use quorumscope_engine::check::property::CheckContext;
 use quorumscope_engine::check::property::{
-    Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext, Guarantee, Property,
+    CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
+    Guarantee, Property,
 };
 use quorumscope_engine::fault::{Family, names};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::decisions::{AgreementChecker, Unanimity, decided, no_decision};
-use quorumscope_engine::{t, text};
+use quorumscope_engine::{declare, t, text};
 
 const FLP: &str = "Fischer, Lynch & Paterson, Impossibility of distributed consensus with one faulty process, JACM 1985";
 const BEN_OR: &str = "Ben-Or, Another advantage of free choice, PODC 1983";
 const VALUES: &[&str] = &["0", "1"];
 
-/// The vote's properties, in the order in which a run's report lists them.
-pub(super) const ALL: &[&Property] = &[&AGREEMENT, &VALIDITY, &TERMINATION];
+declare!(
+    /// The vote's properties, in the order in which a run's report lists them.
+    pub(crate) const ALL: &[&Property];
 
-const AGREEMENT: Property = Property::builder(text!("agreement"))
-    .description("No two correct processes decide different values.")
-    .source(FLP)
-    .severity(9)
-    .guarantee(safety_guarantee)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|_| {
-        Box::new(AgreementChecker::new(
-            VALUES,
-            "{first} decided {one}, but {second} decided {other}",
-        ))
-    });
+    pub(crate) const AGREEMENT: &Property = Property::builder(text!("agreement"))
+        .title(text!("Agreement"))
+        .description("No two correct processes decide different values.")
+        .source(FLP)
+        .severity(9)
+        .guarantee(safety_guarantee)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| {
+            Box::new(AgreementChecker::new(
+                VALUES,
+                "{first} decided {one}, but {second} decided {other}",
+            ))
+        });
 
-const VALIDITY: Property = Property::builder(text!("validity"))
-    .description("If all processes start with the same value, no other value is decided.")
-    .source(BEN_OR)
-    .severity(8)
-    .guarantee(safety_guarantee)
-    .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| {
-        let says = "all started with {wanted}, but {who} decided {other}";
-        let settings = settings::read(&scenario.settings, &scenario.membership);
-        let all = (0..scenario.total_nodes()).map(NodeId);
-        let inputs: Vec<usize> = all
-            .map(|node| settings.initial_value(node).into())
-            .collect();
-        Box::new(Unanimity::new(VALUES, says, &inputs))
-    });
+    pub(crate) const VALIDITY: &Property = Property::builder(text!("validity"))
+        .title(text!("Validity"))
+        .description("If all processes start with the same value, no other value is decided.")
+        .source(BEN_OR)
+        .severity(8)
+        .guarantee(safety_guarantee)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|scenario| {
+            let says = "all started with {wanted}, but {who} decided {other}";
+            let settings = settings::read(&scenario.settings, &scenario.membership);
+            let all = (0..scenario.total_nodes()).map(NodeId);
+            let inputs: Vec<usize> = all
+                .map(|node| settings.initial_value(node).into())
+                .collect();
+            Box::new(Unanimity::new(VALUES, says, &inputs))
+        });
 
-const TERMINATION: Property = Property::builder(text!("termination"))
-    .description("Every correct process that does not crash eventually decides.")
-    .source(FLP)
-    .severity(1)
-    .guarantee(|assumptions| {
-        let settings = settings::read(&assumptions.settings, &assumptions.membership);
-        Guarantee::Never(match settings.coin {
-            true => t!(
-                "With coin tosses the algorithm terminates with probability 1, but within no \
-                 fixed time."
-            )
-            .into(),
-            false => t!(
-                "FLP: in an asynchronous system, no deterministic algorithm that tolerates one \
-                 crash can guarantee termination."
-            )
-            .into(),
+    pub(crate) const TERMINATION: &Property = Property::builder(text!("termination"))
+        .title(text!("Termination"))
+        .description("Every correct process that does not crash eventually decides.")
+        .source(FLP)
+        .severity(1)
+        .guarantee(|assumptions| {
+            let settings = settings::read(&assumptions.settings, &assumptions.membership);
+            Guarantee::Never(match settings.coin {
+                true => t!(
+                    "With coin tosses the algorithm terminates with probability 1, but within no \
+                     fixed time."
+                )
+                .into(),
+                false => t!(
+                    "FLP: in an asynchronous system, no deterministic algorithm that tolerates one \
+                     crash can guarantee termination."
+                )
+                .into(),
+            })
         })
-    })
-    .claims(&[ClaimFilter::Reached, ClaimFilter::Entered])
-    .checker(|scenario| Box::new(Termination::new(scenario)));
+        .claims(&[ClaimFilter::Reached, ClaimFilter::Entered])
+        .checker(|scenario| Box::new(Termination::new(scenario)));
+);
 
 /// Safety is guaranteed unless a process is Byzantine or has lost its state.
 fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {

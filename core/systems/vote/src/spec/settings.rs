@@ -1,5 +1,6 @@
 //! The settings of the FLP vote: their definitions and their parsed values.
 
+use quorumscope_engine::declare;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::{
     Args, DefaultValue, Parameter, ParameterType, ValidationError, Value,
@@ -26,30 +27,34 @@ impl Settings {
     }
 }
 
-/// The parameters, in the order of the settings form.
-pub(super) const PARAMETERS: &[Parameter] = &[
-    Parameter::new("coin", ParameterType::Flag)
+declare!(
+    /// The parameters, in the order of the settings form.
+    pub(crate) const PARAMETERS: &[Parameter];
+
+    pub(crate) const COIN: Parameter = Parameter::new("coin", ParameterType::Flag)
         .title("Coin toss")
         .description(
             "Ben-Or's algorithm: a process that receives no proposed value picks its next value at \
              random. Off: it picks 0, a deterministic variant that is not in his paper.",
         )
-        .default_value(DefaultValue::Flag(false)),
-    Parameter::new("starts", ParameterType::Nodes)
+        .default_value(DefaultValue::Flag(false));
+
+    pub(crate) const STARTS: Parameter = Parameter::new("starts", ParameterType::Nodes)
         .title("Initial values")
         .description(
             "The processes that start with 1; all others start with 0. Default: all but the first.",
         )
-        .default_value(DefaultValue::Nothing),
-    super::super::flaw::SETTING,
-];
+        .default_value(DefaultValue::Nothing);
+
+    pub(crate) const BROKEN: Parameter = crate::flaw::SETTING;
+);
 
 /// The settings of a scenario, whose defaults are filled in.
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
-    let starts = args.nodes("starts");
+    let starts = args.nodes(STARTS.name);
     Settings {
         f: u32::from(membership.total().saturating_sub(1) / 2),
-        coin: args.flag("coin"),
+        coin: args.flag(COIN.name),
         starts: (!starts.is_empty()).then(|| starts.to_vec()),
     }
 }

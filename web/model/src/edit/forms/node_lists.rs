@@ -20,7 +20,7 @@ pub fn candidates(parameter: &Parameter, scenario: &Scenario) -> Option<Vec<Node
     let is_valid = |node: &NodeId| {
         let mut args = Args::default();
         args.0.insert(parameter.name, Value::Nodes(vec![*node]));
-        (scenario.spec.extensions().check_action)(&args, &scenario.membership).is_ok()
+        (scenario.spec.check_action)(&args, &scenario.membership).is_ok()
     };
     let nodes: Vec<NodeId> = scenario
         .membership

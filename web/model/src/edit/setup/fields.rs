@@ -9,8 +9,8 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::{Scenario, costs, resize, top_level};
 use quorumscope_engine::t;
-use quorumscope_systems::declared::Meaning;
-use quorumscope_systems::{Presentation, declared, overview};
+use quorumscope_systems::declared::{self, Meaning};
+use quorumscope_systems::{Presentation, bound};
 
 /// A field of the Settings tab, or several that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,7 +128,7 @@ impl Field {
 
     /// Whether the run's bound is shown with it, and would vanish with it.
     fn has_bound(self, scenario: &Scenario) -> bool {
-        let bound = (overview(scenario.spec.name).bound)(scenario);
+        let bound = bound(scenario);
         bound.is_some_and(|bound| bound.setting == self.name(scenario.spec))
     }
 

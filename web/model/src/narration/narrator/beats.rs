@@ -136,8 +136,8 @@ impl<'a> Position<'a> {
             return if has_phase { step } else { wait };
         }
         // Without phases, the steps would be those of clients that the fault does not concern.
-        let is_crowded = present.membership.clients() > 1
-            && !systems::overview(present.spec.name).has_message_phases();
+        let is_crowded =
+            present.membership.clients() > 1 && !systems::has_message_phases(present.spec.name);
         let goes_to_beat = story.end() > next;
         // What a timeout sets off is told by its own words, and by the next beat.
         let is_set_off = beat.part == Part::Detection && goes_to_beat;

@@ -214,7 +214,7 @@ impl Names<'_> {
         rest: &'t str,
         first_request: &mut Option<&'t str>,
     ) -> Option<Replacement<'t>> {
-        let (membership, is_job) = (self.membership, self.spec.extensions().jobs);
+        let (membership, is_job) = (self.membership, self.spec.words.jobs);
         let template = match is_job {
             true => t!("job {number} of {client}", number = HOLE, client = HOLE),
             false => t!("request {number} of {client}", number = HOLE, client = HOLE),

@@ -72,7 +72,7 @@ fn check(present: &Present, what: &str) {
 fn the_nodes_of_every_system_without_a_picture_of_its_own_stand_in_their_regions() {
     for spec in systems::known()
         .iter()
-        .filter(|it| it.extensions().illustration.is_none())
+        .filter(|it| it.illustration.is_none())
     {
         for places in [&WORLD[..], &["ireland", "frankfurt"], &["here", "there"]] {
             let present = present(json!({ "protocol": spec.name }), places);
@@ -118,8 +118,7 @@ fn pins_and_land_have_the_same_projection() {
 fn every_preset_with_regions_shows_them_with_each_cluster_on_its_pin() {
     for preset in systems::presets::known() {
         let scenario = preset.scenario();
-        if !matches!(scenario.latency, Latency::Regions(_))
-            || scenario.spec.extensions().illustration.is_some()
+        if !matches!(scenario.latency, Latency::Regions(_)) || scenario.spec.illustration.is_some()
         {
             continue;
         }

@@ -42,7 +42,7 @@ fn has_text(scene: &Scene, wanted: &str) -> bool {
 #[test]
 fn nodes_and_texts_stay_apart_at_every_size() {
     let mut illustrated = systems::known();
-    illustrated.retain(|it| it.extensions().illustration.is_some());
+    illustrated.retain(|it| it.illustration.is_some());
     for mut document in illustrated.iter().flat_map(|it| configurations(it.name)) {
         for nodes in [3, 4, 5, 9, 16, 25] {
             document["nodes"] = nodes.into();

@@ -299,6 +299,7 @@ pub(in crate::scene) mod tests {
             issues_requests: false,
             serves: true,
             corruptible: false,
+            shown: None,
         }
     }
 

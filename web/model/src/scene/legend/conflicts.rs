@@ -41,7 +41,7 @@ fn chip(scene: &mut Scene, index: usize, (x, y): (f32, f32)) {
 #[must_use]
 pub fn conflicts(present: &Present) -> Vec<Entry> {
     let (mut all, middle) = (Vec::new(), at(SIZE.0 / 2.0, SIZE.1 / 2.0));
-    if present.spec.extensions().values.is_some() {
+    if present.spec.values.is_some() {
         for (index, (look, _, description)) in LOOKS.into_iter().enumerate() {
             let mut scene = Scene::default();
             chip(&mut scene, index, (12.0, middle.y - 10.0));

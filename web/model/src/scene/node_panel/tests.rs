@@ -25,7 +25,7 @@ const THIRD: (f32, f32) = (312.0, 421.0);
 
 fn systems() -> Vec<&'static Spec> {
     let mut all = systems::known();
-    all.retain(|it| it.extensions().node_panel.is_some());
+    all.retain(|it| it.node_panel.is_some());
     assert!(!all.is_empty());
     all
 }
@@ -82,7 +82,7 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
 #[ignore = "slow tier"]
 fn every_step_of_every_preset_is_legible() {
     let mut all = presets::known();
-    all.retain(|it| it.scenario().spec.extensions().node_panel.is_some());
+    all.retain(|it| it.scenario().spec.node_panel.is_some());
     for preset in all {
         let (mut session, mut shown) = (Session::open(&preset.scenario()), None);
         for ms in (5..250).step_by(10).chain((255..4_000).step_by(70)) {
@@ -118,7 +118,7 @@ fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
     let mut checked = Vec::new();
     for preset in presets::known() {
         let scenario = preset.scenario();
-        let has_panel = scenario.spec.extensions().node_panel.is_some();
+        let has_panel = scenario.spec.node_panel.is_some();
         if !has_panel || scenario.servers() > 4 || !has_two_faced_node(&scenario) {
             continue;
         }

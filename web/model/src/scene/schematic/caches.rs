@@ -14,9 +14,9 @@ use crate::scene::legend::{Entry, Key};
 use crate::scene::{Ink, Scene};
 use plan::{MIN_ROW, ORIGIN, Plan, home_rows, readers};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::model::extensions::{CROSS, DIAMOND, DOT};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::{Caches, Read};
+use quorumscope_engine::model::shape::{CROSS, DIAMOND, DOT};
 use quorumscope_engine::model::stage::{
     Arrangement, Cell, Fill, Flow, Hue, Row, Text, Tone, duration,
 };

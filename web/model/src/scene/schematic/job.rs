@@ -20,8 +20,8 @@ use crate::scene::pen::{Pen, observer_icon};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
 use plan::{Grid, Place, Plan};
-use quorumscope_engine::model::extensions::{CROSS, DOT};
 use quorumscope_engine::model::schematic::{Job, Task, TaskState};
+use quorumscope_engine::model::shape::{CROSS, DOT};
 use quorumscope_engine::model::stage::{Arrangement, Flow, Text, Tone};
 use quorumscope_engine::{t, text};
 

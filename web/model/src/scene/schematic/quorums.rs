@@ -13,9 +13,9 @@ use crate::scene::legend::{Entry, Key};
 use crate::scene::measure::{SMALL, width};
 use crate::scene::token::is_free;
 use crate::scene::{Ink, Scene};
-use quorumscope_engine::model::extensions::{DIAMOND, DOT};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Quorums;
+use quorumscope_engine::model::shape::{DIAMOND, DOT};
 use quorumscope_engine::model::stage::{Arrangement, Flow, Hue, Row, Text, Tone};
 use quorumscope_engine::t;
 

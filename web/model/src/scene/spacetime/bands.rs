@@ -107,7 +107,7 @@ pub(super) fn bands(sketch: &Sketch<'_>) -> Vec<Band> {
     let (sources, mut bands) = (&sketch.sources, Vec::<Band>::new());
     let (index, present) = (&sources.marks.phases, sources.present);
     if sources.shows_faults() && !index.stretches.is_empty() {
-        let phases = systems::overview(present.spec.name).phases;
+        let phases = systems::phases(present.spec.name);
         let begun = &index.stretches[..index.begun(present.position())];
         let first = begun
             .partition_point(|begun| sketch.grid.x(begun.to.min(sources.now)) < sketch.grid.left());

@@ -75,8 +75,7 @@ fn draw_on(
     };
     let mut sketch = Sketch::new(grid(sources, range, left, size), sources);
     let is_crowded = sketch.stride > 1 || sketch.grid.lane_height() < LINE;
-    let has_own_marks =
-        spec.uses.events || spec.extensions().stays.is_some() || super::cuts::occur(&sketch);
+    let has_own_marks = spec.uses.events || spec.stays.is_some() || super::cuts::occur(&sketch);
     if is_crowded || has_own_marks {
         return None;
     }

@@ -11,7 +11,7 @@ use quorumscope_engine::declarations::account::{Account, Source};
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_explain::account;
 use quorumscope_explain::outcome::slices::{Sliced, advance};
-use quorumscope_systems::{Presentation, overview};
+use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 use std::task::Poll;
 
@@ -114,7 +114,7 @@ fn found(state: &State, account: Account) -> Box<Found> {
         && !account.lead.is_empty()
         && !has_passages
         && (is_opening || !account.has_violation);
-    let bound = (overview(scenario.spec.name).bound)(scenario);
+    let bound = bound(scenario);
     let is_beyond = bound.is_some_and(|bound| !bound.holds);
     Box::new(Found {
         is_beyond_bound: is_beyond && account.concludes && !tells_steps && !has_passages,

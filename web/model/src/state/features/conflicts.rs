@@ -21,7 +21,7 @@ impl Controller for Conflicts {
 #[must_use]
 pub fn may_show_conflict(state: &State) -> bool {
     let may = |scenario: &Scenario, present: &Present| {
-        let values = scenario.spec.extensions().values;
+        let values = scenario.spec.values;
         values.is_some_and(|it| {
             it.fixed.is_some()
                 || scenario

@@ -21,7 +21,7 @@ const MAX_CARDS: u32 = 5;
 /// The kind of drawing for a figure of a run, or why the run cannot have the one that it asks for.
 pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, String> {
     hooks::install_figures();
-    let has_votes = scenario.spec.extensions().has_votings;
+    let has_votes = scenario.spec.has_votings;
     if figure.shows_votes {
         return match has_votes {
             true => Ok(Staging::Votes),

@@ -90,7 +90,11 @@ impl Page {
                     "{title} at {at}: {text}"
                 );
                 let mut kinds = stage.kinds.iter().zip(&stage.in_flight_by_kind);
-                assert!(kinds.any(|(kind, count)| *count > 0 && stretch.brief.names.contains(&kind.name)), "at {at}: {text}");
+                assert!(
+                    kinds.any(|(kind, count)| *count > 0
+                        && stretch.brief.kinds(stage.spec) & stage.spec.mask_of(&[kind.name]) != 0),
+                    "at {at}: {text}"
+                );
             }
             let seconds = FRAME_MS / 1000.0;
             match story.last_mut().filter(|it| it.text == text) {
@@ -205,40 +209,15 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
 }
 
 #[test]
-fn each_brief_names_something_and_each_kind_of_a_phase_has_one() {
-    const EVENTS: &str =
-        "asked answered applied failed happened lie set-clock suspects trusts worked";
-    for system in systems::LISTED {
-        let mut page = Page::open("?autoplay=0");
-        page.act(Change::System(system.name.into()));
-        let (spec, overview) = (
-            page.state.view.scenario.spec,
-            systems::overview(system.name),
-        );
-        let names = Vec::from_iter(overview.briefs.iter().flat_map(|brief| brief.names));
-        for name in &names {
-            let exists = match name.split_once(':') {
-                None => spec.kinds.iter().any(|kind| kind.name == **name),
-                Some(("rule", name)) => spec.rules.iter().any(|rule| rule.name == name),
-                Some(("stage", name)) => spec.stages.iter().any(|stage| stage.name == name),
-                Some(("event", name)) => EVENTS.split(' ').any(|part| part == name),
-                Some(("action", name)) => systems::presets_of(system.name).iter().any(|it| {
-                    it.scenario()
-                        .script
-                        .iter()
-                        .any(|action| action.fault.name == name)
-                }),
-                Some(_) => false,
-            };
-            assert!(exists, "{}: {name}", system.name);
-        }
-        for kind in overview
-            .phases
-            .iter()
-            .filter(|phase| phase.rule().is_none())
-            .flat_map(|phase| phase.kinds)
-        {
-            assert!(names.contains(&kind), "{}: {kind}", system.name);
+fn each_kind_of_a_phase_has_a_caption() {
+    for system in systems::ALL {
+        for kind in system.phases.iter().flat_map(|phase| phase.kinds) {
+            let mut briefs = system.vocabulary.briefs.iter();
+            assert!(
+                briefs.any(|brief| brief.is_for(kind)),
+                "{}: {kind}",
+                system.spec.name
+            );
         }
     }
 }

@@ -186,9 +186,9 @@ fn a_read_after_a_restart_is_summarized_only_if_the_node_missed_the_write_of_its
     };
     assert!(is_summarized(document));
     for (given, other) in [
-        (r#""key": "x"}"#, r#""key": "y"}"#),
-        (r#""at_ms": 120"#, r#""at_ms": 170"#),
-        (r#""at_ms": 280"#, r#""at_ms": 220"#),
+        (r#""key":"x"}"#, r#""key":"y"}"#),
+        (r#""at_ms":120"#, r#""at_ms":170"#),
+        (r#""at_ms":280"#, r#""at_ms":220"#),
     ] {
         assert!(document.contains(given), "{given}");
         assert!(!is_summarized(&document.replace(given, other)), "{other}");

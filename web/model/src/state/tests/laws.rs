@@ -240,7 +240,7 @@ fn what_tolerates_a_traitor_tolerates_any_fault_of_one_node() {
         .iter()
         .filter(|case| !case.start.spec.is_programmable())
     {
-        let bound = (systems::overview(case.start.spec.name).bound)(&case.start);
+        let bound = systems::bound(&case.start);
         if bound.is_some_and(|bound| bound.setting == "byzantine" && bound.threshold > Some(0))
             && let Some(mut scenario) = case.with_only(case.random_fault())
         {

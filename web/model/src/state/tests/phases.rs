@@ -108,7 +108,7 @@ fn the_first_senders_do_not_begin_a_phase() {
 #[test]
 fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
     for spec in systems::known() {
-        let mut phases = systems::overview(spec.name).phases.iter();
+        let mut phases = systems::phases(spec.name).iter();
         let Some(change) = phases.find(|phase| phase.occurs == Occurs::LeaderChange) else {
             continue;
         };
@@ -124,7 +124,7 @@ fn a_leader_change_without_a_quorum_outlasts_retransmitted_requests() {
 #[test]
 fn the_phases_before_one_that_is_done_are_done() {
     for spec in systems::known() {
-        if systems::overview(spec.name).phases.is_empty() {
+        if systems::phases(spec.name).is_empty() {
             continue;
         }
         let mut has_filled = false;

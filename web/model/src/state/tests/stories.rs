@@ -346,13 +346,10 @@ fn a_viewpoint_hides_the_story() {
 
 #[test]
 fn a_partition_moves_no_node() {
-    for system in systems::LISTED.iter().filter(|listed| {
-        systems::find(listed.name)
-            .unwrap()
-            .extensions()
-            .illustration
-            .is_none()
-    }) {
+    for system in systems::LISTED
+        .iter()
+        .filter(|listed| systems::find(listed.name).unwrap().illustration.is_none())
+    {
         let mut page = paused(&opening(system.name));
         page.finish(Navigation::PauseAt(Time(1_000)));
         let places = |page: &Page| {

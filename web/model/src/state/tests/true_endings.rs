@@ -179,7 +179,7 @@ fn without_a_fault_no_position_of_a_demos_sliders_fails_for_an_unnamed_cause() {
                     Requests::of(&*world),
                     super::experiments::ending(world.scenario()),
                 );
-                let bound = (systems::overview(run.spec.name).bound)(&run);
+                let bound = systems::bound(&run);
                 let is_overloaded = bound.is_some_and(|bound| !bound.holds);
                 let is_named = ending.contains("waits only")
                     || is_overloaded && ending.contains("cannot keep up");

@@ -10,14 +10,14 @@ use crate::run::session::Session;
 use crate::view::totals::verdict_of;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::check::property::PropertyStatus;
-use quorumscope_engine::model::extensions::Focus;
+use quorumscope_engine::model::spec::Focus;
 use quorumscope_explain::outcome::Grade;
 use quorumscope_systems as systems;
 
 /// The verdict on a session's present instant, without an outcome.
 fn verdict_so_far(session: &Session, present: &Present) -> Verdict {
     let known = Known {
-        focus: session.reader().with_world(present.spec.extensions().focus),
+        focus: session.reader().with_world(present.spec.focus),
         ..Known::default()
     };
     Verdict::of(present, known)
@@ -104,7 +104,7 @@ fn the_green_verdict_of_every_opening_names_what_its_run_is_about() {
         page.finish(Navigation::End);
         let view = &page.state.view;
         let Verdict { grade, text, .. } = view.verdict();
-        if let Focus::Property(name) = view.reader.with_world(spec.extensions().focus) {
+        if let Focus::Property(name) = view.reader.with_world(spec.focus) {
             let expected = format!("{}: holds", spec.property_title(name));
             assert_eq!((grade, text), (Grade::Good, expected), "{}", spec.name);
         }

@@ -15,7 +15,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
-use quorumscope_systems::{Presentation, overview};
+use quorumscope_systems::{Presentation, bound};
 use std::rc::Rc;
 
 /// One number, with and without the fault.
@@ -82,7 +82,7 @@ pub(super) async fn until(
     }
     // An unchanged time reads as if the run had come to no harm, which only responses can show.
     // They cannot if too many traitors have given them.
-    let bound = (overview(faulty.spec.name).bound)(faulty);
+    let bound = bound(faulty);
     let is_trusted = !matches!(cause, Cause::Traitors) || bound.is_none_or(|bound| bound.holds);
     let is_harmless = is_only_fault && is_trusted && !is_behind && so_far.answered > 0;
     let usual = own_time(&*with, &*without).or_else(|| time(&LATENCY_MEAN, &*with, &*without))?;
@@ -156,7 +156,7 @@ fn time(metric: &Metric, with: &dyn World, without: &dyn World) -> Option<Cost> 
 /// The system's own measure of time, in a run that is not a series of requests.
 fn own_time(with: &dyn World, without: &dyn World) -> Option<Cost> {
     let run = with.scenario();
-    let is_series = Requests::of(without).asked > 1 && !run.spec.extensions().jobs;
+    let is_series = Requests::of(without).asked > 1 && !run.spec.words.jobs;
     let declared = Presentation::of(run).figures("").filter(|_| !is_series)?;
     declared
         .into_iter()

@@ -354,10 +354,7 @@ fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
         "Failed requests: 0, was 34 · Cores to pay for: 3, was 1"
     );
     for spec in systems::known() {
-        let (run, is_declared) = (
-            Scenario::of(spec),
-            systems::overview(spec.name).figures.is_some(),
-        );
+        let (run, is_declared) = (Scenario::of(spec), systems::figures(spec.name).is_some());
         assert_eq!(
             Presentation::of(&run).figures("latency").is_some(),
             is_declared,

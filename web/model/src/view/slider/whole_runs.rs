@@ -124,7 +124,7 @@ fn states(sentence: &str, value: &str) -> bool {
 fn measure(metric: &Metric, world: &dyn World) -> Option<f64> {
     let is_undone = || {
         let jobs = Requests::of(world);
-        world.scenario().spec.extensions().jobs && jobs.answered < jobs.asked
+        world.scenario().spec.words.jobs && jobs.answered < jobs.asked
     };
     (metric.measure)(world).filter(|_| !metric.omits_failures() || !is_undone())
 }

@@ -76,7 +76,7 @@ impl Fault {
     pub fn uses(&self, parameter: &Parameter, spec: &Spec) -> bool {
         match (self.name, parameter.name) {
             (names::READ | names::WRITE, "key") => spec.workload_has(&workload::KEYS),
-            ("write", "value") => spec.stores_keys() || spec.extensions().check_argument.is_some(),
+            ("write", "value") => spec.stores_keys() || spec.check_argument.is_some(),
             _ => true,
         }
     }

@@ -135,7 +135,7 @@ impl Spec {
     /// without a checksum. A system of another program need not declare that.
     #[must_use]
     pub fn delivers_corruption(&self) -> bool {
-        self.extensions().has_garbled_messages || !registry().names.contains(&self.name)
+        self.has_garbled_messages || !registry().names.contains(&self.name)
     }
 }
 

@@ -19,7 +19,7 @@ pub(crate) const TIME_OUT: Fault = Fault {
         "The node that times out.",
     )],
     has_duration: false,
-    applies_to: |spec| spec.uses.commands || spec.extensions().forced_timeouts,
+    applies_to: |spec| spec.uses.commands || spec.forced_timeouts,
     check: always_valid,
     apply: |scope, _| scope.args.node("node").map(NodeAction::Expire),
 };

@@ -1,8 +1,9 @@
 //! The account of an answer that overtakes its question.
 
+use crate::kinds;
 use crate::message::Id;
 use crate::spec::settings::{self, Algorithm};
-use crate::spec::{BROADCAST, DELIVERED, HELD};
+use crate::spec::stages::index::{BROADCAST, DELIVERED, HELD};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::shared::stages::claimed;
@@ -17,11 +18,11 @@ pub(super) const ACCOUNT: Written = Written::new(&["broadcast-question"], &[orde
     .concluding();
 
 const STEPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("data"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::DATA.name), |moment| {
         let template = text!("{Sender} broadcasts a question. Its link to {node} is slow.");
         broadcast(moment, template)
     }),
-    WrittenStep::showing(Trigger::Send("data"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::DATA.name), |moment| {
         let template = text!("{Sender} has delivered the question, and broadcasts the answer.");
         let [question, answer] = broadcasts(moment.world)?;
         let delivered = ids(moment.world, answer.origin(), DELIVERED);

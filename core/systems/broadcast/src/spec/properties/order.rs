@@ -1,7 +1,7 @@
 //! The checkers of the order of deliveries: FIFO, causal and total.
 
 use super::{Id, Ledger};
-use crate::spec::{BROADCAST, DELIVERED};
+use crate::spec::stages::index::{BROADCAST, DELIVERED};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::check::property::{CheckContext, Checker};
 use quorumscope_engine::model::protocol::{Claim, NodeId};

@@ -1,7 +1,7 @@
 //! The checkers of which messages are delivered: integrity, validity and agreement.
 
 use super::{Id, Ledger};
-use crate::spec::{BROADCAST, DELIVERED};
+use crate::spec::stages::index::{BROADCAST, DELIVERED};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, EnvironmentChange, Evaluation, EvaluationContext, RunStatus, Witness,

@@ -1,7 +1,8 @@
 //! Bounded staleness: a stale value is served only for a limited time after it is overwritten.
 
 use super::super::settings;
-use super::{base_guarantee, version_history::VersionHistory};
+use super::base_guarantee;
+use super::version_history::VersionHistory;
 use crate::labels::{key_in, write_in};
 use crate::stages;
 use quorumscope_engine::base::time::Span;
@@ -16,6 +17,7 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
 pub(super) const BOUNDED: Property = Property::builder(text!("bounded-stale"))
+    .title(text!("Bounded staleness"))
     .description(
         "No edge cache serves a cached value that has been stale for longer than the TTL or lease, \
          plus the longer of the stale-if-error and stale-while-revalidate periods.",

@@ -1,7 +1,9 @@
 //! Eventual consistency: every edge cache eventually serves the latest version.
 
 use super::super::settings;
-use super::{base_guarantee, bounded::max_staleness, version_history::VersionHistory};
+use super::base_guarantee;
+use super::bounded::max_staleness;
+use super::version_history::VersionHistory;
 use crate::labels::{key_in, write_in};
 use crate::stages;
 use quorumscope_engine::base::time::{Span, Time};
@@ -16,6 +18,7 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
 pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
+    .title(text!("Eventual consistency"))
     .description(
         "Once faults have ended and a key is no longer written, every edge cache serves its latest \
          version, at the latest after the staleness bound and the time for a fetch.",

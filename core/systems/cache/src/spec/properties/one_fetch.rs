@@ -11,6 +11,7 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
 pub(super) const ONE_FETCH: Property = Property::builder(text!("one-fetch"))
+    .title(text!("Request coalescing"))
     .description(
         "An edge cache has at most one origin fetch in progress per key, however many GETs are \
          waiting; a fetch that has timed out or was overtaken by an invalidation does not count.",

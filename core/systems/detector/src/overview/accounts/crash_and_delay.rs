@@ -1,6 +1,7 @@
 //! The account of a monitor that hears the same silence from a crashed node and from a slow one.
 
 use super::has_heartbeats;
+use crate::kinds;
 use crate::spec::{settings, suspicions};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -15,7 +16,7 @@ use quorumscope_engine::{t, text};
 pub(super) const SAME_SILENCE: Written = Written::new(&["crashed-or-slow"], &[ending])
     .given(|world| has_heartbeats(world) && Plot::of(world).is_some())
     .after(&[
-        WrittenStep::showing(Trigger::Send("beat"), heartbeats),
+        WrittenStep::showing(Trigger::Send(kinds::BEAT.name), heartbeats),
         WrittenStep::showing(Trigger::Action(names::CRASH), crash),
         WrittenStep::showing(Trigger::Start, detection),
         WrittenStep::showing(Trigger::Action(names::SLOW), delay),

@@ -8,10 +8,13 @@ use super::{
 };
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
+use quorumscope_engine::declarations::meaning::Meaning;
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::shared::decisions::AgreementChecker;
-use quorumscope_engine::t;
+use quorumscope_engine::{t, text};
 
-pub(in super::super) const IC1: Property = Property::builder("IC1")
+pub(super) const IC1: Declared<Property> = Property::builder("IC1")
+    .title(text!("Agreement (IC1)"))
     .description("All loyal lieutenants obey the same order.")
     .source("Lamport, Shostak & Pease, The Byzantine generals problem, TOPLAS 1982, section 1")
     .severity(9)
@@ -22,7 +25,8 @@ pub(in super::super) const IC1: Property = Property::builder("IC1")
             scenario,
             AgreementChecker::new(ORDERS, "{first} obeys {one}, but {second} obeys {other}"),
         )
-    });
+    })
+    .means(Meaning::Termination);
 
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (settings, traitors) = match traitors(assumptions) {

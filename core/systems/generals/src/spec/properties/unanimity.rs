@@ -7,7 +7,8 @@ use quorumscope_engine::check::property::{ClaimFilter, Guarantee, Property};
 use quorumscope_engine::shared::decisions::Unanimity;
 use quorumscope_engine::{t, text};
 
-pub(in super::super) const UNANIMITY: Property = Property::builder(text!("unanimity"))
+pub(super) const UNANIMITY: Property = Property::builder(text!("unanimity"))
+    .title(text!("Unanimity"))
     .description(
         "If all loyal generals start the first phase with the same value, they decide on that \
          value.",

@@ -11,13 +11,13 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
-use quorumscope_engine::model::protocol::Claim;
-use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::shared::decisions::{decided, no_decision};
-use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
 
-pub(in super::super) const IC2: Property = Property::builder("IC2")
+pub(super) const IC2: Property = Property::builder("IC2")
+    .title(text!("Validity (IC2)"))
     .description(
         "If the commander is loyal and does not crash, every loyal lieutenant obeys his order.",
     )

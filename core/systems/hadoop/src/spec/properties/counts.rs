@@ -6,12 +6,14 @@ use super::base_guarantee;
 use crate::names::{block_in, task_in};
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
-pub(super) const COUNTS: Property = Property::builder(text!("counts"))
+pub(super) const COUNTS: Declared<Property> = Property::builder(text!("counts"))
+    .title(text!("Correct output"))
     .description("The word counts that a client reads match its input file, despite any crashes.")
     .source("Dean & Ghemawat, MapReduce, OSDI 2004, section 3.3")
     .severity(10)
@@ -20,9 +22,11 @@ pub(super) const COUNTS: Property = Property::builder(text!("counts"))
     .checker(|scenario| {
         let settings = settings::read(&scenario.settings, &scenario.membership);
         Box::new(OutputChecker(Rc::new(settings)))
-    });
+    })
+    .violation(text!("Wrong output"));
 
 pub(super) const COUNTED_ONCE: Property = Property::builder(text!("counted-once"))
+    .title(text!("Exactly-once output"))
     .description(
         "The output of each reduce task of a job is committed at most once, however many attempts \
          ran.",

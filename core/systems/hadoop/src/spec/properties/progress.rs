@@ -19,6 +19,7 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
 pub(super) const PROGRESS: Property = Property::builder(text!("progress"))
+    .title(text!("Liveness"))
     .description(
         "Once faults have ended, the job finishes, provided a NameNode is up and every block has a \
          replica on a live DataNode.",
@@ -30,7 +31,7 @@ pub(super) const PROGRESS: Property = Property::builder(text!("progress"))
     .checker(|scenario| Box::new(LivenessChecker::new(scenario)));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let may_store_corruption = assumptions.settings.flag("unverified_writes")
+    let may_store_corruption = assumptions.settings.flag(settings::UNVERIFIED_WRITES.name)
         && assumptions.may_have(FaultEffect::Corruption);
     match assumptions.available {
         0 => Guarantee::NotNow(t!("No node is up.").into()),

@@ -12,6 +12,7 @@ use quorumscope_engine::check::property::{
     ByzantineEvent, CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation,
     EvaluationContext, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, NodeId};
 use quorumscope_engine::scenario::Scenario;
@@ -20,7 +21,8 @@ use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use std::collections::BTreeSet;
 
-pub(super) const DURABLE: Property = Property::builder(text!("durable"))
+pub(super) const DURABLE: Declared<Property> = Property::builder(text!("durable"))
+    .title(text!("Durability"))
     .description(
         "Every acknowledged input block and every committed reduce output stays on at least one \
          disk. Corrupted replicas count as stored.",
@@ -29,9 +31,11 @@ pub(super) const DURABLE: Property = Property::builder(text!("durable"))
     .severity(9)
     .guarantee(guarantee)
     .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(ReplicaChecker::new(scenario, false)));
+    .checker(|scenario| Box::new(ReplicaChecker::new(scenario, false)))
+    .violation(text!("Block lost"));
 
-pub(super) const READABLE: Property = Property::builder(text!("readable"))
+pub(super) const READABLE: Declared<Property> = Property::builder(text!("readable"))
+    .title(text!("Block availability"))
     .description(
         "At the end of the run so far, every acknowledged input block and every committed reduce \
          output has a replica on a live DataNode. An earlier outage does not count. Corrupted \
@@ -41,7 +45,8 @@ pub(super) const READABLE: Property = Property::builder(text!("readable"))
     .severity(7)
     .guarantee(guarantee)
     .claims(&[ClaimFilter::Reached])
-    .checker(|scenario| Box::new(ReplicaChecker::new(scenario, true)));
+    .checker(|scenario| Box::new(ReplicaChecker::new(scenario, true)))
+    .violation(text!("Block unavailable"));
 
 /// Guaranteed only while fewer nodes have failed than a block has replicas. A failed write pipeline
 /// can leave a block with a single replica [2].

@@ -5,11 +5,13 @@ use super::base_guarantee;
 use crate::names::{block_in, epoch_in};
 use quorumscope_engine::base::persistent_list::PersistentList;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
-pub(super) const ONE_MASTER: Property = Property::builder(text!("one-master"))
+pub(super) const ONE_MASTER: Declared<Property> = Property::builder(text!("one-master"))
+    .title(text!("No split brain"))
     .description(
         "No two NameNodes allocate the same block ID, even while both consider themselves active.",
     )
@@ -17,7 +19,8 @@ pub(super) const ONE_MASTER: Property = Property::builder(text!("one-master"))
     .severity(9)
     .guarantee(base_guarantee)
     .claims(&[ClaimFilter::Reached])
-    .checker(|_| Box::new(SplitBrainChecker::default()));
+    .checker(|_| Box::new(SplitBrainChecker::default()))
+    .violation(text!("Split brain"));
 
 /// For each block, the NameNode and epoch that first allocated it.
 #[derive(Clone, Debug, Default)]

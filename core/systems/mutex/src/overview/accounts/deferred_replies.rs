@@ -3,7 +3,8 @@
 use super::is_faultless;
 use crate::spec::metrics::record;
 use crate::spec::settings::Algorithm;
-use crate::spec::{ENTERED, EXITED};
+use crate::spec::stages::index::{ENTERED, EXITED};
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::model::removable::removed;
@@ -36,14 +37,14 @@ const STEPS: &[WrittenStep] = &[
             Some(say(template, &fields(moment)).text)
         },
     ),
-    WrittenStep::showing(Trigger::Rule("defer-inside"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::DEFER_INSIDE.name), |moment| {
         let fields = fields(moment).node("from", requester(moment)?);
         let template = text!(
             "{From} wants the lock too, but must wait: {node} defers its reply while it is inside."
         );
         Some(Step::naming(moment.at, say(template, &fields)))
     }),
-    WrittenStep::showing(Trigger::Rule("defer"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::DEFER.name), |moment| {
         let fields = fields(moment).node("from", requester(moment)?);
         let template = text!(
             "The earlier request wins: {node} is ahead of {from} in timestamp order, so it defers its reply too."
@@ -69,7 +70,7 @@ fn entries(world: &dyn World) -> impl Iterator<Item = &Event> {
 
 /// Whether it is a request of the node that enters first, which need not have asked first.
 fn is_winning_request(event: &Event, world: &dyn World) -> bool {
-    Trigger::Send("request").is(event, world)
+    Trigger::Send(kinds::REQUEST.name).is(event, world)
         && entries(world).next().map(|entry| entry.node) == Some(event.node)
 }
 

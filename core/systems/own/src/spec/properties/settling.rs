@@ -1,6 +1,7 @@
 //! Decides which requests are settled: so long after the last fault that liveness applies to them.
 
 use crate::history::Operation;
+use crate::spec::settings;
 use crate::spec::workload::Workload;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::EnvironmentChange;
@@ -37,7 +38,7 @@ impl Settling {
             Workload::LinKv | Workload::Consensus
         );
         let others = usize::from(scenario.servers().saturating_sub(1));
-        let tolerated = match scenario.settings.name("tolerates") {
+        let tolerated = match scenario.settings.name(settings::TOLERATES.name) {
             Some("crashes") => others / 2,
             Some("byzantine") => others / 3,
             _ => 0,

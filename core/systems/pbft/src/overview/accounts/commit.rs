@@ -4,7 +4,8 @@ use super::reading::{
     Sent, described, fields, including, is_textbook_up_to_commit, name, request_of, senders, sent,
     servers, settled, step,
 };
-use crate::rules;
+use crate::spec::settings;
+use crate::{kinds, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Label, NodeId};
@@ -15,10 +16,10 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
 pub(super) const STEPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("pre-prepare"), proposal),
-    WrittenStep::showing(Trigger::Rule("prepared"), alone),
-    WrittenStep::showing(Trigger::Send("view-change"), unheard),
-    WrittenStep::showing(Trigger::Send("new-view"), reused),
+    WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), proposal),
+    WrittenStep::showing(Trigger::Rule(rules::PREPARED.name), alone),
+    WrittenStep::showing(Trigger::Send(kinds::VIEW_CHANGE.name), unheard),
+    WrittenStep::showing(Trigger::Send(kinds::NEW_VIEW.name), reused),
 ];
 
 /// Whether the only faults are cut links.
@@ -31,7 +32,10 @@ pub(super) fn has_only_cuts(world: &dyn World) -> bool {
 }
 
 fn has_commit(world: &dyn World) -> bool {
-    !world.scenario().settings.flag("without_commit")
+    !world
+        .scenario()
+        .settings
+        .flag(settings::WITHOUT_COMMIT.name)
 }
 
 /// The only replica that prepares anything in the first view, and what it prepares.

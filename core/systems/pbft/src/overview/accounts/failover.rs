@@ -5,7 +5,7 @@ use super::reading::{
     senders, sent, servers, step, view_changes, without_faults,
 };
 use crate::replica::primary;
-use crate::spec;
+use crate::{kinds, rules, spec};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::{Label, NodeId};
@@ -28,21 +28,21 @@ pub(super) const CRASH: &[WrittenStep] = &[
             Some(step(world, at, (template, &fields), &[]))
         },
     ),
-    WrittenStep::showing(Trigger::Loss("request"), unanswered).optional(),
-    WrittenStep::showing(Trigger::Rule("ask-all"), asks_all).optional(),
-    WrittenStep::showing(Trigger::Rule("suspect"), |moment| {
+    WrittenStep::showing(Trigger::Loss(kinds::REQUEST.name), unanswered).optional(),
+    WrittenStep::showing(Trigger::Rule(rules::BROADCAST_REQUEST.name), asks_all).optional(),
+    WrittenStep::showing(Trigger::Rule(rules::SUSPECT.name), |moment| {
         let template = text!(
             "Timeout. Request {request} is still not executed, so {who} {who:calls|call} for a new primary: VIEW-CHANGE."
         );
         complaints(moment, template)
     }),
-    WrittenStep::showing(Trigger::Send("new-view"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::NEW_VIEW.name), |moment| {
         let template = text!(
             "{Who} takes over as the primary of view 1: its NEW-VIEW proves that {quorum} replicas want the change."
         );
         takes_over(moment, template)
     }),
-    WrittenStep::showing(Trigger::Send("prepare"), votes_again),
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), votes_again),
 ];
 
 pub(super) const SHORT_TIMEOUT: &[WrittenStep] = &[
@@ -58,13 +58,13 @@ pub(super) const SHORT_TIMEOUT: &[WrittenStep] = &[
         }),
         timed_votes,
     ),
-    WrittenStep::showing(Trigger::Rule("suspect"), |moment| {
+    WrittenStep::showing(Trigger::Rule(rules::SUSPECT.name), |moment| {
         let template = text!(
             "Time is up. To a timer, slow looks like dead, so {who} {who:calls|call} for a new primary."
         );
         complaints(moment, template)
     }),
-    WrittenStep::showing(Trigger::Send("new-view"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::NEW_VIEW.name), |moment| {
         let template = text!("{Who} takes over in a view change, and the voting starts again.");
         takes_over(moment, template)
     }),

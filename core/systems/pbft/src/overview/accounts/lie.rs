@@ -4,6 +4,7 @@ use super::reading::{
     Sent, fields, first_execution, honest, including, is_honest, name, request_of, senders, sent,
     servers, settled, step,
 };
+use crate::kinds;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::declarations::overview::byzantine_count;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Op};
@@ -13,8 +14,8 @@ use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
 
 pub(super) const STEPS: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("pre-prepare"), lie),
-    WrittenStep::showing(Trigger::Send("prepare"), votes),
+    WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), lie),
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), votes),
     WrittenStep::showing(Trigger::Where(is_vote_heard), quorum),
     WrittenStep::showing(Trigger::Where(is_complaint), complaint).optional(),
     WrittenStep::showing(Trigger::Where(is_complaint), |moment| next_turn(moment, 0)).optional(),

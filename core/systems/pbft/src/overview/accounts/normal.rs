@@ -4,8 +4,8 @@ use super::reading::{
     Sent, count, fields, has_losses, including, is_textbook, latency, name, request_of, sent,
     servers, step,
 };
-use crate::kinds::PATH;
-use crate::spec;
+use crate::kinds::{self, PATH};
+use crate::spec::{self, settings};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::duration;
@@ -15,33 +15,37 @@ use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_engine::{t, text};
 
 pub(super) const PHASES: &[WrittenStep] = &[
-    WrittenStep::showing(Trigger::Send("request"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::REQUEST.name), |moment| {
         let template = text!("The client sends request {request} to the primary, {primary}.");
         phase(moment, "request", template)
     }),
-    WrittenStep::showing(Trigger::Send("pre-prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), |moment| {
         let template = text!(
             "PRE-PREPARE: the primary proposes {request} as number 1. But a traitor could tell each backup something else."
         );
         phase(moment, "pre-prepare", template)
     }),
-    WrittenStep::showing(Trigger::Send("prepare"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template = text!(
             "PREPARE: so the backups tell everyone what they heard. Once {quorum} replicas agree, no rival request can get number 1."
         );
         phase(moment, "prepare", template)
     }),
-    WrittenStep::showing(Trigger::Send("commit"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::COMMIT.name), |moment| {
         let template = text!(
             "COMMIT: nobody executes until {quorum} replicas have seen that agreement, so that a new primary cannot lose {request}."
         );
         phase(moment, "commit", template)
     }),
-    WrittenStep::showing(Trigger::Send("reply"), |moment| {
+    WrittenStep::showing(Trigger::Send(kinds::REPLY.name), |moment| {
         let template = text!(
             "The replicas execute {request} and reply. The client waits for {weak:one reply|# matching replies}, so that at least one is honest."
         );
-        let has_own_quorum = moment.world.scenario().settings.flag("reply_quorum");
+        let has_own_quorum = moment
+            .world
+            .scenario()
+            .settings
+            .flag(settings::REPLY_QUORUM.name);
         phase(moment, "reply", template).filter(|_| !has_own_quorum)
     }),
 ];
@@ -95,7 +99,7 @@ pub(super) fn cost(world: &dyn World) -> Option<Step> {
         end = end.max(Some(request.response?.0));
     }
     // A read-only request goes to all replicas at once, and they agree on nothing.
-    let is_read_only = world.scenario().settings.flag("read_only");
+    let is_read_only = world.scenario().settings.flag(settings::READ_ONLY.name);
     if is_read_only && issued_requests(world).any(|request| request.op.read) {
         return None;
     }

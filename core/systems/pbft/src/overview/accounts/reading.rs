@@ -1,8 +1,9 @@
 //! What the accounts read from a run that has ended, and how they word a step.
 
+use crate::flaw;
 use crate::kinds::KINDS;
+use crate::spec::{self, settings};
 use crate::stage::batch_name;
-use crate::{flaw, spec};
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Step;
@@ -89,7 +90,7 @@ pub(super) fn has_losses(world: &dyn World) -> bool {
 
 /// Whether the replicas follow the paper's three phases, with its quorums.
 pub(super) fn is_textbook(scenario: &Scenario) -> bool {
-    !scenario.settings.flag("without_commit") && is_textbook_up_to_commit(scenario)
+    !scenario.settings.flag(settings::WITHOUT_COMMIT.name) && is_textbook_up_to_commit(scenario)
 }
 
 /// The same, with or without COMMIT.

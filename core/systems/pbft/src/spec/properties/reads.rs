@@ -1,17 +1,20 @@
 //! Linearizable reads: a read reflects every request that completed before it began.
 
+use crate::spec::settings;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, Op};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 use std::collections::VecDeque;
 
-pub(super) const READS: Property = Property::builder(text!("reads"))
+pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
+    .title(text!("No stale reads"))
     .description("A read reflects every request that completed before the read began.")
     .source("Castro & Liskov, OSDI 1999, sections 3 (safety) and 5.1")
     .severity(7)
@@ -21,13 +24,17 @@ pub(super) const READS: Property = Property::builder(text!("reads"))
         ClaimFilter::Applied,
         ClaimFilter::Answered,
     ])
-    .checker(|_| Box::new(Reads::default()));
+    .checker(|_| Box::new(Reads::default()))
+    .violation(text!("Stale read"));
 
 /// The replies to a request and the quorum that answers a later read must share an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (quorums, settings) = (assumptions.quorums, &assumptions.settings);
     let safe = assumptions.agreement();
-    if !safe.is_guaranteed() || !settings.flag("read_only") || settings.flag("reply_quorum") {
+    if !safe.is_guaranteed()
+        || !settings.flag(settings::READ_ONLY.name)
+        || settings.flag(settings::REPLY_QUORUM.name)
+    {
         return safe;
     }
     let replies = quorums.weak();

@@ -5,17 +5,20 @@ use quorumscope_engine::check::property::{
     ByzantineEvent, CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee,
     Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, Claim, Voters};
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
-pub(super) const UNMOVED: Property = Property::builder(text!("unmoved"))
+pub(super) const UNMOVED: Declared<Property> = Property::builder(text!("unmoved"))
+    .title(text!("No forced view change"))
     .description("No group of f replicas can force an honest replica into a view change.")
     .source("Castro & Liskov, OSDI 1999, section 4.5.2")
     .severity(4)
     .guarantee(given)
     .claims(&[ClaimFilter::RoundChangeRequested, ClaimFilter::Entered])
-    .checker(|_| Box::new(NoForcedViewChange::default()));
+    .checker(|_| Box::new(NoForcedViewChange::default()))
+    .violation(text!("Forced view change"));
 
 /// Whether the property is guaranteed. Joining a view change takes f + 1 VIEW-CHANGEs, and starting
 /// the new view takes a quorum; each set must include an honest replica.

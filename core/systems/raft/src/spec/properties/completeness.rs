@@ -9,6 +9,7 @@ use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
 pub(super) const COMPLETENESS: Property = Property::builder(text!("leader-completeness"))
+    .title(text!("Leader Completeness"))
     .description("An entry committed in one term is in the log of every leader of a later term.")
     .source("Raft §5.4")
     .severity(8)

@@ -5,11 +5,13 @@ use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
 pub(super) const APPENDS_ONLY: Property = Property::builder(text!("leader-append-only"))
+    .title(text!("Leader Append-Only"))
     .description("A leader never overwrites or deletes entries in its own log.")
     .source("Raft §5.3")
     .severity(5)
@@ -75,7 +77,8 @@ fn report_violation(template: &'static str, label: Label, context: &mut CheckCon
     });
 }
 
-pub(super) const COMMITTED_STAYS: Property = Property::builder(text!("committed-stays"))
+pub(super) const COMMITTED_STAYS: Declared<Property> = Property::builder(text!("committed-stays"))
+    .title(text!("Durable commits"))
     .description("No server deletes a committed entry.")
     .source("Raft §5.4")
     .severity(8)
@@ -86,7 +89,8 @@ pub(super) const COMMITTED_STAYS: Property = Property::builder(text!("committed-
     // `Applied` makes the property count as checked from the first commit, even if no entry is ever
     // deleted.
     .claims(&[ClaimFilter::Applied, ClaimFilter::Truncated])
-    .checker(|_| Box::new(DurableCommits));
+    .checker(|_| Box::new(DurableCommits))
+    .violation(text!("Committed entry lost"));
 
 /// Checks that no committed entry is deleted. It needs no state, because the event log has the
 /// first entry applied at each index.

@@ -4,17 +4,20 @@ use super::{if_state_persists, safety_guarantee, settings};
 use litemap::LiteMap;
 use quorumscope_engine::base::persistent_map::PersistentMap;
 use quorumscope_engine::check::property::{CheckContext, Checker, ClaimFilter, Property, Witness};
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
-pub(super) const ONE_LEADER: Property = Property::builder(text!("election-safety"))
+pub(super) const ONE_LEADER: Declared<Property> = Property::builder(text!("election-safety"))
+    .title(text!("Election Safety"))
     .description("At most one leader is elected in a term.")
     .source("Raft §5.2")
     .severity(7)
     .guarantee(safety_guarantee)
     .claims(&[ClaimFilter::Entered])
-    .checker(|_| Box::new(ElectionSafety::default()));
+    .checker(|_| Box::new(ElectionSafety::default()))
+    .violation(text!("Two leaders in one term"));
 
 /// The leader of each term.
 #[derive(Clone, Debug, Default)]
@@ -63,7 +66,8 @@ fn report_violation(
     });
 }
 
-pub(super) const ONE_VOTE: Property = Property::builder(text!("one-vote"))
+pub(super) const ONE_VOTE: Declared<Property> = Property::builder(text!("one-vote"))
+    .title(text!("One vote per term"))
     .description("A correct server votes for at most one candidate per term.")
     .source("Raft §5.2")
     .severity(6)
@@ -78,7 +82,8 @@ pub(super) const ONE_VOTE: Property = Property::builder(text!("one-vote"))
             }
         }
         Box::new(OneVotePerTerm(votes))
-    });
+    })
+    .violation(text!("Two votes in one term"));
 
 /// Checks that no server votes for two candidates in one term. It keeps the votes of all terms,
 /// because a server that loses its disk can return to any earlier term.
@@ -105,6 +110,7 @@ impl Checker for OneVotePerTerm {
 }
 
 pub(super) const MONOTONIC_TERMS: Property = Property::builder(text!("terms-rise"))
+    .title(text!("Monotonic terms"))
     .description(
         "The current term of a correct server never decreases, as seen whenever it votes or \
          recognizes a leader.",

@@ -8,6 +8,7 @@ use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
 pub(super) const MATCHING: Property = Property::builder(text!("log-matching"))
+    .title(text!("Log Matching"))
     .description(
         "If two logs have an entry with the same index and term, they are identical up to that \
          index. Terms never decrease within a log.",

@@ -1,8 +1,8 @@
 //! The steps that lead to the points of the smallest runs.
 
 use super::failed_by;
-use crate::SERVERS;
 use crate::spec::settings;
+use crate::{SERVERS, kinds};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
@@ -17,8 +17,8 @@ use quorumscope_engine::world::{World, issued_requests};
 /// The speed of a load that is watched as a whole, in simulated milliseconds per second.
 const LOAD: u32 = 400;
 
-const REQUEST: Trigger = Trigger::Send("request");
-const RESPONSE: Trigger = Trigger::Send("answer");
+const REQUEST: Trigger = Trigger::Send(kinds::REQUEST.name);
+const RESPONSE: Trigger = Trigger::Send(kinds::ANSWER.name);
 
 pub(super) const ROUND_TRIP: &[WrittenStep] = &[
     WrittenStep::at(REQUEST, |Moment { world, .. }| {

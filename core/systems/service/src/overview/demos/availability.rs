@@ -3,6 +3,7 @@
 use super::{CRASH_BALANCER, ONE_TO_EIGHT, after_fault, first_request};
 use crate::charts::PARALLEL;
 use crate::spec::metrics::{CRASHES, RETRIES, SERVICE_AVAILABILITY};
+use crate::spec::settings;
 use crate::stage::outages;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
@@ -32,13 +33,13 @@ pub(super) const DEMO: Demo = Demo {
         }
         .averaged(SEEDS),
         Slider::new(
-            "attempts",
+            settings::ATTEMPTS.name,
             &[1, 2, 3, 4, 5],
             [&SERVICE_AVAILABILITY, &RETRIES],
         )
         .averaged(SEEDS),
         Slider::new(
-            "probe_ms",
+            settings::PROBE_MS.name,
             &[100, 200, 500, 1000, 2000, 4000],
             [&SERVICE_AVAILABILITY, &MESSAGES_PER_ANSWER],
         )

@@ -2,7 +2,8 @@
 
 use super::{FAILED, after_fault};
 use crate::spec::metrics::DEGRADED;
-use crate::{BALANCERS, PROVIDERS, SERVERS};
+use crate::spec::settings;
+use crate::{BALANCERS, PROVIDERS, SERVERS, kinds};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::check::condition::Struck;
 use quorumscope_engine::declarations::account::{Moment, Trigger, Written, WrittenStep};
@@ -25,9 +26,9 @@ pub(super) const DEMO: Demo = Demo {
     name: "provider",
     sliders: &[
         Slider::new("providers", &[1, 2], [&FAILED, &LATENCY_MEAN]),
-        Slider::new("fallback", &[0, 1], [&FAILED, &DEGRADED]),
+        Slider::new(settings::FALLBACK.name, &[0, 1], [&FAILED, &DEGRADED]),
         Slider::new(
-            "call_timeout_ms",
+            settings::CALL_TIMEOUT_MS.name,
             &[50, 100, 200, 300, 500, 800],
             [&FAILED, &LATENCY_MEAN],
         ),
@@ -57,18 +58,23 @@ pub(super) const DEMO: Demo = Demo {
                 Some(t!("The provider does work that you need not run yourself.").into())
             })
             .passage(500),
-            WrittenStep::at(Trigger::Loss("call"), |Moment { world, .. }| {
-                let scenario = world.scenario();
-                let text = match (
-                    scenario.membership.count(PROVIDERS),
-                    scenario.settings.flag("fallback"),
-                ) {
-                    (2.., _) => t!("When a call times out, the server tries the other provider."),
-                    (_, true) => t!("When a call times out, the server sends a fallback."),
-                    _ => t!("When a call times out, even a healthy server must fail."),
-                };
-                Some(text.into())
-            })
+            WrittenStep::at(
+                Trigger::Loss(kinds::CALL.name),
+                |Moment { world, .. }| {
+                    let scenario = world.scenario();
+                    let text = match (
+                        scenario.membership.count(PROVIDERS),
+                        scenario.settings.flag(settings::FALLBACK.name),
+                    ) {
+                        (2.., _) => {
+                            t!("When a call times out, the server tries the other provider.")
+                        }
+                        (_, true) => t!("When a call times out, the server sends a fallback."),
+                        _ => t!("When a call times out, even a healthy server must fail."),
+                    };
+                    Some(text.into())
+                },
+            )
             .passage(550),
         ])
         .concluding(),

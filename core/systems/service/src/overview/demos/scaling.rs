@@ -1,6 +1,7 @@
 //! Scaling: capacity against load, from more servers or from more cores.
 
 use super::{CRASH_BALANCER, FAILED, ONE_TO_EIGHT, after_fault, first_request};
+use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Span;
@@ -20,7 +21,7 @@ pub(super) const DEMO: Demo = Demo {
     name: "scaling",
     sliders: &[
         Slider::new("servers", ONE_TO_EIGHT, [&FAILED, &CORES]),
-        Slider::new("cores", ONE_TO_EIGHT, [&FAILED, &CORES]),
+        Slider::new(settings::CORES.name, ONE_TO_EIGHT, [&FAILED, &CORES]),
         Slider::new("rate_per_s", &[8, 10, 14, 20, 25, 30, 40], [&FAILED, &LATENCY_MEAN]),
         Slider::latency([&LATENCY_MEAN, &FAILED]),
     ],
@@ -44,7 +45,10 @@ pub(super) const DEMO: Demo = Demo {
 
 const CORES: Metric = Metric::new("cores", Unit::Count, |world| {
     let scenario = world.scenario();
-    Some(scenario.settings.number("cores")? as f64 * f64::from(scenario.membership.count(SERVERS)))
+    Some(
+        scenario.settings.number(settings::CORES.name)? as f64
+            * f64::from(scenario.membership.count(SERVERS)),
+    )
 })
 .title("Cores to pay for")
 .description("");
@@ -98,17 +102,17 @@ impl Load {
         let is_plain = workload.name("arrivals") != Some("closed")
             && workload.name("work") != Some("two-point")
             && settings
-                .numbers("speeds_per_mille")
+                .numbers(settings::SPEEDS_PER_MILLE.name)
                 .iter()
                 .all(|speed| *speed == 1000)
-            && settings.name("share") == Some("none")
-            && settings.name("policy") != Some("fan-out");
+            && settings.name(settings::SHARE.name) == Some("none")
+            && settings.name(settings::POLICY.name) != Some("fan-out");
         let work = workload
             .span("work_ms")
             .filter(|work| is_plain && work.0 > 0)?
             .0;
         let rate = workload.number("rate_per_s")?.unsigned_abs();
-        let each = settings.number("cores")?.unsigned_abs() * Span::from_ms(1000).0;
+        let each = settings.number(settings::CORES.name)?.unsigned_abs() * Span::from_ms(1000).0;
         Some(Self {
             rate,
             capacity: each * u64::from(servers) / work,
@@ -178,7 +182,7 @@ fn only_queues(scenario: &Scenario, load: &Load) -> Option<String> {
 
 fn falls_behind(world: &dyn World, n: u16) -> String {
     let Requests { asked, failed, .. } = Requests::of(world);
-    match (n, world.scenario().settings.number("cores")) {
+    match (n, world.scenario().settings.number(settings::CORES.name)) {
         (1, Some(cores @ 2..)) => t!(
             "Even with {cores} cores, one server cannot keep up: {failed} of {asked} requests {failed:fails|fail}. And it stays one machine, whose crash would stop everything",
             cores = cores.unsigned_abs(),
@@ -196,7 +200,7 @@ fn falls_behind(world: &dyn World, n: u16) -> String {
 
 /// The success of `n` servers. That of a single one is owed to its cores.
 fn keeps_up(scenario: &Scenario, n: u16) -> String {
-    match (n, scenario.settings.number("cores")) {
+    match (n, scenario.settings.number(settings::CORES.name)) {
         (1, Some(cores @ 2..)) => t!(
             "With {cores} cores, one server keeps up: no request fails. But it stays one machine, whose crash would stop everything",
             cores = cores.unsigned_abs()
@@ -216,7 +220,10 @@ fn is_partial(action: &FaultInjection) -> bool {
 /// What a fault of a server shows about capacity, if `n` are left.
 fn with_fewer_servers(world: &dyn World, n: u16, is_overloaded: bool) -> Option<String> {
     let (scenario, Requests { asked, failed, .. }) = (world.scenario(), Requests::of(world));
-    let cores = scenario.settings.number("cores")?.unsigned_abs();
+    let cores = scenario
+        .settings
+        .number(settings::CORES.name)?
+        .unsigned_abs();
     match (n, failed) {
         (0, 1..) if cores > 1 && scenario.membership.count(SERVERS) == 1 => Some(t!(
             "All {cores} cores were in one server: {failed} of {asked} requests {failed:fails|fail}",

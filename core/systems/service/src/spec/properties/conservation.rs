@@ -13,6 +13,7 @@ use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::{t, text};
 
 pub(super) const CONSERVATION: Property = Property::builder(text!("conservation"))
+    .title(text!("Little's law"))
     .description(
         "Every request has succeeded, received a fallback, failed or is outstanding. The mean \
          number outstanding equals the arrival rate times the mean time in the system (L = λW).",

@@ -9,19 +9,22 @@ use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::shared::numbers::SequenceSet;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
-pub(super) const DONE_ONCE: Property = Property::builder(text!("done-once"))
+pub(super) const DONE_ONCE: Declared<Property> = Property::builder(text!("done-once"))
+    .title(text!("No duplicate work"))
     .description("No request is processed twice; with fan-out, no server processes it twice.")
     .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
     .severity(2)
     .guarantee(guarantee)
     .claims(&[ClaimFilter::Worked])
-    .checker(|scenario| Box::new(DoneOnce::new(scenario)));
+    .checker(|scenario| Box::new(DoneOnce::new(scenario)))
+    .violation(text!("Duplicate work"));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);

@@ -14,13 +14,15 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, RunStatus, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::{t, text};
 
-pub(super) const NO_SINGLE_POINT: Property = Property::builder(text!("no-single-point"))
+pub(super) const NO_SINGLE_POINT: Declared<Property> = Property::builder(text!("no-single-point"))
+    .title(text!("No single point of failure"))
     .description(
         "No single crash keeps the requests of all clients failing for longer than it takes to \
          detect the crash and finish retries.",
@@ -29,7 +31,8 @@ pub(super) const NO_SINGLE_POINT: Property = Property::builder(text!("no-single-
     .severity(6)
     .guarantee(guarantee)
     .claims(&[ClaimFilter::Answered, ClaimFilter::Failed])
-    .checker(|scenario| Box::new(SinglePoint::new(scenario)));
+    .checker(|scenario| Box::new(SinglePoint::new(scenario)))
+    .violation(text!("Single point of failure"));
 
 const TOO_SLOW: &str =
     "With one server fewer, requests may time out even if the crash is detected.";

@@ -8,6 +8,7 @@ use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, say};
 
 pub(super) const ONCE: Property = Property::builder(text!("once"))
+    .title(text!("Deduplication"))
     .description("A client completes each request at most once, even if messages are duplicated.")
     .source("Birrell & Nelson, Implementing remote procedure calls, TOCS 1984")
     .severity(7)

@@ -11,6 +11,7 @@ use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, EnvironmentChange, Evaluation, EvaluationContext,
     Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::{Claim, Op};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
@@ -18,7 +19,8 @@ use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
-pub(super) const RECOVERY: Property = Property::builder(text!("recovery"))
+pub(super) const RECOVERY: Declared<Property> = Property::builder(text!("recovery"))
+    .title(text!("No metastable failure"))
     .description(
         "Once all faults are over and the load is below capacity, most requests succeed again \
          within the time needed to drain the backlog, readmit servers and finish retries.",
@@ -27,7 +29,8 @@ pub(super) const RECOVERY: Property = Property::builder(text!("recovery"))
     .severity(5)
     .guarantee(guarantee)
     .claims(&[ClaimFilter::Worked])
-    .checker(|scenario| Box::new(Recovery::new(scenario)));
+    .checker(|scenario| Box::new(Recovery::new(scenario)))
+    .violation(text!("Metastable failure"));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let load = Load::new(

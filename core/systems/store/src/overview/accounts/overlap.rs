@@ -1,6 +1,7 @@
 //! The account of two writes that reach one replica late, and of the read after each.
 
-use crate::spec::settings;
+use crate::kinds;
+use crate::spec::{properties, settings};
 use crate::stage::schematic;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -16,11 +17,11 @@ use quorumscope_engine::world::{World, issued_requests};
 pub(super) const LAGGING_REPLICA: Written = Written::new(&["write-then-read"], &[ending])
     .given(|world| lagging(world).is_some())
     .after(&[
-        WrittenStep::showing(Trigger::Send("read"), |moment| {
+        WrittenStep::showing(Trigger::Send(kinds::READ.name), |moment| {
             let template = text!("Before it writes, {who} looks up the latest version.");
             step(moment, template)
         }),
-        WrittenStep::showing(Trigger::Send("write"), |moment| {
+        WrittenStep::showing(Trigger::Send(kinds::WRITE.name), |moment| {
             let template = text!("The write goes to all replicas, but the link to {node} is slow.");
             step(moment, template)
         }),
@@ -36,7 +37,7 @@ pub(super) const LAGGING_REPLICA: Written = Written::new(&["write-then-read"], &
             );
             step(moment, template).filter(|_| has_stored_nothing(moment))
         }),
-        WrittenStep::showing(Trigger::Send("write"), |moment| {
+        WrittenStep::showing(Trigger::Send(kinds::WRITE.name), |moment| {
             let template = text!("The next write is late at {node} too, and another read follows.");
             step(moment, template)
         }),
@@ -69,7 +70,7 @@ fn last_read(world: &dyn World) -> Option<&RequestRecord> {
 }
 
 fn is_reply_of_lagging(event: &Event, world: &dyn World) -> bool {
-    Trigger::Send("value").is(event, world) && Some(event.node) == lagging(world)
+    Trigger::Send(kinds::VALUE.name).is(event, world) && Some(event.node) == lagging(world)
 }
 
 /// Whether no write has reached the lagging replica yet.
@@ -102,7 +103,8 @@ fn ending(world: &dyn World) -> Option<Step> {
     let mut shared = quorums.read;
     shared.retain(|node| quorums.written.contains(node));
     let mut properties = world.properties().iter();
-    let fresh = properties.find(|status| status.promise.name == "fresh" && status.checked)?;
+    let fresh = properties
+        .find(|status| status.promise.name == properties::FRESH.name && status.checked)?;
     let must_overlap = own.r + own.w > own.replicas;
     let template = match (must_overlap, shared.is_empty(), fresh.holds()) {
         (true, false, true) => text!(

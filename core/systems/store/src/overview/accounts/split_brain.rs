@@ -1,5 +1,7 @@
 //! The account of one write on each side of a partition.
 
+use crate::kinds;
+use crate::spec::settings;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
@@ -13,7 +15,7 @@ pub(super) const TWO_WRITES: Written = Written::new(&["two-sides-write"], &[endi
         WrittenStep::at(Trigger::Action(names::PARTITION), |_| {
             Some(t!("A partition leaves some replicas and one client on each side.").into())
         }),
-        WrittenStep::showing(Trigger::Send("write"), |moment| write(moment, 0)),
+        WrittenStep::showing(Trigger::Send(kinds::WRITE.name), |moment| write(moment, 0)),
         WrittenStep::showing(Trigger::Action(names::WRITE), |moment| write(moment, 1)),
     ])
     .concluding();
@@ -54,7 +56,7 @@ fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
         && first.op.key == second.op.key
         && one != other
         && one.len() + other.len() == usize::from(scenario.servers())
-        && scenario.settings.name("mode") == Some("quorum");
+        && scenario.settings.name(settings::MODE.name) == Some("quorum");
     let both = [(first, one), (second, other)];
     is_plain.then(|| both.map(|(write, replicas)| Side { write, replicas }))
 }

@@ -16,6 +16,7 @@ use quorumscope_engine::{t, text};
 use std::rc::Rc;
 
 pub(super) const AVAILABLE: Property = Property::builder(text!("available"))
+    .title(text!("Availability"))
     .description(
         "An operation succeeds if its quorums are reachable: R replicas for a read, W for a write, \
          and both R and W if a write first reads the version or a read writes back. With a \

@@ -16,6 +16,7 @@ use quorumscope_engine::{t, text};
 use std::any::Any;
 
 pub(super) const CONVERGES: Property = Property::builder(text!("converges"))
+    .title(text!("Eventual consistency"))
     .description("Once faults end and writes stop, all replicas converge to the same values.")
     .source("Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987")
     .severity(4)

@@ -10,11 +10,13 @@ use quorumscope_engine::check::common_properties::MAX_WITNESSES;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::Claim;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::{t, text};
 
-pub(super) const KEPT: Property = Property::builder(text!("kept"))
+pub(super) const KEPT: Declared<Property> = Property::builder(text!("kept"))
+    .title(text!("Durability"))
     .description(
         "No acknowledged write is lost: a replica of the current epoch stores each key's latest \
          acknowledged write, or a later one. A hinted write does not count.",
@@ -29,7 +31,8 @@ pub(super) const KEPT: Property = Property::builder(text!("kept"))
         ClaimFilter::Entered,
         ClaimFilter::Truncated,
     ])
-    .checker(|scenario| Box::new(Durability::new(scenario)));
+    .checker(|scenario| Box::new(Durability::new(scenario)))
+    .violation(text!("Acknowledged write lost"));
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let settings = settings::read(&assumptions.settings, &assumptions.membership);

@@ -7,10 +7,11 @@ use quorumscope_engine::check::consistency::has_siblings;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, Evaluation, EvaluationContext, Guarantee, Property,
 };
+use quorumscope_engine::declarations::wording::Declared;
 use quorumscope_engine::model::protocol::Claim;
-use quorumscope_engine::t;
+use quorumscope_engine::{t, text};
 
-pub(super) const FRESH: Property = common_properties::FRESH
+pub(super) const FRESH: Declared<Property> = common_properties::FRESH
     .guarantee(|assumptions| why_stale(assumptions).unwrap_or(Guarantee::Promised))
     .checker(|scenario| {
         let timeout = settings::read(&scenario.settings, &scenario.membership).timeout;
@@ -19,7 +20,8 @@ pub(super) const FRESH: Property = common_properties::FRESH
             read: false,
             siblings: false,
         })
-    });
+    })
+    .violation(text!("Stale read"));
 
 /// Checks the reads that return one value.
 #[derive(Clone, Debug)]

@@ -1,5 +1,6 @@
 //! The account of a vote that slow links alone keep from deciding.
 
+use crate::kinds;
 use crate::overview::voting::{awaited, tolerated, voters};
 use crate::spec::settings;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -24,7 +25,7 @@ pub(super) const ACCOUNT: Written = Written::new(&["four-slow-links"], &[undecid
 
 const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Start, reports),
-    WrittenStep::showing(Trigger::Send("propose-1"), proposals),
+    WrittenStep::showing(Trigger::Send(kinds::PROPOSE_1.name), proposals),
     WrittenStep::showing(Trigger::Where(|event, _| begins(event, 2)), adoption),
     WrittenStep::showing(
         Trigger::Where(|event, _| begins(event, 3)),

@@ -203,7 +203,7 @@ fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg
             text(&match name {
                 "witness" => names.witness(&property.witnesses[*witness as usize]),
                 "promise" => spec.property_title(property.promise.name),
-                _ => quorumscope_systems::overview(spec.name).violation(property.promise.name, ""),
+                _ => spec.violation(property.promise.name),
             })
         }
         _ => message_field(narrator, event, name),
@@ -266,12 +266,12 @@ fn about(narrator: &Narrator<'_>, event: &Event) -> Vec<Arg> {
 
 /// The name of the value with this digest, taken from a message or an executed entry.
 fn value(narrator: &Narrator<'_>, run: &EventLog, digest: u64) -> Option<String> {
-    if let Some(own) = (narrator.scenario.spec.extensions().value_name)(digest) {
+    if let Some(own) = (narrator.scenario.spec.value_name)(digest) {
         return Some(own);
     }
     let null = || Some(narrator.scenario.spec.sentences.null.into());
     if digest == 0 {
-        return null().filter(|_| !narrator.scenario.spec.extensions().labels_positions);
+        return null().filter(|_| !narrator.scenario.spec.labels_positions);
     }
     let mut all = run.executed.iter().flatten();
     let executed = || Some(&all.find(|entry| entry.digest == digest)?.ops);

@@ -56,7 +56,7 @@ fn every_system_that_votes_has_a_table() {
         else {
             continue;
         };
-        if scenario.spec.extensions().has_votings {
+        if scenario.spec.has_votings {
             let instants = [0, 60, 250, 600, 2000].map(|ms| table_at(&scenario, ms));
             let boxes = instants
                 .iter()

@@ -21,7 +21,7 @@ const FRAMES: [(f32, f32); 2] = [(640.0, 250.0), (358.0, 200.0)];
 
 fn voting_systems() -> impl Iterator<Item = &'static Spec> {
     let all = systems::known().into_iter();
-    all.filter(|it| !systems::overview(it.name).votings.is_empty())
+    all.filter(|it| !systems::votings(it.name).is_empty())
 }
 
 fn open(spec: &'static Spec, voters: u16) -> Session {
@@ -108,7 +108,7 @@ fn a_selected_node_has_the_count_of_its_card() {
     let (mut wrong, mut compared) = (Vec::new(), 0);
     for preset in sample::presets() {
         let scenario = preset.scenario();
-        let votings = systems::overview(scenario.spec.name).votings;
+        let votings = systems::votings(scenario.spec.name);
         if votings.is_empty() || scenario.servers() > 10 {
             continue;
         }
@@ -155,7 +155,7 @@ fn a_selected_node_has_the_count_of_its_card() {
 
 #[test]
 fn only_the_observer_sees_the_traitors_in_both_quorums() {
-    for spec in voting_systems().filter(|system| system.extensions().values.is_some()) {
+    for spec in voting_systems().filter(|system| system.values.is_some()) {
         let fork = presets::known()
             .into_iter()
             .map(quorumscope_engine::declarations::preset::Preset::scenario)
@@ -191,7 +191,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
 
 #[test]
 fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
-    for spec in voting_systems().filter(|system| system.extensions().node_panel.is_some()) {
+    for spec in voting_systems().filter(|system| system.node_panel.is_some()) {
         let present = seek(&mut Session::open(&Scenario::of(spec)), Time(300_000));
         let counts = super::super::own(&present, None).unwrap().has_tally();
         for size in FRAMES {
@@ -206,8 +206,8 @@ fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
 #[test]
 fn the_systems_with_votings_leave_room_for_them() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
-        let has_votings = !systems::overview(spec.name).votings.is_empty();
-        assert_eq!(spec.extensions().has_votings, has_votings, "{}", spec.name);
+        let has_votings = !systems::votings(spec.name).is_empty();
+        assert_eq!(spec.has_votings, has_votings, "{}", spec.name);
     }
 }
 

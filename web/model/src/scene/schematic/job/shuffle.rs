@@ -7,8 +7,8 @@ use crate::scene::schematic::canvas::{Canvas, ink};
 use crate::scene::schematic::chip::Chip;
 use crate::scene::schematic::row;
 use crate::scene::{Scene, Seg};
-use quorumscope_engine::model::extensions::DOT;
 use quorumscope_engine::model::schematic::{Job, TaskState};
+use quorumscope_engine::model::shape::DOT;
 
 /// With more paths, they are hairlines, and the words on them are dots.
 const MAX_BOLD: usize = 24;

@@ -5,8 +5,8 @@ use crate::run::present::Present;
 use crate::scene::legend::Key;
 use crate::scene::schematic::canvas::{glyph, ink, kind_keys};
 use crate::scene::shapes::{colour, style};
-use quorumscope_engine::model::extensions::{DIAMOND, DOT};
 use quorumscope_engine::model::schematic::{Ending, Queues};
+use quorumscope_engine::model::shape::{DIAMOND, DOT};
 use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::{t, text};
 

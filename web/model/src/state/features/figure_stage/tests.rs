@@ -65,7 +65,7 @@ fn only_a_figure_of_a_system_that_votes_has_the_table() {
     {
         let scenario = preset.scenario();
         let chosen = choose(&figure("?figure&view=votes"), &scenario).ok();
-        let expected = scenario.spec.extensions().has_votings;
+        let expected = scenario.spec.has_votings;
         assert_eq!(chosen, expected.then_some(Staging::Votes));
     }
     let page = options(&query_of("?embed&view=votes"));
@@ -88,7 +88,7 @@ fn a_range_of_few_nodes_keeps_the_cards_of_a_system_that_votes() {
             let layout = Layout::of((640.0, 260.0), &session.present(Span::ZERO));
             !layout.cards.is_empty()
         };
-        if scenario.spec.extensions().has_votings && has_cards(5, &Staging::Usual) {
+        if scenario.spec.has_votings && has_cards(5, &Staging::Usual) {
             let kinds = [4, 5].map(|n| has_cards(n, &staging));
             assert_eq!(kinds, [true; 2], "{}", preset.name);
             kept += 1;

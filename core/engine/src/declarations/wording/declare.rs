@@ -1,0 +1,88 @@
+//! The macro in which a system declares its rules, kinds, stages, settings and properties.
+
+/// Declares the items of one list, each as a constant with all its words.
+///
+/// ```text
+/// declare!(
+///     /// All rules.
+///     pub(crate) const ALL: &[&Rule];
+///
+///     pub(crate) const UNOPPOSED: &Rule = Rule::new("ok-timeout", Number)
+///         .description("{Who} {who:has|have} received no ok in time.")
+///         .term("Reply timeout")
+///         .caption("Timeout: no higher node has answered {who}.");
+/// );
+/// ```
+///
+/// It defines each constant without its [words](crate::declarations::wording), the list in the order
+/// of the declarations, and `WORDING`, for [`vocabulary!`](crate::vocabulary). Some lists get more:
+///
+/// | List | Also defines |
+/// |---|---|
+/// | one that `type Index = u8;` follows | the module `index`, with each item's place in the list |
+/// | `&[&Property]` | the module `name`, with each name as a pattern |
+/// | `&[RemovableRule]` | the setting `broken`, as `SETTING`. Each constant is only a rule's name. |
+#[macro_export]
+macro_rules! declare {
+    (
+        $(#[$about:meta])* $shown:vis const $list:ident: &[RemovableRule];
+        $($(#[$doc:meta])* $vis:vis const $name:ident: RemovableRule = $declared:expr;)*
+    ) => {
+        $crate::declare!(@wording RemovableRule, $($name = $declared;)*);
+        $($(#[$doc])* $vis const $name: &str = Declarations::$name.item.name;)*
+        $(#[$about])* $shown const $list: &[RemovableRule] = &[$(Declarations::$name.item),*];
+        pub(crate) const SETTING: $crate::model::parameter::Parameter = {
+            use $crate::model::removable::{NONE, parameter};
+            parameter(&[NONE, $($name),*])
+        };
+    };
+    (
+        $(#[$about:meta])* $shown:vis const $list:ident: &[&$type:ident];
+        $($(#[$doc:meta])* $vis:vis const $name:ident: &$of:ident = $declared:expr;)*
+    ) => {
+        $crate::declare!(@wording $type, $($name = $declared;)*);
+        $($(#[$doc])* $vis const $name: &$of = &Declarations::$name.item;)*
+        $(#[$about])* $shown const $list: &[&$type] = &[$($name),*];
+        $crate::declare!(@names $type, $($name)*);
+    };
+    (
+        $(#[$about:meta])* $shown:vis const $list:ident: &[$type:ident];
+        type Index = $index:ty;
+        $($(#[$doc:meta])* $vis:vis const $name:ident: $of:ident = $declared:expr;)*
+    ) => {
+        $crate::declare!(
+            $(#[$about])* $shown const $list: &[$type];
+            $($(#[$doc])* $vis const $name: $of = $declared;)*
+        );
+        #[allow(dead_code, reason = "no code need ask for an item's place")]
+        pub(crate) mod index {
+            #[allow(non_camel_case_types, clippy::upper_case_acronyms, reason = "they are constants")]
+            enum Place { $($name),* }
+            $(pub(crate) const $name: $index = Place::$name as $index;)*
+        }
+    };
+    (
+        $(#[$about:meta])* $shown:vis const $list:ident: &[$type:ident];
+        $($(#[$doc:meta])* $vis:vis const $name:ident: $of:ident = $declared:expr;)*
+    ) => {
+        $crate::declare!(@wording $type, $($name = $declared;)*);
+        $($(#[$doc])* $vis const $name: $of = Declarations::$name.item;)*
+        $(#[$about])* $shown const $list: &[$type] = &[$($name),*];
+    };
+    (@wording $type:ty, $($name:ident = $declared:expr;)*) => {
+        // Its constants have the names of the module's, without hiding those from `$declared`.
+        struct Declarations;
+        impl Declarations {
+            $(const $name: $crate::declarations::wording::Declared<$type> = $declared.declared();)*
+        }
+        pub(crate) const WORDING: &[$crate::declarations::wording::Wording] =
+            &[$(Declarations::$name.wording()),*];
+    };
+    (@names Property, $($name:ident)*) => {
+        #[allow(dead_code, reason = "no code need match a property")]
+        pub(crate) mod name {
+            $(pub(crate) const $name: &str = super::$name.name;)*
+        }
+    };
+    (@names $other:ident, $($name:ident)*) => {};
+}

@@ -1,0 +1,127 @@
+//! The words of a system by their use, as the compiler derives them from its declarations.
+
+use super::{MAX_NOTES, Wording};
+use crate::declarations::cue::Cue;
+use crate::declarations::lesson::Reason;
+use crate::declarations::meaning::Meaning;
+use crate::declarations::needs::{Input, Need};
+use crate::declarations::overview::{Brief, Speech};
+
+macro_rules! tables {
+    ($($(#[$doc:meta])* $table:ident: $note:ident($type:ty) = $blank:expr,)*) => {
+        /// The words of a system, from [`vocabulary!`](crate::vocabulary). The tables are separate,
+        /// so that each is linked only into the part of the page that reads it.
+        #[derive(Clone, Copy, Debug)]
+        pub struct Vocabulary {
+            $($(#[$doc])* pub $table: &'static [$type],)*
+        }
+
+        /// One entry of such a table.
+        #[derive(Clone, Copy, Debug)]
+        pub enum Note {
+            $($(#[$doc])* $note($type),)*
+        }
+
+        /// What fills each table before its entries do.
+        #[derive(Clone, Copy, Debug)]
+        pub struct Blanks {
+            $($(#[$doc])* pub $table: $type,)*
+        }
+
+        impl Note {
+            /// A blank entry for each table.
+            pub const BLANK: Blanks = Blanks { $($table: $blank,)* };
+        }
+
+        impl Vocabulary {
+            /// No words.
+            pub const NONE: Self = Self { $($table: &[],)* };
+        }
+    };
+}
+
+tables! {
+    /// The textbook's term for a rule, by its name.
+    terms: Term((&'static str, &'static str)) = ("", ""),
+    /// The captions during playback.
+    briefs: Brief(Brief) = Brief { class: "", name: "", says: "", speech: Speech::Other, condition: None },
+    /// The words for the events in the story of a failure.
+    cues: Cue(Cue) = Cue::recovery(""),
+    /// The purposes of kinds of message.
+    reasons: Reason(Reason) = Reason { kind: "", explanation: |_| String::new() },
+    /// What inputs need in order to have an effect.
+    needs: Need(Need) = Need { input: Input::Paths(&[]), any: &[] },
+    /// The name of a property's violation, by the property's name.
+    violations: Violation((&'static str, &'static str)) = ("", ""),
+    /// What parameters, properties and metrics mean, by their names.
+    meanings: Meaning((&'static str, Meaning)) = ("", Meaning::Cosmetic),
+}
+
+impl Note {
+    /// The notes of all these declarations, in their order. `COUNT` is [`Self::room`].
+    #[must_use]
+    pub const fn all<const COUNT: usize>(lists: &[&[Wording]]) -> [Option<Self>; COUNT] {
+        let mut all = [None; COUNT];
+        let (mut free, mut lists) = (all.as_mut_slice(), lists);
+        while let [list, other_lists @ ..] = lists {
+            let mut declarations = *list;
+            while let [wording, others @ ..] = declarations {
+                let (own, rest) = free.split_at_mut(MAX_NOTES);
+                own.copy_from_slice(&wording.notes);
+                (free, declarations) = (rest, others);
+            }
+            lists = other_lists;
+        }
+        all
+    }
+
+    /// How many notes these declarations can have.
+    #[must_use]
+    pub const fn room(lists: &[&[Wording]]) -> usize {
+        match lists {
+            [] => 0,
+            [list, others @ ..] => list.len() * MAX_NOTES + Self::room(others),
+        }
+    }
+}
+
+/// The [`Vocabulary`] of these lists of [`Wording`]s, such as the `WORDING` of each
+/// [`declare!`](crate::declare).
+#[macro_export]
+macro_rules! vocabulary {
+    (@table $table:ident, $note:ident) => {{
+        const COUNT: usize = {
+            let (mut count, mut notes) = (0, NOTES);
+            while let [note, others @ ..] = notes {
+                count += matches!(note, Some(Note::$note(_))) as usize;
+                notes = others;
+            }
+            count
+        };
+        &const {
+            let (mut table, mut filled, mut notes) = ([Note::BLANK.$table; COUNT], 0, NOTES);
+            while let [note, others @ ..] = notes {
+                if let Some(Note::$note(entry)) = note {
+                    table.as_mut_slice()[filled] = *entry;
+                    filled += 1;
+                }
+                notes = others;
+            }
+            table
+        }
+    }};
+    ($($list:expr),* $(,)?) => {{
+        use $crate::declarations::wording::{Note, Vocabulary, Wording};
+        const LISTS: &[&[Wording]] = &[$($list),*];
+        const NOTES: &[Option<Note>] = &Note::all::<{ Note::room(LISTS) }>(LISTS);
+        Vocabulary {
+            terms: $crate::vocabulary!(@table terms, Term),
+            briefs: $crate::vocabulary!(@table briefs, Brief),
+            cues: $crate::vocabulary!(@table cues, Cue),
+            reasons: $crate::vocabulary!(@table reasons, Reason),
+            needs: $crate::vocabulary!(@table needs, Need),
+            violations: $crate::vocabulary!(@table violations, Violation),
+            meanings: $crate::vocabulary!(@table meanings, Meaning),
+        }
+    }};
+}

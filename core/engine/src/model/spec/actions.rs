@@ -1,0 +1,98 @@
+//! A system's own script actions, and the names that it gives to nodes.
+
+use crate::fault::{Family, Fault};
+use crate::model::membership::Membership;
+use crate::model::parameter::{Args, Parameter, ValidationError, Value, interned};
+use crate::model::protocol::NodeId;
+use crate::model::spec::Spec;
+use crate::network::NodeAction;
+use crate::scenario::Scenario;
+
+/// The base of a system's own action: `ACTION.name(…).title(…)`. The node in its parameter
+/// `node` performs it in [`Protocol::perform`](crate::model::protocol::Protocol::perform).
+///
+/// A list of numbers in a parameter `arrives_ms` sets when the messages of that step arrive: at the node
+/// in the parameter `to`, or else at each other node of the same role.
+pub const ACTION: Fault = Fault {
+    name: "",
+    title: "",
+    noun: "",
+    description: "",
+    start_template: |_| "",
+    end_template: |_| "",
+    family: Family::Control,
+    parameters: &[] as &[Parameter],
+    has_duration: false,
+    applies_to: |_| false,
+    check: |_| Ok(()),
+    apply: |scope, _| {
+        let node = scope.args.node("node")?;
+        Some(NodeAction::Event { node, to: None })
+    },
+};
+
+impl Spec {
+    /// Whether an action is one of this system's own.
+    #[must_use]
+    pub fn owns(&self, action: &Fault) -> bool {
+        let mut own = self.actions.iter();
+        own.any(|it| it.name == action.name)
+    }
+
+    /// Checks the arguments of one of its own actions against the nodes and the settings.
+    pub fn check_own_action(
+        &self,
+        args: &Args,
+        settings: &Args,
+        membership: &Membership,
+    ) -> Result<(), ValidationError> {
+        (self.check_action)(args, membership)?;
+        (self.check_action_settings)(args, settings, membership)
+    }
+
+    /// The membership with the system's node names, if it has any and the settings are valid.
+    pub(crate) fn name_nodes(
+        &self,
+        membership: Membership,
+        settings: &Args,
+        seed: u64,
+    ) -> Membership {
+        match self.node_names {
+            Some(names) if (self.check)(settings, &membership).is_ok() => {
+                let names = names(settings, membership.total(), seed).join("\n");
+                membership.with_default_names(interned(&names))
+            }
+            _ => membership,
+        }
+    }
+
+    /// Whether a node's role can perform an action; true for all that are not the system's own.
+    #[must_use]
+    pub fn lets_perform(&self, action: &Fault, node: NodeId, membership: &Membership) -> bool {
+        let mut args = Args::default();
+        args.0.insert("node", Value::Node(node));
+        !self.owns(action) || (self.check_action)(&args, membership).is_ok()
+    }
+}
+
+impl Scenario {
+    /// Like [`Spec::lets_perform`], but also considers the settings.
+    #[must_use]
+    pub fn lets_perform(&self, action: &Fault, node: NodeId) -> bool {
+        let mut args = Args::default();
+        args.0.insert("node", Value::Node(node));
+        !self.spec.owns(action)
+            || self
+                .spec
+                .check_own_action(&args, &self.settings, &self.membership)
+                .is_ok()
+    }
+
+    /// Recomputes the system's node names, which an edit of the settings or the seed outdates.
+    pub(crate) fn with_node_names(mut self) -> Self {
+        self.membership = self
+            .spec
+            .name_nodes(self.membership, &self.settings, self.seed);
+        self
+    }
+}

@@ -1,0 +1,138 @@
+//! The kinds of message, in the order in which traces number them.
+
+use quorumscope_engine::model::protocol::About::State;
+use quorumscope_engine::model::protocol::Kind;
+use quorumscope_engine::model::stage::Hue;
+use quorumscope_engine::{declare, t, text};
+
+declare!(
+    /// All kinds. Each has the colour of the log record that it stands for, or else none.
+    pub(crate) const KINDS: &[Kind];
+    type Index = u8;
+
+    pub(crate) const PREPARE: Kind = Kind::new(
+        text!("prepare"),
+        'P',
+        State,
+        "asks a participant for its vote",
+    )
+    .with_article("a prepare message")
+    .narration("{Who} asks every participant for its vote.")
+    .hue(Hue::SLATE)
+    .caption(text!("the coordinator asks for votes."));
+
+    pub(crate) const VOTE_YES: Kind = Kind::new(
+        text!("vote-yes"),
+        'Y',
+        State,
+        "promises that the sender can commit, and will not abort on its own",
+    )
+    .with_article("a yes vote")
+    .hue(Hue::SKY)
+    .caption(text!("{who:a participant votes|participants vote} yes."))
+    .purpose(|_| {
+        t!(
+            "A yes vote is a promise: the participant keeps its locks, and may neither commit nor \
+             abort until it learns the decision."
+        )
+        .into()
+    });
+
+    pub(crate) const VOTE_NO: Kind = Kind::new(
+        text!("vote-no"),
+        'N',
+        State,
+        "says that the sender has aborted",
+    )
+    .with_article("a no vote")
+    .hue(Hue::RED)
+    // Of simultaneous votes, the one that decides is told.
+    .caption(text!("{who} {who:votes|vote} no."));
+
+    pub(crate) const COMMIT: Kind = Kind::new(
+        text!("commit"),
+        'C',
+        State,
+        "carries the decision to commit",
+    )
+    .with_article("a commit message")
+    .hue(Hue::GREEN)
+    .caption(text!("{who} {who:says|say} commit."))
+    .purpose(|_| {
+        t!(
+            "The coordinator logs its decision before it sends it, so that it repeats the same \
+             decision after a crash."
+        )
+        .into()
+    });
+
+    pub(crate) const ABORT: Kind =
+        Kind::new(text!("abort"), 'A', State, "carries the decision to abort")
+            .with_article("an abort message")
+            .hue(Hue::RED)
+            .caption(text!("{who} {who:says|say} abort."));
+
+    pub(crate) const ACK: Kind = Kind::new(
+        text!("ack"),
+        'K',
+        State,
+        "confirms that the coordinator's decision has arrived",
+    )
+    .with_article("an acknowledgement")
+    .hue(Hue::SLATE)
+    .caption(text!(
+        "{who:a participant confirms|participants confirm} the decision."
+    ));
+
+    pub(crate) const DECISION_REQUEST: Kind = Kind::new(
+        text!("decision-request"),
+        'D',
+        State,
+        "asks for the decision on behalf of a node in doubt",
+    )
+    .with_article("a decision request")
+    .hue(Hue::SLATE)
+    .caption(text!("{who} {who:asks|ask} for the decision."));
+
+    pub(crate) const PRECOMMIT: Kind = Kind::new(
+        text!("precommit"),
+        'R',
+        State,
+        "says that every participant has voted yes",
+    )
+    .with_article("a precommit message")
+    .hue(Hue::YELLOW)
+    .caption(text!("all have voted yes."));
+
+    pub(crate) const PRECOMMIT_ACK: Kind = Kind::new(
+        text!("precommit-ack"),
+        'J',
+        State,
+        "confirms that the sender is precommitted",
+    )
+    .with_article("a precommit acknowledgement")
+    .hue(Hue::SLATE)
+    .caption(text!(
+        "{who:a participant confirms|participants confirm} it."
+    ));
+
+    pub(crate) const STATE_REQUEST: Kind = Kind::new(
+        text!("state-request"),
+        'Q',
+        State,
+        "asks for the recipient's phase on behalf of a backup coordinator",
+    )
+    .with_article("a state request")
+    .hue(Hue::SLATE)
+    .caption(text!("{who} {who:asks|ask} how far the others are."));
+
+    pub(crate) const STATE_REPORT: Kind = Kind::new(
+        text!("state-report"),
+        'S',
+        State,
+        "tells a backup coordinator the sender's phase",
+    )
+    .with_article("a state report")
+    .hue(Hue::SLATE)
+    .caption(text!("{who:a participant answers|participants answer}."));
+);

@@ -1,0 +1,15 @@
+//! The kinds of message, in the order in which traces number them.
+
+use quorumscope_engine::declare;
+use quorumscope_engine::model::protocol::{About, Kind};
+
+declare!(
+    /// All kinds.
+    pub(crate) const KINDS: &[Kind];
+    type Index = u8;
+
+    pub(crate) const ECHO: Kind =
+        Kind::new("echo", 'E', About::View, "asks a server to return a value");
+
+    pub(crate) const ECHO_OK: Kind = Kind::new("echo_ok", 'e', About::View, "answers a request");
+);

@@ -1,6 +1,0 @@
-//! What the settings, arguments and removable rules need in order to have an effect.
-
-use quorumscope_engine::declarations::needs::Condition::On;
-use quorumscope_engine::declarations::needs::{Need, need};
-
-pub(crate) const ALL: &[Need] = &[need(&["backoff_ms"], &[On("retry_ms")])];

@@ -1,0 +1,33 @@
+//! The stages that nodes report, in the order in which traces number them.
+
+use quorumscope_engine::model::spec::Stage;
+use quorumscope_engine::{declare, text};
+
+declare!(
+    /// All stages.
+    pub(crate) const STAGES: &[Stage];
+    type Index = u8;
+
+    /// A replica has accepted a proposal.
+    pub(crate) const PRE_PREPARED: Stage = Stage::new(text!("pre-prepared"))
+        .description("{Who} {who:has|have} accepted a proposal for number {slot}.");
+
+    /// A replica holds a prepared certificate.
+    pub(crate) const PREPARED: Stage = Stage::new(text!("prepared")).description(
+        "{Who} {who:is|are} prepared for number {slot}: {votes:one replica has|# replicas have} \
+         accepted the same request.",
+    );
+
+    /// A replica holds a committed certificate.
+    pub(crate) const COMMITTED: Stage = Stage::new(text!("committed"))
+        .description(
+            "{Who} {who:has|have} committed number {slot}: {votes:one replica is|# replicas are} \
+             prepared.",
+        )
+        .is_final(true);
+
+    /// A replica has executed the request.
+    pub(crate) const EXECUTED: Stage = Stage::new(text!("executed"))
+        .description("{Who} {who:has|have} executed number {slot}.")
+        .is_final(true);
+);
