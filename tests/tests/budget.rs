@@ -62,9 +62,10 @@ fn a_snapshot_of_100_nodes_copies_little_and_estimates_its_size() {
 
 /// The bytes that are allocated to run and explain a script with this many faults.
 fn cost_of_script(system: &str, fault: &str, count: u64) -> usize {
-    let mut script = Vec::new();
+    let usual = quorumscope_tests::read(&json!({ "protocol": system }));
+    let (mut script, nodes) = (Vec::new(), u64::from(usual.total_nodes().min(3)));
     for index in 0..count {
-        let (node, at) = (index % 3, 1000 + 400 * index);
+        let (node, at) = (index % nodes, 1000 + 400 * index);
         let mut action = json!({ "do": fault, "node": node, "at_ms": at });
         match fault {
             "crash" => script.push(json!({ "do": "restart", "node": node, "at_ms": at + 200 })),

@@ -50,15 +50,16 @@ fn ten_nodes_show_short_values_that_change_and_are_on_their_cards() {
         .iter()
         .filter(|system| system.illustration.is_none())
     {
-        let (frames, world) = watch(&read(&json!({ "protocol": spec.name, "nodes": 10 })), 1);
+        let nodes = spec.roles[spec.main_role()].bounds.1.min(10);
+        let (frames, world) = watch(&read(&json!({ "protocol": spec.name, "nodes": nodes })), 1);
         let mut report = |fault: String| faults.insert(format!("{}: {fault}", spec.name));
         let changes = |node: &usize| {
             frames
                 .iter()
                 .any(|frame| frame[*node] != frames[0][*node] && !frame[*node].text.is_empty())
         };
-        if (0..frames[0].len()).filter(changes).count() < 5 {
-            report("fewer than five nodes change".into());
+        if (0..frames[0].len()).filter(changes).count() < usize::from(nodes / 2) {
+            report("fewer than half of the nodes change".into());
         }
         for text in frames.iter().flatten().map(|it| &it.text) {
             let short = if text.short.is_empty() {

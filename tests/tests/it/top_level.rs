@@ -110,6 +110,11 @@ fn n_is_the_size_of_the_main_role() {
     for spec in systems::known() {
         let (base, role) = (Scenario::of(spec), spec.main_role());
         let n = base.membership.count(role) + 1;
+        if n > spec.roles[role].bounds.1 {
+            let refusal = link::open(&format!("?protocol={}&n={n}", spec.name)).unwrap_err();
+            assert_eq!(refusal.path, "n");
+            continue;
+        }
         let changed = linked(&format!("protocol={}&n={n}", spec.name));
         assert!(
             changed

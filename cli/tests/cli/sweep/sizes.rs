@@ -11,7 +11,8 @@ fn a_fault_stays_with_its_node_in_every_system() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         let usual = Scenario::of(spec).membership;
         for node in 0..usual.total() {
-            let size = usual.count(spec.main_role()) + 1;
+            let most = spec.roles[spec.main_role()].bounds.1;
+            let size = most.min(usual.count(spec.main_role()) + 1);
             let sweep = Sweep::from_value(&json!({
                 "scenario": { "protocol": spec.name, "script": [{ "do": "isolate", "node": node }] },
                 "vary": [{ "field": "n", "values": size.to_string() }] }))

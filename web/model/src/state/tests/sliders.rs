@@ -108,7 +108,7 @@ fn moving_back_restores_the_run() {
         }
         assert_eq!(
             page.state.view.scenario.membership.count(role),
-            9,
+            run.spec.roles[role].bounds.1.min(9),
             "{}",
             run.spec.name
         );
