@@ -225,9 +225,9 @@ fn module(files: &[PresetFile]) -> String {
     let mut code = String::new();
     for file in files {
         let (name, preset) = (file.constant(), &file.preset);
-        code += &format!("pub(crate) const {name}: &Preset = &{preset};\n");
+        code += &format!("pub(crate) const {name}: Preset = {preset};\n");
     }
-    let all = Vec::from_iter(files.iter().map(PresetFile::constant)).join(", ");
+    let all = Vec::from_iter(files.iter().map(|file| format!("&{}", file.constant()))).join(", ");
     let points = Vec::from_iter(files.iter().map(|file| file.point.as_str())).join(",\n");
     code + &format!("pub(crate) const ALL: &[&Preset] = &[{all}];\n")
         + &format!("pub(crate) const POINTS: &[PresetPoint] = &[{points}];\n")

@@ -95,11 +95,17 @@ impl Brief {
         (self.class, self.name) == (Self::MESSAGE, kind)
     }
 
+    /// Whether the messages of both are told together.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        (self.class, self.says, self.speech) == (other.class, other.says, other.speech)
+    }
+
     /// The kinds of message that share this caption, as a bit mask.
     #[must_use]
     pub fn kinds(&self, spec: &Spec) -> u64 {
         let all = deferred::briefs(spec.name).iter();
-        all.filter(|other| (other.class, other.says) == (Self::MESSAGE, self.says))
+        all.filter(|other| self.is_like(other))
             .fold(0, |mask, other| mask | spec.mask_of(&[other.name]))
     }
 }

@@ -145,7 +145,7 @@ impl Traffic {
         let own = briefs.iter().position(|brief| brief.is_for(name))?;
         // Kinds with one caption share a place. Those that no phase lists come last.
         let ranked = |phase: usize, brief: &'static Brief| {
-            let is_alike = |other: &Brief| other.says == brief.says;
+            let is_alike = |other: &Brief| brief.is_like(other);
             let mut listed = phases[phase].kinds.iter();
             let place = listed
                 .position(|kind| {

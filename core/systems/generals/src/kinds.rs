@@ -22,9 +22,9 @@ declare!(
     .titled(text!("ATTACK"))
     .with_article(text!("ATTACK"))
     .narration("{Who} {who:sends|send} ATTACK.")
-    .caption(ATTACK_CAPTION)
-    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
-    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED)
+    .caption(SENDS)
+    .caption_when(relays::were_heard, RELAYS_HEARD)
+    .caption_when(relays::are_relayed, RELAYS_DEFAULT)
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
         match settings.algorithm {
@@ -60,9 +60,9 @@ declare!(
     .titled(text!("RETREAT"))
     .with_article(text!("RETREAT"))
     .narration("{Who} {who:sends|send} RETREAT.")
-    .caption(ATTACK_CAPTION)
-    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
-    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED);
+    .caption(SENDS)
+    .caption_when(relays::were_heard, RELAYS_HEARD)
+    .caption_when(relays::are_relayed, RELAYS_DEFAULT);
 
     pub(crate) const HOLD: Kind = Kind::new(
         text!("hold"),
@@ -73,13 +73,13 @@ declare!(
     .titled(text!("HOLD"))
     .with_article(text!("HOLD"))
     .narration("{Who} {who:sends|send} HOLD.")
-    .caption(ATTACK_CAPTION)
-    .caption_when(relays::were_heard, ATTACK_CAPTION_WERE_HEARD)
-    .caption_when(relays::are_relayed, ATTACK_CAPTION_ARE_RELAYED);
+    .caption(SENDS)
+    .caption_when(relays::were_heard, RELAYS_HEARD)
+    .caption_when(relays::are_relayed, RELAYS_DEFAULT);
 );
 
-const ATTACK_CAPTION: &str = text!("Round {round}: {who} {who:sends|send} {kind}.");
-const ATTACK_CAPTION_WERE_HEARD: &str =
+const SENDS: &str = text!("Round {round}: {who} {who:sends|send} {kind}.");
+const RELAYS_HEARD: &str =
     text!("Round {round}: {who} {who:relays what he|relay what they} heard: {kind}.");
-const ATTACK_CAPTION_ARE_RELAYED: &str =
+const RELAYS_DEFAULT: &str =
     text!("Round {round}: {who} {who:relays|relay} {kind}, the default for a missing order.");

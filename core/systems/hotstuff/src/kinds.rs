@@ -180,7 +180,7 @@ declare!(
         "{Who} {who:holds|hold} the first QC of view {round}, and {who:tells|tell} the leader: \
          PRE-COMMIT vote.",
     )
-    .speech(Speech::Confirmation, PRE_COMMIT_VOTE_CAPTION);
+    .speech(Speech::Confirmation, VOTE_CAPTION);
 
     pub(crate) const COMMIT: Kind = Kind::new(
         "commit",
@@ -205,7 +205,7 @@ declare!(
         "{Who} {who:is|are} locked on the block of view {round}, and {who:tells|tell} the leader: \
          COMMIT vote.",
     )
-    .speech(Speech::Confirmation, PRE_COMMIT_VOTE_CAPTION);
+    .speech(Speech::Confirmation, VOTE_CAPTION);
 );
 
 const PREPARE_CAPTION: &str = text!("the leader proposes {first}.");
@@ -213,4 +213,3 @@ const PRE_COMMIT_CAPTION: &str = text!("the leader sends the first quorum certif
 const COMMIT_CAPTION: &str = text!("the leader sends the next certificate.");
 const DECIDE_CAPTION: &str = text!("the last certificate commits the block.");
 const VOTE_CAPTION: &str = text!("{who:a vote goes|votes go} to the leader alone.");
-const PRE_COMMIT_VOTE_CAPTION: &str = text!("{who:a vote goes|votes go} to the leader alone.");

@@ -249,7 +249,8 @@ declare!(
         .source("Castro & Liskov, OSDI 1999, section 5.1")
         .hint("Keep one replica behind while a write completes. Let it and a two-faced replica be \
                the first to answer a read by the other client.")
-        .setup(r#"{ "clients": 2, "settings": { "read_only": true }, "workload": { "reads_per_mille": 500 } }"#).needs(&[settings::READ_ONLY.is_on()]);
+        .setup(r#"{ "clients": 2, "settings": { "read_only": true }, "workload": { "reads_per_mille": 500 } }"#)
+        .needs(&[settings::READ_ONLY.is_on()]);
 
     /// A lagging replica never requests a state transfer.
     pub const NEVER_ASKS: RemovableRule = RemovableRule::new("never-asks", properties::PROGRESS)

@@ -280,7 +280,8 @@ declare!(
         .bug("https://github.com/etcd-io/etcd/issues/741")
         .hint("Partition the leader and one client from the rest. Let the other client write \
                through the new leader, and then let the first client read.")
-        .setup(r#"{ "clients": 2, "settings": { "reads": "index" }, "workload": { "reads_per_mille": 500 } }"#).needs(&[settings::READS.is(&["index"])]);
+        .setup(r#"{ "clients": 2, "settings": { "reads": "index" }, "workload": { "reads_per_mille": 500 } }"#)
+        .needs(&[settings::READS.is(&["index"])]);
 
     /// A snapshot replaces a newer state.
     pub const OLD_SNAPSHOT: RemovableRule =

@@ -23,7 +23,7 @@ declare!(
     .titled(text!("REPORT(0)"))
     .with_article("a REPORT(0)")
     .hue(Hue::BLUE)
-    .caption(REPORT_0_CAPTION);
+    .caption(REPORT_CAPTION);
 
     pub(crate) const REPORT_1: Kind = Kind::new(
         text!("report-1"),
@@ -34,7 +34,7 @@ declare!(
     .titled(text!("REPORT(1)"))
     .with_article("a REPORT(1)")
     .hue(Hue::ORANGE)
-    .caption(REPORT_0_CAPTION);
+    .caption(REPORT_CAPTION);
 
     pub(crate) const PROPOSE_0: Kind = Kind::new(
         text!("propose-0"),
@@ -45,7 +45,7 @@ declare!(
     .titled(text!("PROPOSE(0)"))
     .with_article("a PROPOSE(0)")
     .hue(Hue::BLUE)
-    .caption(PROPOSE_0_CAPTION);
+    .caption(PROPOSE_CAPTION);
 
     pub(crate) const PROPOSE_1: Kind = Kind::new(
         text!("propose-1"),
@@ -56,7 +56,7 @@ declare!(
     .titled(text!("PROPOSE(1)"))
     .with_article("a PROPOSE(1)")
     .hue(Hue::ORANGE)
-    .caption(PROPOSE_0_CAPTION)
+    .caption(PROPOSE_CAPTION)
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
         let n = u32::from(scenario.membership.total());
@@ -78,8 +78,8 @@ declare!(
     .titled(text!("PROPOSE(?)"))
     .with_article("a PROPOSE(?)")
     .hue(Hue::SLATE)
-    .caption(PROPOSE_0_CAPTION);
+    .caption(PROPOSE_CAPTION);
 );
 
-const REPORT_0_CAPTION: &str = text!("the processes exchange their values in round {round}.");
-const PROPOSE_0_CAPTION: &str = text!("each says whether it saw a majority.");
+const REPORT_CAPTION: &str = text!("the processes exchange their values in round {round}.");
+const PROPOSE_CAPTION: &str = text!("each says whether it saw a majority.");
