@@ -2,6 +2,7 @@
 
 /** A preset of each system, and the second of its run to show. */
 const INSTANTS = {
+  armies: ['armies-all-arrive', 0.1],
   broadcast: ['broadcast-causal', 0.045],
   cache: ['hit-miss-stale', 2.223],
   chord: ['chord-lookup', 0.06],

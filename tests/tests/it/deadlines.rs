@@ -31,6 +31,7 @@ const TIES: &[(&str, u32, &str)] = &[
     ),
     ("timeout_ms", 20, r#"{ "protocol": "commit" }"#),
     ("doubt_ms", 20, r#"{ "protocol": "commit" }"#),
+    ("dawn_ms", 40, r#"{ "protocol": "armies" }"#),
     (
         "timeout_ms",
         20,
@@ -87,6 +88,7 @@ const TIES: &[(&str, u32, &str)] = &[
 
 /// A timeout, the least value with which a property is guaranteed, that property, and the scenario.
 const BOUNDS: &[(&str, u32, &str, &str)] = &[
+    ("dawn_ms", 40, "agreement", r#"{ "protocol": "armies" }"#),
     (
         "timeout_ms",
         20,

@@ -17,14 +17,15 @@ pub mod polyfills;
 mod presentation;
 
 pub use {
-    quorumscope_broadcast as broadcast, quorumscope_cache as cache, quorumscope_chord as chord,
-    quorumscope_clocks as clocks, quorumscope_commit as commit, quorumscope_detector as detector,
-    quorumscope_election as election, quorumscope_generals as generals,
-    quorumscope_gossip as gossip, quorumscope_hadoop as hadoop, quorumscope_hotstuff as hotstuff,
-    quorumscope_logical as logical, quorumscope_mutex as mutex, quorumscope_nakamoto as nakamoto,
-    quorumscope_own as own, quorumscope_paxos as paxos, quorumscope_pbft as pbft,
-    quorumscope_raft as raft, quorumscope_service as service, quorumscope_snapshot as snapshot,
-    quorumscope_store as store, quorumscope_tendermint as tendermint, quorumscope_vote as vote,
+    quorumscope_armies as armies, quorumscope_broadcast as broadcast, quorumscope_cache as cache,
+    quorumscope_chord as chord, quorumscope_clocks as clocks, quorumscope_commit as commit,
+    quorumscope_detector as detector, quorumscope_election as election,
+    quorumscope_generals as generals, quorumscope_gossip as gossip, quorumscope_hadoop as hadoop,
+    quorumscope_hotstuff as hotstuff, quorumscope_logical as logical, quorumscope_mutex as mutex,
+    quorumscope_nakamoto as nakamoto, quorumscope_own as own, quorumscope_paxos as paxos,
+    quorumscope_pbft as pbft, quorumscope_raft as raft, quorumscope_service as service,
+    quorumscope_snapshot as snapshot, quorumscope_store as store,
+    quorumscope_tendermint as tendermint, quorumscope_vote as vote,
 };
 
 pub use declared::closed_forms;
@@ -71,6 +72,7 @@ macro_rules! for_each_system {
             nakamoto,
             tendermint,
             hotstuff,
+            armies,
             own,
         }
     };

@@ -135,6 +135,24 @@ fn a_longer_queue_loses_less_and_delays_more() {
 }
 
 #[test]
+fn the_last_sender_attacks_alone_however_many_acknowledgements_there_are() {
+    for acks in 1..=6 {
+        let figure = Figure::at("two-generals", acks);
+        assert_eq!(heard(&figure, Time::NEVER).len(), acks + 1);
+        assert_eq!(passes(&figure), [true, false]);
+        let general = acks % 2;
+        assert_eq!(
+            figure.verdicts()[1].1,
+            format!("General {general} attacks alone")
+        );
+        assert_says(
+            &figure,
+            &format!("General {general} cannot tell the runs apart"),
+        );
+    }
+}
+
+#[test]
 fn each_side_of_a_partition_suspects_the_other_and_not_its_own() {
     let [brief, long] = Figure::at_ends("partition");
     for figure in [Figure::of("partition"), long] {

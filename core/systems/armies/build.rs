@@ -1,0 +1,5 @@
+//! Compiles the files of `presets/`.
+
+fn main() {
+    quorumscope_build::presets::build();
+}

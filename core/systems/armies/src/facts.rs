@@ -1,0 +1,9 @@
+//! The facts of a violation, which the stage shows at their nodes.
+
+use quorumscope_engine::declarations::facts::{Facts, Violation, fact};
+use quorumscope_engine::t;
+
+pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
+    let attacker = fact(violation.node(0)?, t!("attacks"));
+    Some(attacker.but(fact(violation.node(1)?, t!("stays"))))
+}

@@ -1,0 +1,50 @@
+//! The two generals: an order and its acknowledgements cross a link that can lose any of them.
+//!
+//! Bracketed numbers in comments refer to the rules in `docs/systems/armies.md`.
+//!
+//! This crate is internal: programs use `quorumscope_core`.
+
+#![allow(rustdoc::broken_intra_doc_links, reason = "`[12]` cites a rule")]
+
+mod facts;
+pub mod flaw;
+mod kinds;
+mod message;
+mod node;
+mod overview;
+mod rules;
+mod shared;
+mod spec;
+mod stage;
+
+use quorumscope_engine::declarations::overview::Topic;
+use quorumscope_engine::registry::System;
+use quorumscope_engine::vocabulary;
+pub use spec::SPEC;
+
+quorumscope_engine::include_presets!();
+
+/// The system, with all that viewers need.
+pub const SYSTEM: System = System {
+    presets: presets::ALL,
+    points: presets::POINTS,
+    metrics: spec::metrics::ALL,
+    vocabulary: vocabulary!(
+        rules::WORDING,
+        kinds::WORDING,
+        spec::stages::WORDING,
+        spec::settings::WORDING,
+        spec::properties::WORDING,
+        flaw::WORDING,
+        shared::WORDING
+    ),
+    removable: flaw::REMOVABLE,
+    topic: Topic::Consensus,
+    figures: Some(["attackers", "messages"]),
+    opening: overview::OPENING,
+    accounts: overview::ACCOUNTS,
+    experiments: overview::EXPERIMENTS,
+    aliases: &[("two-generals two-armies coordinated-attack", "")],
+    facts: facts::of,
+    ..System::bare(SPEC)
+};

@@ -1,0 +1,151 @@
+//! The state machine of a general.
+
+use crate::message::{Msg, label};
+use crate::spec::SPEC;
+use crate::spec::settings::Settings;
+use crate::spec::stages::index::{ATTACKS, STAYS};
+use crate::{flaw, rules, stage};
+use quorumscope_engine::base::time::Span;
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::parameter::Args;
+use quorumscope_engine::model::protocol::{
+    DiskState, Input, Label, Moment, NodeContext, NodeId, NodeSummary, Out, Protocol,
+};
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::shared::stages::reached;
+use quorumscope_engine::{skips, text};
+
+/// The general who sends the order.
+pub(crate) const FIRST: NodeId = NodeId(0);
+
+/// The general who is not this one.
+pub(crate) const fn other(general: NodeId) -> NodeId {
+    NodeId(1 - general.0)
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct General {
+    pub(crate) context: NodeContext<Settings>,
+    /// The number of the next message that is meant for him. 0 until he has begun.
+    awaited: u16,
+    /// Whether he attacks, from dawn on.
+    pub(crate) attacks: Option<bool>,
+}
+
+impl Protocol for General {
+    type Msg = Msg;
+    type Timer = ();
+    type Settings = Settings;
+    const SPEC: &'static Spec = SPEC;
+    const STAGING: Staging<Self> = stage::STAGING;
+    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = stage::principal;
+    const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion;
+
+    fn settings(args: &Args, _: &Membership) -> Settings {
+        Settings::of(args)
+    }
+
+    fn new(context: NodeContext<Settings>) -> Self {
+        Self {
+            context,
+            awaited: 0,
+            attacks: None,
+        }
+    }
+
+    fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        match input {
+            // His decision is final [4].
+            _ if self.attacks.is_some() => {}
+            Input::Start => self.begin(moment, out),
+            Input::Message { msg, .. } if msg.number == self.awaited => self.receive(*msg, out),
+            Input::Timer(()) => self.decide(out),
+            _ => {}
+        }
+    }
+
+    fn rebooted(&self, kept: DiskState) -> Self {
+        match kept {
+            DiskState::Nothing => Self::new(self.context.clone()),
+            _ => self.clone(),
+        }
+    }
+
+    fn sketch(&self) -> NodeSummary {
+        NodeSummary {
+            phase: match (self.attacks, self.has_all()) {
+                (Some(true), _) => text!("attacks"),
+                (Some(false), _) => text!("stays"),
+                (None, true) => text!("ready"),
+                (None, false) => text!("waiting"),
+            },
+            done: self.attacks.is_some().into(),
+            ..NodeSummary::default()
+        }
+    }
+
+    fn timer_name((): ()) -> &'static str {
+        text!("dawn")
+    }
+
+    fn is_deadline(&self, (): ()) -> bool {
+        true
+    }
+}
+
+impl General {
+    /// The numbers of the messages that are meant for him.
+    pub(crate) fn expected(&self) -> impl Iterator<Item = u16> + use<> {
+        let first = if self.context.id() == FIRST { 2 } else { 1 };
+        (first..=self.context.settings.messages).step_by(2)
+    }
+
+    pub(crate) const fn has_received(&self, number: u16) -> bool {
+        number < self.awaited
+    }
+
+    fn has_all(&self) -> bool {
+        self.has_received(self.expected().last().unwrap_or_default())
+    }
+
+    /// Waits for dawn, also after a restart [5]. The first general sends the order [1].
+    fn begin(&mut self, moment: &Moment, out: &mut Out<Self>) {
+        let passed = moment.local().max(0).unsigned_abs();
+        let dawn = self.context.settings.dawn;
+        out.set_timer((), Span(dawn.0.saturating_sub(passed)));
+        if self.awaited == 0 {
+            self.awaited = self.expected().next().unwrap_or_default();
+            if self.context.id() == FIRST {
+                self.send(1, out);
+            }
+        }
+    }
+
+    /// Acknowledges every message but the last [2].
+    fn receive(&mut self, msg: Msg, out: &mut Out<Self>) {
+        self.awaited += 2;
+        if !msg.is_last {
+            out.because(rules::ACKNOWLEDGE, label(msg.number));
+            self.send(msg.number + 1, out);
+        }
+    }
+
+    fn send(&self, number: u16, out: &mut Out<Self>) {
+        let is_last = number == self.context.settings.messages;
+        out.send(other(self.context.id()), Msg { number, is_last });
+    }
+
+    /// Attacks only with every message that was meant for him [3].
+    fn decide(&mut self, out: &mut Out<Self>) {
+        let is_last_sender = self.context.id() == self.context.settings.last_sender();
+        let attacks =
+            self.has_all() && !(is_last_sender && skips!(self.context, flaw::AWAITS_PROOF, []));
+        if !self.has_all() {
+            out.because(rules::DOUBT, label(self.awaited));
+        }
+        self.attacks = Some(attacks);
+        let stage = if attacks { ATTACKS } else { STAYS };
+        out.claim(reached(stage, Label::default()));
+    }
+}

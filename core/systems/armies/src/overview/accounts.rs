@@ -1,0 +1,161 @@
+//! The accounts of a lost messenger, and of the two runs that the last sender cannot tell apart.
+
+use crate::kinds::{self, index};
+use crate::node::{FIRST, General, other};
+use crate::presets::{ARMIES_ALL_ARRIVE, ARMIES_LAST_LOST, ARMIES_ORDER_LOST};
+use crate::spec::settings::Settings;
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{
+    Moment, Side, Step, Trigger, Twins, Written, WrittenStep,
+};
+use quorumscope_engine::fault::{Family, names};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
+
+pub(crate) const ACCOUNTS: &[Written] = &[
+    ALL_ARRIVE,
+    Written::new(&[ARMIES_LAST_LOST.name, ARMIES_ORDER_LOST.name], &[at_dawn])
+        .given(loses_only_messages)
+        .after(CAPTURE)
+        .concluding(),
+    Written::of_twins(
+        [ARMIES_ALL_ARRIVE.name, ARMIES_LAST_LOST.name],
+        last_sender_cannot_tell,
+    ),
+];
+
+const ALL_ARRIVE: Written = Written::new(&[ARMIES_ALL_ARRIVE.name], &[at_dawn])
+    .given(|world| world.scenario().script.is_empty())
+    .after(EXCHANGE)
+    .concluding();
+
+const EXCHANGE: &[WrittenStep] = &[
+    WrittenStep::at(Trigger::Send(kinds::ORDER.name), |Moment { world, .. }| {
+        let template = text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives.");
+        Some(about(world, FIRST, template))
+    }),
+    WrittenStep::at(Trigger::Send(kinds::ACK.name), |Moment { world, event, .. }| {
+        let template = text!("{Who} acknowledges the order. Now he is the one who cannot see, so he awaits an acknowledgement too.");
+        Some(about(world, event.node, template))
+    })
+    .optional(),
+    WrittenStep::at(Trigger::Send(kinds::LAST_ACK.name), |Moment { world, event, .. }| {
+        let template = text!("{Who} sends the last acknowledgement. Nothing will tell him whether it arrives.");
+        Some(about(world, event.node, template))
+    })
+    .optional(),
+];
+
+const CAPTURE: &[WrittenStep] = &[
+    WrittenStep::at(Trigger::Action(names::CUT), |_| {
+        Some(t!("The enemy lies in wait for a messenger. Neither general is told.").into())
+    })
+    .optional(),
+    WrittenStep::at(
+        Trigger::Where(|event, _| matches!(event.kind, EventKind::Dropped(..))),
+        |Moment { world, event, .. }| {
+            let template = text!("The messenger of {who} is captured, which {who} cannot see.");
+            Some(about(world, Arrow::of(event)?.transit.from, template))
+        },
+    ),
+];
+
+fn loses_only_messages(world: &dyn World) -> bool {
+    let mut faults = world.scenario().script.iter().map(|action| action.fault);
+    faults.all(|fault| fault.family == Family::Omission || fault.name == names::CUT)
+}
+
+fn at_dawn(world: &dyn World) -> Option<Step> {
+    let sender = settings(world).last_sender();
+    let template = match (
+        attacks(world, sender)?,
+        attacks(world, other(sender))?,
+        lost(world),
+    ) {
+        (true, true, None) => {
+            text!(
+                "Every messenger has arrived, so both attack. Yet {who} does not know that his last one did."
+            )
+        }
+        (true, false, Some(_)) => {
+            text!(
+                "{Who} has every message that he awaited, and attacks. His last messenger was lost, so he attacks alone."
+            )
+        }
+        (false, false, Some(_)) => {
+            text!(
+                "A lost messenger has ended the exchange. Each general still awaits a message, so both stay in camp."
+            )
+        }
+        _ => return None,
+    };
+    Some(Step::new(dawn(world), about(world, sender, template)))
+}
+
+fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
+    let sender = settings(whole).last_sender();
+    let last = lost(cut).filter(|arrow| usize::from(arrow.transit.kind) == index::LAST_ACK)?;
+    let mut lead = ALL_ARRIVE.prove(whole)?.lead;
+    let are_alike = settings(whole) == settings(cut)
+        && loses_only_messages(cut)
+        && arrivals(whole, sender) == arrivals(cut, sender)
+        && [attacks(whole, other(sender))?, attacks(cut, sender)?] == [true; 2];
+    // The first and the last message are enough beside a second run.
+    lead.drain(1..lead.len().max(2) - 1);
+    let step = |at, template| Step::new(at, about(cut, sender, template));
+    lead.push(step(
+        last.ended,
+        text!("In one run that messenger is lost. {Who} has seen exactly the same in both."),
+    ));
+    let point = step(
+        dawn(cut),
+        text!(
+            "{Who} cannot tell the runs apart, so he attacks in both, and once alone. More acknowledgements only move the doubt to a new last message."
+        ),
+    );
+    let sides = [
+        Side::new(t!("All arrive"), true, t!("Both generals attack")),
+        Side::new(
+            t!("The last is lost"),
+            false,
+            about(cut, sender, text!("{Who} attacks alone")),
+        ),
+    ];
+    are_alike.then(|| Twins::new(lead, point, sides))
+}
+
+fn about(world: &dyn World, general: NodeId, template: &str) -> String {
+    let fields = Fields::new(&world.scenario().membership).node("who", general);
+    say(template, &fields).text
+}
+
+fn settings(world: &dyn World) -> Settings {
+    Settings::of(&world.scenario().settings)
+}
+
+fn dawn(world: &dyn World) -> Time {
+    Time::ZERO + settings(world).dawn
+}
+
+fn attacks(world: &dyn World, general: NodeId) -> Option<bool> {
+    world.node_states::<General>()?[general.index()].attacks
+}
+
+fn arrows(world: &dyn World) -> impl Iterator<Item = Arrow> {
+    world.event_log().events.iter().filter_map(Arrow::of)
+}
+
+/// The messenger that was lost before dawn. None follows him.
+fn lost(world: &dyn World) -> Option<Arrow> {
+    arrows(world).find(|arrow| arrow.lost.is_some() && arrow.ended <= dawn(world))
+}
+
+/// All that a general can see: when each message reaches him.
+fn arrivals(world: &dyn World, general: NodeId) -> Vec<Time> {
+    let own = arrows(world).filter(|arrow| arrow.lost.is_none() && arrow.transit.to == general);
+    own.map(|arrow| arrow.ended).collect()
+}

@@ -1,0 +1,5 @@
+//! What this system says of the events and inputs that all systems share.
+
+use quorumscope_engine::declarations::wording::{Wording, shared};
+
+pub(crate) const WORDING: &[Wording] = &[shared::ALL_OR_NOTHING];

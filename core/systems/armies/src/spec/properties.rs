@@ -1,0 +1,103 @@
+//! The property, and its checker.
+
+use super::settings::Settings;
+use super::stages::index::ATTACKS;
+use crate::node::{FIRST, other};
+use crate::rules::GRAY;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::property::{
+    CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
+    RunStatus, Witness,
+};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::shared::decisions::no_decision;
+use quorumscope_engine::shared::stages::{claimed, witness};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{declare, t, text};
+
+declare!(
+    /// All properties, in the order of reports.
+    pub(crate) const ALL: &[&Property];
+
+    pub(crate) const AGREEMENT: &Property = Property::builder(text!("agreement"))
+        .title(text!("Agreement"))
+        .description("Both generals attack, or neither does.")
+        .source(GRAY)
+        .severity(9)
+        .guarantee(guarantee)
+        .claims(&[ClaimFilter::Reached])
+        .checker(|_| Box::new(Agreement::default()))
+        .violation("Lone attack");
+);
+
+/// No protocol can do better: see [6].
+fn guarantee(faults: &FaultAssumptions) -> Guarantee {
+    let Settings { messages, dawn } = Settings::of(&faults.settings);
+    let longest = faults.max_latency.map(|trip| trip.times(messages.into()));
+    if longest.is_none_or(|longest| longest > dawn) {
+        Guarantee::Never(t!("At this latency, the last message can arrive after dawn.").into())
+    } else if faults.disturbed || faults.faulty_clocks + faults.ever_crashed() > 0 || faults.lost {
+        Guarantee::NotNow(t!("No number of acknowledgements helps if one can go missing.").into())
+    } else {
+        Guarantee::Promised
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+struct Agreement {
+    /// Whether each general attacks, once he has decided.
+    attacks: [Option<bool>; 2],
+    has_ended: bool,
+}
+
+impl Agreement {
+    /// The evidence, if one general attacks and the other has this decision.
+    fn lone_attack(
+        &self,
+        of_other: Option<bool>,
+        at: Time,
+        membership: &Membership,
+    ) -> Option<Witness> {
+        let mut generals = [FIRST, other(FIRST)].into_iter();
+        let decision = |general: NodeId| self.attacks[general.index()];
+        let attacker = generals.find(|general| {
+            (decision(*general), decision(other(*general))) == (Some(true), of_other)
+        })?;
+        let fields = Fields::new(membership)
+            .node("first", attacker)
+            .node("second", other(attacker));
+        let says = say("{first} attacks, but {second} stays in camp", &fields).text;
+        Some(witness(at, &[attacker, other(attacker)], &[], says))
+    }
+}
+
+impl Checker for Agreement {
+    fn boxed(&self) -> Box<dyn Checker> {
+        Box::new(self.clone())
+    }
+
+    fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
+        self.attacks[context.node.index()] = claimed(claim).map(|(stage, _)| stage == ATTACKS);
+        let found = self.lone_attack(Some(false), context.now, &context.membership);
+        context.breaks.extend(found);
+    }
+
+    fn observe(&mut self, status: &RunStatus) {
+        self.has_ended = status.is_over;
+    }
+
+    /// A general who is down or paused never decides, which only the end of the run shows.
+    fn evaluate(&mut self, present: &EvaluationContext<'_>) -> Option<Evaluation> {
+        let found = self.lone_attack(None, present.now, &present.membership);
+        Some(Evaluation {
+            checked: self.attacks.iter().any(Option::is_some),
+            violations: Vec::from_iter(found.filter(|_| self.has_ended)),
+        })
+    }
+
+    fn why_unchecked(&self) -> Option<String> {
+        Some(no_decision())
+    }
+}

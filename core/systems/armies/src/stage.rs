@@ -1,0 +1,108 @@
+//! How the stage and the reports show a general.
+
+use crate::message::Msg;
+use crate::node::{FIRST, General};
+use quorumscope_engine::model::protocol::{NodeId, Protocol};
+use quorumscope_engine::model::stage::{
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
+    Observer, Principal, Row, Staging, Text,
+};
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::{t, text};
+use serde_json::json;
+
+type Run<'a> = Observer<'a, General>;
+
+pub(crate) const STAGING: Staging<General> = Staging {
+    arrangement: |_| {
+        let camps = [0, 1].map(|general| vec![Group::each([general], 170)]);
+        Arrangement::new(Flow::Across, camps.into())
+    },
+    headline,
+    card,
+    label: |_, _, msg: &Msg| MessageLabel::new(name(msg.number)),
+    state: |run, node| {
+        let general = run.node(node);
+        let received = general
+            .expected()
+            .filter(|number| general.has_received(*number));
+        json!({ "received": Vec::from_iter(received), "attacks": general.attacks })
+    },
+    ..Staging::DEFAULT
+};
+
+/// The acknowledgements count from 1.
+fn name(number: u16) -> Text {
+    match number - 1 {
+        0 => Text::from(t!("order")).or("O"),
+        count => Text::from(t!("ack {count}", count)).or(format!("A{count}")),
+    }
+}
+
+fn headline(run: &Run<'_>) -> Headline {
+    let all = run.node(FIRST).context.settings.messages;
+    let some = run.nodes.iter().map(received).sum::<usize>();
+    let arrived = Text::from(t!("{some} of {all}", some, all));
+    Headline {
+        title: t!("Two generals").into(),
+        figures: vec![
+            Figure::new(t!("arrived"), arrived.observed()),
+            Figure::new(t!("attackers"), attackers(run).len().to_string()),
+        ],
+        alert: None,
+    }
+}
+
+fn received(general: &General) -> usize {
+    let all = general.expected();
+    all.filter(|number| general.has_received(*number)).count()
+}
+
+fn card(run: &Run<'_>, node: NodeId) -> Card {
+    let general = run.node(node);
+    let cell = |number: u16| {
+        let (fill, description) = match general.has_received(number) {
+            true => (Fill::Solid, t!("message {number}, received", number)),
+            false => (Fill::Empty, t!("message {number}, awaited", number)),
+        };
+        Cell {
+            key: Some(number.into()),
+            ..Cell::new(name(number), Hue::SKY, fill, description)
+        }
+    };
+    let cells = Cells {
+        cells: general.expected().map(cell).collect(),
+        ..Cells::default()
+    };
+    Card {
+        rows: vec![Row::value(t(general.sketch().phase)), Row::Cells(cells)],
+        ..Card::of(run.membership(), node)
+    }
+}
+
+/// His plan, which fills as his messages arrive.
+pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Option<Principal> {
+    let general = run.node(node);
+    let level = received(general) as f32 / general.expected().count() as f32;
+    let text = Text::from(t(general.sketch().phase));
+    Some(Principal::new(text, Hue::SKY, level))
+}
+
+fn attackers(run: &Run<'_>) -> Vec<NodeId> {
+    let all = run
+        .nodes
+        .iter()
+        .filter(|general| general.attacks == Some(true));
+    all.map(|general| general.context.id()).collect()
+}
+
+/// Who attacks.
+pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
+    let who = attackers(run);
+    let template = match who.len() {
+        0 => text!("Neither general attacks"),
+        1 => text!("{Who} attacks alone"),
+        _ => text!("Both generals attack"),
+    };
+    Some(say(template, &Fields::new(run.membership()).nodes("who", &who)).text)
+}
