@@ -3,11 +3,6 @@
 //!
 //! This crate is internal: programs use `quorumscope_core`.
 
-#![expect(
-    clippy::disallowed_methods,
-    reason = "a build script reads files, and Cargo passes its folders in the environment"
-)]
-
 pub mod glossary;
 pub mod presets;
 mod yaml;

@@ -45,7 +45,7 @@ const SILENCE: &[WrittenStep] = &[
         Trigger::Action(names::CRASH),
         |Moment { world, at, .. }| {
             let stays_down = only_fault(world, &[names::CRASH])?.until.is_none();
-            let accuracy = FaultAssumptions::of(world).guarantee(&ACCURACY);
+            let accuracy = FaultAssumptions::of(world).guarantee(ACCURACY);
             let template = match stays_down && accuracy.is_guaranteed() {
                 true => text!(
                     "{Node} crashes and stays down. No heartbeat can be late here, so silence proves the crash: a fail-stop failure."

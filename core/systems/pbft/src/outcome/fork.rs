@@ -2,7 +2,7 @@
 
 use super::{kind_name, named};
 use crate::replica::primary;
-use crate::spec::properties;
+use crate::spec::properties::name::PREPARED_UNIQUENESS;
 use crate::spec::stages::index::{COMMITTED, PREPARED};
 use crate::stage::EMPTY;
 use quorumscope_bft::outcome::{Side, fork};
@@ -53,9 +53,8 @@ pub(super) async fn explain(
     witness: &Witness,
 ) -> Option<Reason> {
     let is_executed = property.name == AGREEMENT.name;
-    let is_prepared = property.name == properties::PREPARED_UNIQUENESS.name;
     let holders = match witness.nodes[..] {
-        [first, .., last] if is_executed || is_prepared => [first, last],
+        [first, .., last] if is_executed || property.name == PREPARED_UNIQUENESS => [first, last],
         _ => return None,
     };
     let mut reader = Reader {
