@@ -61,5 +61,5 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 /// Whether a yes vote is in flight: a crash of the coordinator then leaves its sender in doubt.
 fn votes_in_flight(world: &dyn World) -> bool {
     let mut kinds = world.kinds().iter().zip(world.in_flight_by_kind());
-    kinds.any(|(kind, count)| kind.name == "vote-yes" && count > 0)
+    kinds.any(|(kind, count)| kind.name == kinds::VOTE_YES.name && count > 0)
 }

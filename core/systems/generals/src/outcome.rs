@@ -21,7 +21,11 @@ use quorumscope_engine::world::World;
 
 pub(crate) const EXPLAINER: Explainer = Explainer {
     timeouts: TIMEOUTS,
-    task: &["order", "starts", "commanders"],
+    task: &[
+        settings::ORDER.name,
+        settings::STARTS.name,
+        settings::COMMANDERS.name,
+    ],
     waiting,
     electorates: |_| Vec::new(),
     violated: |world, property, witness| Box::pin(violated(world, property, witness)),

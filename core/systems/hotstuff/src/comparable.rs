@@ -1,5 +1,6 @@
 //! How HotStuff compares with other systems.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
@@ -19,4 +20,7 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 };
 
 /// The replicas wait for one view timeout. The client's own timeout only adds messages.
-pub(crate) const FAILOVER: Failover = Failover::new(&["view_timeout_ms", "client_timeout_ms"]);
+pub(crate) const FAILOVER: Failover = Failover::new(&[
+    settings::VIEW_TIMEOUT_MS.name,
+    settings::CLIENT_TIMEOUT_MS.name,
+]);

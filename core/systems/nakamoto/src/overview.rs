@@ -111,7 +111,7 @@ pub(crate) fn honest_majority(scenario: &Scenario) -> Bound {
         t!("With half the power, no block is safe.").into()
     };
     Bound {
-        setting: "attacker_percent",
+        setting: settings::ATTACKER_PERCENT.name,
         threshold: Some(49),
         holds,
         description,

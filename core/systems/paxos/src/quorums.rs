@@ -1,6 +1,7 @@
 //! The quorum sizes of the two phases [9].
 
 use super::spec::ACCEPTORS;
+use crate::spec::settings;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
@@ -17,8 +18,8 @@ pub(super) struct Quorums {
 impl Quorums {
     pub(super) fn of(args: &Args, membership: &Membership) -> Self {
         Self {
-            prepare: size("prepare_quorum", args, membership),
-            accept: size("accept_quorum", args, membership),
+            prepare: size(settings::PREPARE_QUORUM.name, args, membership),
+            accept: size(settings::ACCEPT_QUORUM.name, args, membership),
             acceptors: membership.count(ACCEPTORS).into(),
         }
     }

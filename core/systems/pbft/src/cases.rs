@@ -1,5 +1,6 @@
 //! The cases of the game "Find the traitor". Each run ends as soon as its logs tell the story.
 
+use crate::kinds;
 use quorumscope_engine::declarations::case::{Cases, Dice, Draft, Level, corrupt};
 use quorumscope_engine::text;
 use serde_json::{Value, json};
@@ -160,7 +161,7 @@ fn withheld_or_lost(from: u16, to: u16, kind: &str) -> [Vec<Value>; 2] {
 
 fn missing_proposal(dice: &mut Dice) -> Draft {
     let backups = dice.shuffled(1, 5);
-    let scripts = withheld_or_lost(0, backups[0], "pre-prepare");
+    let scripts = withheld_or_lost(0, backups[0], kinds::PRE_PREPARE.name);
     Draft::either(dice, setup(5, NORMAL_CASE_MS), scripts, &backups[..2])
 }
 

@@ -1,5 +1,6 @@
 //! How pBFT compares with other systems.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
@@ -19,4 +20,7 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 };
 
 /// The client asks only the primary, so the backups start their timers after it has timed out.
-pub(crate) const FAILOVER: Failover = Failover::new(&["client_timeout_ms", "view_timeout_ms"]);
+pub(crate) const FAILOVER: Failover = Failover::new(&[
+    settings::CLIENT_TIMEOUT_MS.name,
+    settings::VIEW_TIMEOUT_MS.name,
+]);

@@ -1,5 +1,6 @@
 //! How Raft compares with other systems.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
@@ -23,10 +24,10 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 
 /// The servers elect another leader while the client waits for the dead one.
 pub(crate) const FAILOVER: Failover = Failover::new(&[
-    "client_timeout_ms",
-    "election_min_ms",
-    "election_max_ms",
-    "heartbeat_ms",
+    settings::CLIENT_TIMEOUT_MS.name,
+    settings::ELECTION_MIN_MS.name,
+    settings::ELECTION_MAX_MS.name,
+    settings::HEARTBEAT_MS.name,
 ])
 .after_election(elected, REQUEST_MS);
 

@@ -32,8 +32,12 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
             || actions.any(|action| action.fault.name == DUPLICATE);
         return Some(Opening {
             settings: match has_duplicates {
-                true => &["attempts", "duplicate_table", "timeout_ms"],
-                false => &["attempts", "timeout_ms"],
+                true => &[
+                    settings::ATTEMPTS.name,
+                    settings::DUPLICATE_TABLE.name,
+                    settings::TIMEOUT_MS.name,
+                ],
+                false => &[settings::ATTEMPTS.name, settings::TIMEOUT_MS.name],
             },
             ..Opening::DEFAULT
         });

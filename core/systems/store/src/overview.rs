@@ -86,7 +86,7 @@ pub(crate) fn bound(scenario: &Scenario) -> Option<Bound> {
     let n = u32::from(scenario.servers())
         .saturating_sub(fallbacks)
         .max(1);
-    let quorums = ReadWrite::of(n, size("r")?, size("w")?);
+    let quorums = ReadWrite::of(n, size(settings::R.name)?, size(settings::W.name)?);
     let holds = quorums.reads_see_writes();
     let description = match holds {
         true if fallbacks > 0 => t!("R + W > N holds, but a sloppy quorum can still miss a write."),
@@ -94,7 +94,7 @@ pub(crate) fn bound(scenario: &Scenario) -> Option<Bound> {
         false => t!("R + W > N fails: a read can miss the last write."),
     };
     Some(Bound {
-        setting: "w",
+        setting: settings::W.name,
         threshold: Some(n - quorums.read),
         holds,
         description: description.into(),

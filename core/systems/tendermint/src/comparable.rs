@@ -1,5 +1,6 @@
 //! How Tendermint compares with other systems.
 
+use crate::spec::settings;
 use quorumscope_engine::declarations::comparable::{Attack, ClassifiedBehaviour, Comparable};
 use quorumscope_engine::declarations::failover::Failover;
 use quorumscope_engine::text;
@@ -19,4 +20,7 @@ pub(crate) const COMPARABLE: Comparable = Comparable {
 };
 
 /// The validators wait for the proposal, vote nil, and wait again before the next round.
-pub(crate) const FAILOVER: Failover = Failover::new(&["propose_timeout_ms", "vote_timeout_ms"]);
+pub(crate) const FAILOVER: Failover = Failover::new(&[
+    settings::PROPOSE_TIMEOUT_MS.name,
+    settings::VOTE_TIMEOUT_MS.name,
+]);

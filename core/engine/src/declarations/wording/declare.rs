@@ -20,7 +20,7 @@
 /// | List | Also defines |
 /// |---|---|
 /// | one that `type Index = u8;` follows | the module `index`, with each item's place in the list |
-/// | `&[&Property]` | the module `name`, with each name as a pattern |
+/// | any but the last of these | the module `name`, with each name as a pattern |
 /// | `&[RemovableRule]` | the setting `broken`, as `SETTING`. Each constant is only a rule's name. |
 #[macro_export]
 macro_rules! declare {
@@ -43,7 +43,7 @@ macro_rules! declare {
         $crate::declare!(@wording $type, $($name = $declared;)*);
         $($(#[$doc])* $vis const $name: &$of = &Declarations::$name.item;)*
         $(#[$about])* $shown const $list: &[&$type] = &[$($name),*];
-        $crate::declare!(@names $type, $($name)*);
+        $crate::declare!(@names $($name)*);
     };
     (
         $(#[$about:meta])* $shown:vis const $list:ident: &[$type:ident];
@@ -68,6 +68,7 @@ macro_rules! declare {
         $crate::declare!(@wording $type, $($name = $declared;)*);
         $($(#[$doc])* $vis const $name: $of = Declarations::$name.item;)*
         $(#[$about])* $shown const $list: &[$type] = &[$($name),*];
+        $crate::declare!(@names $($name)*);
     };
     (@wording $type:ty, $($name:ident = $declared:expr;)*) => {
         // Its constants have the names of the module's, without hiding those from `$declared`.
@@ -78,11 +79,10 @@ macro_rules! declare {
         pub(crate) const WORDING: &[$crate::declarations::wording::Wording] =
             &[$(Declarations::$name.wording()),*];
     };
-    (@names Property, $($name:ident)*) => {
-        #[allow(dead_code, reason = "no code need match a property")]
+    (@names $($name:ident)*) => {
+        #[allow(dead_code, reason = "no code need match a name")]
         pub(crate) mod name {
             $(pub(crate) const $name: &str = super::$name.name;)*
         }
     };
-    (@names $other:ident, $($name:ident)*) => {};
 }

@@ -298,7 +298,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 
 /// The effective value of `ttl_ms` when it is omitted.
 pub(super) fn implied_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
-    let ttl = read(args, membership).ttl.filter(|_| name == "ttl_ms");
+    let ttl = read(args, membership).ttl.filter(|_| name == TTL_MS.name);
     ttl.map(Value::Span)
 }
 

@@ -82,7 +82,7 @@ pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions
 
 fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
     let (args, nodes) = (&faults.settings, faults.membership.total());
-    let timeout = args.span("timeout_ms").unwrap_or(Span::ZERO);
+    let timeout = args.span(settings::TIMEOUT_MS.name).unwrap_or(Span::ZERO);
     if faults
         .max_latency
         .is_none_or(|delay| timeout < delay.times(2))

@@ -246,14 +246,15 @@ pub(crate) fn successors(args: &Args, nodes: u16) -> usize {
 
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     match name {
-        "bits" => Some(Value::Number(bits(args, membership.total()).into())),
-        "successors" => Some(Value::Number(successors(args, membership.total()) as i64)),
+        name::BITS => Some(Value::Number(bits(args, membership.total()).into())),
+        name::SUCCESSORS => Some(Value::Number(successors(args, membership.total()) as i64)),
         _ => None,
     }
 }
 
 pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
-    (name == "timeout_ms").then(|| fitting(Span::from_ms(USUAL_TIMEOUT_MS), Span::ZERO, 2, delay))
+    (name == TIMEOUT_MS.name)
+        .then(|| fitting(Span::from_ms(USUAL_TIMEOUT_MS), Span::ZERO, 2, delay))
 }
 
 pub(crate) fn node_names(args: &Args, nodes: u16, seed: u64) -> Vec<String> {

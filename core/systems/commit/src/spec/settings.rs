@@ -81,9 +81,9 @@ declare!(
 pub(crate) fn default_timeout(name: &str, args: &Args, delay: Span) -> Option<Span> {
     let own = read(args);
     let (preferred_ms, timers) = match name {
-        "timeout_ms" => (100, Span::ZERO),
-        "doubt_ms" if own.three_phases => (250, own.timeout.times(2)),
-        "doubt_ms" => (250, Span::ZERO),
+        name::TIMEOUT_MS => (100, Span::ZERO),
+        name::DOUBT_MS if own.three_phases => (250, own.timeout.times(2)),
+        name::DOUBT_MS => (250, Span::ZERO),
         _ => return None,
     };
     Some(fitting(Span::from_ms(preferred_ms), timers, 2, delay))

@@ -20,7 +20,7 @@ pub(super) const CURVE: Chart = Chart::new(
     "curve",
     Source::Sweep(Sweep {
         adjustable: Some(AdjustableSetting {
-            parameter: "timeout_ms",
+            parameter: settings::TIMEOUT_MS.name,
             range: |scenario| [0, TIMEOUTS - 1].map(|step| timeout(scenario, step)),
         }),
         runs,
@@ -69,7 +69,9 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
         let timeout = Value::Span(timeout(scenario, step));
         Scenario {
             seed: scenario.seed.wrapping_add(seed),
-            settings: scenario.spec.with(&fixed, "timeout_ms", Some(timeout)),
+            settings: scenario
+                .spec
+                .with(&fixed, settings::TIMEOUT_MS.name, Some(timeout)),
             ..base.clone()
         }
     };

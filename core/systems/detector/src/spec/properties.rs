@@ -109,7 +109,7 @@ pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut Fault
     assumptions
         .settings
         .0
-        .insert("beat_ms", Value::Span(interval));
+        .insert(settings::BEAT_MS.name, Value::Span(interval));
 }
 
 fn eventual_accuracy_guarantee(assumptions: &FaultAssumptions) -> Guarantee {

@@ -291,14 +291,14 @@ pub(crate) fn is_signed(args: &Args) -> bool {
 pub(super) fn effective_value(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let settings = read(args, membership);
     match name {
-        "m" => {
+        name::M => {
             let most = settings.algorithm.most_traitors(membership.total());
             // More rounds cannot help beyond the bound, and given rounds are not overruled.
             let helps = |f: &i64| *f <= i64::from(most) && !args.0.contains_key("rounds");
             let traitors = args.number(tolerance::TRAITORS).filter(helps);
             Some(Value::Number(traitors.unwrap_or(0).max(settings.m.into())))
         }
-        "rounds" => Some(Value::Number(
+        name::ROUNDS => Some(Value::Number(
             (settings.rounds / settings.algorithm.rounds_per_phase()).into(),
         )),
         _ => None,
@@ -339,7 +339,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         } else {
             "m"
         };
-        let name = if args.0.contains_key("m") || name == "rounds" {
+        let name = if args.0.contains_key("m") || name == ROUNDS.name {
             name
         } else {
             "commanders"

@@ -489,7 +489,7 @@ fn check_text(args: &Args, settings: &Settings) -> Result<(), ValidationError> {
 /// The default replication factor, which depends on the cluster size.
 pub(super) fn implied_value(name: &str, _: &Args, membership: &Membership) -> Option<Value> {
     let replicas = DEFAULT_REPLICATION.min(membership.count(DATANODES).into());
-    (name == "replication").then_some(Value::Number(replicas.into()))
+    (name == REPLICATION.name).then_some(Value::Number(replicas.into()))
 }
 
 /// Rejects invalid combinations of settings.

@@ -21,29 +21,37 @@ const FIRST_VIEW: u32 = 1;
 const PHASES: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template = text!("The leader, {node}, proposes a block with request {request}.");
-        phase(moment, &["prepare"], template)
+        phase(moment, &[kinds::PREPARE.name], template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::PREPARE_VOTE.name), |moment| {
         let template = text!("Each replica sends its signed vote to the leader alone.");
-        phase(moment, &["prepare-vote"], template)
+        phase(moment, &[kinds::PREPARE_VOTE.name], template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::PRE_COMMIT.name), |moment| {
         let template = text!(
             "The leader sends {quorum} votes on as one quorum certificate. Even a Byzantine leader could not forge their signatures."
         );
-        phase(moment, &["pre-commit", "pre-commit-vote"], template)
+        phase(
+            moment,
+            &[kinds::PRE_COMMIT.name, kinds::PRE_COMMIT_VOTE.name],
+            template,
+        )
     }),
     WrittenStep::showing(Trigger::Send(kinds::COMMIT.name), |moment| {
         let template = text!(
             "A second round of votes gives a second certificate. It locks the replicas on the block, against rival proposals."
         );
-        phase(moment, &["commit", "commit-vote"], template)
+        phase(
+            moment,
+            &[kinds::COMMIT.name, kinds::COMMIT_VOTE.name],
+            template,
+        )
     }),
     WrittenStep::showing(Trigger::Send(kinds::DECIDE.name), |moment| {
         let template = text!(
             "The third certificate commits the block. The replicas execute {request} and reply."
         );
-        phase(moment, &["decide"], template)
+        phase(moment, &[kinds::DECIDE.name], template)
     }),
 ];
 

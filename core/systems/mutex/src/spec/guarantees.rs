@@ -45,8 +45,8 @@ fn channels_and_disks(faults: &FaultAssumptions) -> Guarantee {
 
 pub(super) fn mutual_exclusion(faults: &FaultAssumptions) -> Guarantee {
     if Algorithm::of(&faults.settings) == Algorithm::Lease {
-        let [stay, lease] =
-            ["hold_ms", "lease_ms"].map(|it| faults.settings.span(it).unwrap_or_default());
+        let [stay, lease] = [settings::HOLD_MS.name, settings::LEASE_MS.name]
+            .map(|it| faults.settings.span(it).unwrap_or_default());
         // An exit at the instant of expiry comes first, unless the entry is in that instant too.
         let stay = stay.max(Span(1));
         if faults

@@ -217,7 +217,7 @@ fn named_miner(args: &Args, membership: &Membership) -> NodeId {
 }
 
 pub(crate) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
-    (name == "attacker_percent").then(|| {
+    (name == ATTACKER_PERCENT.name).then(|| {
         let share = Settings::read(args, membership).share([named_miner(args, membership)]);
         Value::Number(percent(share).into())
     })

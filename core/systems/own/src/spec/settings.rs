@@ -160,8 +160,8 @@ impl Settings {
     pub(crate) fn read(args: &Args) -> Self {
         let code = Code::of(args, ECHO);
         let limits = Limits {
-            million_ticks: number(args, "step_limit"),
-            memory_mb: number(args, "memory_mb"),
+            million_ticks: number(args, STEP_LIMIT.name),
+            memory_mb: number(args, MEMORY_MB.name),
         };
         Self {
             program: Program::new(code.main(), code.files(), limits),

@@ -2,6 +2,7 @@
 
 use crate::kinds::{self, KINDS};
 use crate::spec::properties::Agreement;
+use crate::spec::settings;
 use crate::spec::stages::index::{DECIDED, PREPARING, PROPOSED};
 use crate::{Proposal, rules};
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
@@ -21,7 +22,12 @@ const TWO_BALLOTS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template =
             text!("{Node} wants {value}. First it asks the acceptors to promise ballot {round}.");
-        in_ballot(moment, 0, &["prepare", "promise"], template)
+        in_ballot(
+            moment,
+            0,
+            &[kinds::PREPARE.name, kinds::PROMISE.name],
+            template,
+        )
     }),
     WrittenStep::showing(Trigger::Send(kinds::ACCEPT.name), |moment| {
         let template = text!(
@@ -49,7 +55,12 @@ const TWO_BALLOTS: &[WrittenStep] = &[
         let template = text!(
             "{Node} wants {value}. But the promises for its ballot report {first}, so it must propose {first} instead."
         );
-        in_ballot(moment, 1, &["prepare", "promise", "accept"], template)
+        in_ballot(
+            moment,
+            1,
+            &[kinds::PREPARE.name, kinds::PROMISE.name, kinds::ACCEPT.name],
+            template,
+        )
     }),
 ];
 
@@ -59,12 +70,12 @@ fn has_only_two_proposals(world: &dyn World) -> bool {
     let defaults = scenario.spec.defaults();
     let is_default = |name: &&str| scenario.settings.0.get(name) == defaults.0.get(name);
     let variants = [
-        "multi",
-        "learn",
-        "quorum",
-        "prepare_quorum",
-        "accept_quorum",
-        "broken",
+        settings::MULTI.name,
+        settings::LEARN.name,
+        settings::QUORUM.name,
+        settings::PREPARE_QUORUM.name,
+        settings::ACCEPT_QUORUM.name,
+        settings::BROKEN.name,
     ];
     scenario.script.len() == 2
         && scenario.script.iter().all(FaultInjection::is_in_baseline)

@@ -24,7 +24,7 @@ pub struct Settings {
     pub(crate) quorums: Quorums,
 }
 
-const QUORUMS: [&str; 3] = ["quorum", "prepare_quorum", "accept_quorum"];
+const QUORUMS: [&str; 3] = [QUORUM.name, PREPARE_QUORUM.name, ACCEPT_QUORUM.name];
 const QUORUM_SIZE: ParameterType = ParameterType::Number { min: 1, max: 200 };
 
 declare!(
@@ -100,7 +100,7 @@ declare!(
 
 /// A ballot takes four message delays.
 pub(crate) fn default_timeout(name: &str, _: &Args, delay: Span) -> Option<Span> {
-    (name == "retry_ms").then(|| fitting(Span::from_ms(200), Span::ZERO, 4, delay))
+    (name == RETRY_MS.name).then(|| fitting(Span::from_ms(200), Span::ZERO, 4, delay))
 }
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {

@@ -3,7 +3,7 @@
 
 use super::{kind_name, named};
 use crate::overview::voting;
-use crate::rules;
+use crate::{kinds, rules};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::guards::{self, Guard};
 use quorumscope_bft::outcome::{Defence, Premise, argue};
@@ -146,11 +146,11 @@ impl Reader {
         match event.kind {
             EventKind::Delivered(transit) if transit.forged && is_correct() => {
                 let defence = match kind_name(transit.kind) {
-                    "reply" => FALSE_REPLY,
-                    "checkpoint" => FALSE_CHECKPOINT,
-                    "state-reply" => FALSE_STATE,
-                    "new-view" => FALSE_NEW_VIEW,
-                    "view-change" => FALSE_VIEW_CHANGE,
+                    kinds::name::REPLY => FALSE_REPLY,
+                    kinds::name::CHECKPOINT => FALSE_CHECKPOINT,
+                    kinds::name::STATE_REPLY => FALSE_STATE,
+                    kinds::name::NEW_VIEW => FALSE_NEW_VIEW,
+                    kinds::name::VIEW_CHANGE => FALSE_VIEW_CHANGE,
                     _ => return,
                 };
                 self.count_lie(defence, transit.from);

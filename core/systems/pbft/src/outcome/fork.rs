@@ -1,6 +1,7 @@
 //! The two quorums behind conflicting decisions of two correct replicas.
 
 use super::{kind_name, named};
+use crate::kinds;
 use crate::replica::primary;
 use crate::spec::properties::name::PREPARED_UNIQUENESS;
 use crate::spec::stages::index::{COMMITTED, PREPARED};
@@ -132,8 +133,8 @@ fn worded(side: &Side) -> String {
 
 fn stage_of(kind: u8) -> Option<u8> {
     match kind_name(kind) {
-        "pre-prepare" | "prepare" => Some(PREPARED),
-        "commit" => Some(COMMITTED),
+        kinds::name::PRE_PREPARE | kinds::name::PREPARE => Some(PREPARED),
+        kinds::name::COMMIT => Some(COMMITTED),
         _ => None,
     }
 }

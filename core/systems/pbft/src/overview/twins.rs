@@ -1,6 +1,7 @@
 //! Why 3f + 1: one quorum must pass two tests, against a traitor that lies and one that is silent.
 
 use super::voting::PREPARE;
+use crate::kinds;
 use crate::spec::properties;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Side, Step, Trigger, Twins, Written};
@@ -87,13 +88,13 @@ fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<Step>> {
             ),
         ),
         Step::new(
-            first("pre-prepare")?,
+            first(kinds::PRE_PREPARE.name)?,
             t!(
                 "In one run, the traitor votes for two payments of the same coin. In the other, it does not vote at all."
             ),
         ),
         Step::new(
-            first("prepare")?,
+            first(kinds::PREPARE.name)?,
             t!(
                 "Each honest replica votes only once. A payment needs a quorum of {quorum:# vote|# votes}.",
                 quorum

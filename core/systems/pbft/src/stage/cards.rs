@@ -2,7 +2,7 @@
 
 use super::{Run, request_name};
 use crate::Pbft;
-use crate::kinds::KINDS;
+use crate::kinds::{self, KINDS};
 use crate::replica::Replica;
 use crate::replica::log::{Slot, Stage};
 use crate::spec::stages::index::PREPARED;
@@ -125,7 +125,9 @@ fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<
             && matches!(event.kind, EventKind::Claimed(Claim::Reached { stage: PREPARED, label, .. })
                 if label.sequence == working)
     })?;
-    let kind = KINDS.iter().position(|kind| kind.name == "prepare")?;
+    let kind = KINDS
+        .iter()
+        .position(|kind| kind.name == kinds::PREPARE.name)?;
     let (title, needed) = (KINDS[kind].title, replica.context.quorums.quorum);
     let text = t!("{title} {held} of {needed}", title, held = needed, needed);
     Some(Row::Arc {

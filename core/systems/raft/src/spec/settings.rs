@@ -366,7 +366,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 }
 
 /// The settings that list one value per server.
-const LISTS: &[&str] = &["timeouts_ms", "logs", "terms", "votes"];
+const LISTS: &[&str] = &[TIMEOUTS_MS.name, LOGS.name, TERMS.name, VOTES.name];
 
 /// Shorter periods would flood the network.
 const MIN_PERIOD: Span = Span::from_ms(1);

@@ -443,12 +443,12 @@ type Precondition = (
 );
 
 const PRECONDITIONS: &[Precondition] = &[
-    (&["wait_for"], |args, _| match args.name(POLICY.name) {
+    (&[WAIT_FOR.name], |args, _| match args.name(POLICY.name) {
         Some("fan-out") => None,
         _ => Some(t!("applies only to fan-out: set policy to \"fan-out\"").into()),
     }),
     (
-        &["probe_ms", "hedge_ms", "scale_every_ms"],
+        &[PROBE_MS.name, HEDGE_MS.name, SCALE_EVERY_MS.name],
         |args, membership| {
             match read(args, membership).by_name {
             true => Some(
@@ -461,7 +461,7 @@ const PRECONDITIONS: &[Precondition] = &[
         }
         },
     ),
-    (&["share_ms"], |args, _| match args.name(SHARE.name) {
+    (&[SHARE_MS.name], |args, _| match args.name(SHARE.name) {
         Some("none") => {
             Some(t!("applies only to coordination: set share to \"tell\" or \"tell-all\"").into())
         }
@@ -469,11 +469,11 @@ const PRECONDITIONS: &[Precondition] = &[
     }),
     (
         &[
-            "fallback",
-            "breaker",
-            "open_ms",
-            "call_timeout_ms",
-            "provider_ms",
+            FALLBACK.name,
+            BREAKER.name,
+            OPEN_MS.name,
+            CALL_TIMEOUT_MS.name,
+            PROVIDER_MS.name,
         ],
         |_, membership| match membership.count(PROVIDERS) {
             0 => {
@@ -483,7 +483,7 @@ const PRECONDITIONS: &[Precondition] = &[
         },
     ),
     (
-        &["target", "boot_ms", "cool_ms", "start_servers"],
+        &[TARGET.name, BOOT_MS.name, COOL_MS.name, START_SERVERS.name],
         |args, _| match args.span(SCALE_EVERY_MS.name) {
             Some(Span(0)) => {
                 Some(t!("applies only to autoscaling: set scale_every_ms above 0").into())
@@ -491,7 +491,7 @@ const PRECONDITIONS: &[Precondition] = &[
             _ => None,
         },
     ),
-    (&["fall", "rise"], |args, _| {
+    (&[FALL.name, RISE.name], |args, _| {
         match args.span(PROBE_MS.name) {
             Some(Span(0)) => Some(t!("applies only to health checks: set probe_ms above 0").into()),
             _ => None,

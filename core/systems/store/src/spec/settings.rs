@@ -361,24 +361,30 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Setup {
 pub(super) fn derived_default(name: &str, args: &Args, membership: &Membership) -> Option<Value> {
     let settings = read(args, membership);
     match name {
-        "r" => Some(Value::Number(settings.r.into())),
-        "w" => Some(Value::Number(settings.w.into())),
+        name::R => Some(Value::Number(settings.r.into())),
+        name::W => Some(Value::Number(settings.w.into())),
         _ => None,
     }
 }
 
 /// The parameters that apply only to primary-backup, and only to quorums.
-const PRIMARY_ONLY: &[&str] = &["ack", "ship_ms", "failover", "failover_ms", "beat_ms"];
+const PRIMARY_ONLY: &[&str] = &[
+    ACK.name,
+    SHIP_MS.name,
+    FAILOVER.name,
+    FAILOVER_MS.name,
+    BEAT_MS.name,
+];
 const QUORUM_ONLY: &[&str] = &[
-    "r",
-    "w",
-    "ask",
-    "stamp",
-    "repair",
-    "write_back",
-    "anti_entropy_ms",
-    "sloppy",
-    "hint_ms",
+    R.name,
+    W.name,
+    ASK.name,
+    STAMP.name,
+    REPAIR.name,
+    WRITE_BACK.name,
+    ANTI_ENTROPY_MS.name,
+    SLOPPY.name,
+    HINT_MS.name,
 ];
 
 /// A shorter period would flood the network.
@@ -423,7 +429,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             return Err(ValidationError::new(name, message));
         }
     }
-    if fallbacks == 0 && is_set(&&"hint_ms") {
+    if fallbacks == 0 && is_set(&&HINT_MS.name) {
         return Err(ValidationError::new(
             HINT_MS.name,
             t!("applies only to a sloppy quorum: set sloppy to 1 or more"),
@@ -434,7 +440,7 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
             t!("cannot be combined with stamp \"vector\": ABD needs totally ordered versions");
         return Err(ValidationError::new(WRITE_BACK.name, message));
     }
-    if settings.failover.is_none() && is_set(&&"failover_ms") {
+    if settings.failover.is_none() && is_set(&&FAILOVER_MS.name) {
         return Err(ValidationError::new(
             FAILOVER_MS.name,
             t!("applies only to failover \"timeout\""),

@@ -1,5 +1,6 @@
 //! The occasion that each Byzantine behaviour needs in order to act.
 
+use crate::spec::settings;
 use quorumscope_engine::base::quorum::Quorums;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
@@ -74,7 +75,10 @@ const HIDDEN_DECISION: Occasion = Occasion {
         "Only validator 0 decides in round 0, and round 1 proposes another request."
     ),
     clients: 2,
-    setting: Some(("gossip_ms", &Value::Span(Span::from_ms(HIDDEN_MS)))),
+    setting: Some((
+        settings::GOSSIP_MS.name,
+        &Value::Span(Span::from_ms(HIDDEN_MS)),
+    )),
     script: hide_first_decision,
     ..Occasion::NONE
 };

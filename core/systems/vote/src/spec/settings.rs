@@ -61,7 +61,7 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 
 /// The default of the setting `starts`: all processes but the first start with 1.
 pub(super) fn effective_value(name: &str, _: &Args, membership: &Membership) -> Option<Value> {
-    (name == "starts").then(|| Value::Nodes((1..membership.total()).map(NodeId).collect()))
+    (name == STARTS.name).then(|| Value::Nodes((1..membership.total()).map(NodeId).collect()))
 }
 
 /// Every combination of settings is valid.

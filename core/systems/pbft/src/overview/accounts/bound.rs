@@ -4,6 +4,7 @@ use super::reading::{
     described, fields, has_losses, honest, is_textbook, latency, name, sent, settled, step,
     view_changes, without_faults,
 };
+use crate::kinds;
 use quorumscope_bft::stage::execution;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::common_properties::AGREEMENT;
@@ -103,7 +104,7 @@ fn stopped(world: &dyn World) -> Option<Step> {
         && honest(world).len() < scenario.votes().quorum as usize
         && issued_requests(world).next().is_some()
         && issued_requests(world).all(|request| request.response.is_none());
-    let calls = sent(world, "view-change", &|_| true);
+    let calls = sent(world, kinds::VIEW_CHANGE.name, &|_| true);
     let heard = |at| at + scenario.latency.sampled_mean();
     let at = calls.first().map_or(world.now(), |call| heard(call.at));
     let template = text!(

@@ -61,7 +61,7 @@ fn entry(world: &dyn World, node: NodeId, sequence: u64) -> Option<&Executed> {
 /// The fields of all its sentences, if the second view gives the number to something else.
 fn about(world: &dyn World) -> Option<Fields<'_>> {
     let (node, label) = lone(world)?;
-    let next = sent(world, "new-view", &|_| true).first()?.from;
+    let next = sent(world, kinds::NEW_VIEW.name, &|_| true).first()?.from;
     let other = entry(world, next, label.sequence).filter(|entry| entry.digest != label.digest)?;
     let fields = fields(world)
         .node("who", node)
@@ -74,7 +74,8 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
 
 fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let (_, own) = lone(world)?;
-    let messages = ["pre-prepare", "prepare"].map(|kind| sent(world, kind, &|label| label == own));
+    let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
+        .map(|kind| sent(world, kind, &|label| label == own));
     let template = text!(
         "The primary proposes request {first} as number {slot}, but the network loses some of the votes."
     );
@@ -97,14 +98,14 @@ fn alone(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
             "Only {who} hears a quorum for {first}. Without COMMIT it executes at once, although nobody else knows of that quorum."
         ),
     };
-    let commits = sent(world, "commit", &|label| label == own);
+    let commits = sent(world, kinds::COMMIT.name, &|label| label == own);
     Some(step(world, at, (template, &about(world)?), &commits))
 }
 
 fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let (node, _) = lone(world)?;
-    let opened = *sent(world, "new-view", &|_| true).first()?;
-    let mut calls = sent(world, "view-change", &|label| {
+    let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
+    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| {
         label.view == opened.label.view
     });
     calls.retain(|call| call.at <= opened.at);
@@ -126,9 +127,9 @@ fn reused(
         world, event, at, ..
     }: Moment<'_>,
 ) -> Option<Step> {
-    let opened = Sent::by(event, "new-view")?;
+    let opened = Sent::by(event, kinds::NEW_VIEW.name)?;
     let slot = (opened.label.view, lone(world)?.1.sequence);
-    let mut messages = sent(world, "pre-prepare", &|label| {
+    let mut messages = sent(world, kinds::PRE_PREPARE.name, &|label| {
         (label.view, label.sequence) == slot
     });
     messages.push(opened);

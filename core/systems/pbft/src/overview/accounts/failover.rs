@@ -48,13 +48,14 @@ pub(super) const CRASH: &[WrittenStep] = &[
 pub(super) const SHORT_TIMEOUT: &[WrittenStep] = &[
     WrittenStep::showing(
         Trigger::Where(|event, world| {
-            Sent::by(event, "pre-prepare").is_some_and(|sent| is_for_late(world, sent.label))
+            Sent::by(event, kinds::PRE_PREPARE.name)
+                .is_some_and(|sent| is_for_late(world, sent.label))
         }),
         healthy_proposal,
     ),
     WrittenStep::showing(
         Trigger::Where(|event, world| {
-            Sent::by(event, "prepare").is_some_and(|sent| is_for_late(world, sent.label))
+            Sent::by(event, kinds::PREPARE.name).is_some_and(|sent| is_for_late(world, sent.label))
         }),
         timed_votes,
     ),
@@ -93,7 +94,7 @@ pub(super) fn may_time_out(world: &dyn World) -> bool {
 /// The oldest request that waits when the first replica calls for a view change.
 fn late(world: &dyn World) -> Option<&RequestRecord> {
     let mut events = world.event_log().events.iter();
-    let complaint = events.find_map(|event| Sent::by(event, "view-change"))?;
+    let complaint = events.find_map(|event| Sent::by(event, kinds::VIEW_CHANGE.name))?;
     let open = issued_requests(world).filter(|request| request.is_open_at(complaint.at));
     open.min_by_key(|request| request.at)
 }
@@ -127,7 +128,7 @@ fn unanswered(moment: Moment<'_>) -> Option<Step> {
 
 fn asks_all(moment: Moment<'_>) -> Option<Step> {
     let (world, event, at) = (moment.world, moment.event, moment.at);
-    let mut copies = sent(world, "request", &|_| true);
+    let mut copies = sent(world, kinds::REQUEST.name, &|_| true);
     copies.retain(|copy| copy.at == at && copy.from == event.node);
     let template = text!(
         "Timeout. The client sends {request} to all replicas. They give the primary {timeout} to get it executed."
@@ -140,7 +141,7 @@ fn asks_all(moment: Moment<'_>) -> Option<Step> {
 /// A step about those who call for the second view before they can hear of another's call.
 fn complaints(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<Step> {
     let heard = at + world.scenario().latency.sampled_mean();
-    let mut calls = sent(world, "view-change", &|label| label.view == 1);
+    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
     calls.retain(|call| call.at == at || call.at < heard);
     let is_waiting = first_execution(world, late(world)?.op).is_none_or(|entry| entry.at >= at);
     let fields = about_late(world)?.nodes("who", &senders(world, &calls));
@@ -148,7 +149,8 @@ fn complaints(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<St
 }
 
 fn takes_over(moment: Moment<'_>, template: &str) -> Option<Step> {
-    let new_view = Sent::by(moment.event, "new-view").filter(|sent| sent.label.view == 1)?;
+    let new_view =
+        Sent::by(moment.event, kinds::NEW_VIEW.name).filter(|sent| sent.label.view == 1)?;
     let fields = fields(moment.world).node("who", new_view.from);
     Some(step(
         moment.world,
@@ -190,7 +192,7 @@ pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
 
 fn healthy_proposal(moment: Moment<'_>) -> Option<Step> {
     let (world, event, at) = (moment.world, moment.event, moment.at);
-    let proposal = Sent::by(event, "pre-prepare").filter(|sent| sent.label.view == 0)?;
+    let proposal = Sent::by(event, kinds::PRE_PREPARE.name).filter(|sent| sent.label.view == 0)?;
     let delay = world.scenario().latency.sampled_mean();
     let fields = about_late(world)?.text("delay", duration(delay));
     let template =
@@ -209,7 +211,7 @@ fn timed_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 /// Nothing is lost and nobody fails, and yet another primary takes over.
 pub(super) fn voted_out(world: &dyn World) -> Option<Step> {
     let request = late(world).filter(|_| !has_losses(world))?;
-    let opened = *sent(world, "new-view", &|_| true).first()?;
+    let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
     let views = view_changes(world, request).unwrap_or(0);
     let mut fields = about_late(world)?;
     let mut at = opened.at + world.scenario().latency.sampled_mean();

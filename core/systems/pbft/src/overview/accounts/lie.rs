@@ -53,12 +53,16 @@ const fn is_contested(label: Label) -> bool {
 
 /// Both rivals, in the order of their names.
 fn rivals(world: &dyn World) -> Option<[Rival; 2]> {
-    let proposals = sent(world, "pre-prepare", &is_contested);
+    let proposals = sent(world, kinds::PRE_PREPARE.name, &is_contested);
     let first = proposals.first()?.label;
     let second = proposals.iter().find(|sent| sent.label != first)?.label;
     let rival = |own: Label| {
-        let [proposals, prepares, commits] = ["pre-prepare", "prepare", "commit"]
-            .map(|kind| sent(world, kind, &|label| label == own));
+        let [proposals, prepares, commits] = [
+            kinds::PRE_PREPARE.name,
+            kinds::PREPARE.name,
+            kinds::COMMIT.name,
+        ]
+        .map(|kind| sent(world, kind, &|label| label == own));
         Some(Rival {
             op: request_of(world, own)?,
             voters: senders(world, &[&proposals[..], &prepares[..]].concat()),
@@ -165,10 +169,10 @@ fn complaint(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         std::mem::swap(&mut won, &mut lost);
     }
     let [one, other] = [&won, &lost].map(|rival| first_execution(world, rival.op));
-    let mut calls = sent(world, "view-change", &|label| label.view == 1);
+    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
     calls.retain(|call| is_honest(world, call.from));
     if one?.view > 0 || other?.view > 0 {
-        let opened = *sent(world, "new-view", &|_| true).first()?;
+        let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
         calls.retain(|call| call.at <= opened.at);
         calls.push(opened);
         let fields = fields(world).node("who", opened.from);
@@ -197,10 +201,15 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
     let entry = first_execution(world, rival.op).filter(|_| !rival.has_quorum(world))?;
     let is_own = |label: Label| label.digest == entry.digest && label.sequence == entry.sequence;
     let is_later = |label: Label| is_own(label) && !is_contested(label);
-    let proposals = sent(world, "pre-prepare", &is_later);
+    let proposals = sent(world, kinds::PRE_PREPARE.name, &is_later);
     let proposal = proposals.first().filter(|sent| sent.at > at)?;
     let is_vote = |label| label == proposal.label;
-    let messages = ["pre-prepare", "prepare", "commit"].map(|kind| sent(world, kind, &is_vote));
+    let messages = [
+        kinds::PRE_PREPARE.name,
+        kinds::PREPARE.name,
+        kinds::COMMIT.name,
+    ]
+    .map(|kind| sent(world, kind, &is_vote));
     let fields = fields(world)
         .node("who", proposal.from)
         .number("slot", entry.sequence)
@@ -214,13 +223,15 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
 
 /// A later view change replaces an honest primary, which the verdict then names.
 fn honest_replaced(Moment { world, .. }: Moment<'_>) -> Option<Step> {
-    let openings = sent(world, "new-view", &|_| true);
+    let openings = sent(world, kinds::NEW_VIEW.name, &|_| true);
     let (old, new) = openings.iter().find_map(|old| {
         let is_later = |new: &&Sent| new.label.view > old.label.view;
         let new = openings.iter().find(is_later)?;
         is_honest(world, old.from).then_some((old, *new))
     })?;
-    let mut calls = sent(world, "view-change", &|label| label.view == new.label.view);
+    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| {
+        label.view == new.label.view
+    });
     calls.retain(|call| is_honest(world, call.from) && call.at <= new.at);
     let at = calls.first()?.at;
     calls.push(new);

@@ -17,25 +17,25 @@ use quorumscope_engine::{t, text};
 pub(super) const PHASES: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::REQUEST.name), |moment| {
         let template = text!("The client sends request {request} to the primary, {primary}.");
-        phase(moment, "request", template)
+        phase(moment, kinds::REQUEST.name, template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), |moment| {
         let template = text!(
             "PRE-PREPARE: the primary proposes {request} as number 1. But a traitor could tell each backup something else."
         );
-        phase(moment, "pre-prepare", template)
+        phase(moment, kinds::PRE_PREPARE.name, template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::PREPARE.name), |moment| {
         let template = text!(
             "PREPARE: so the backups tell everyone what they heard. Once {quorum} replicas agree, no rival request can get number 1."
         );
-        phase(moment, "prepare", template)
+        phase(moment, kinds::PREPARE.name, template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::COMMIT.name), |moment| {
         let template = text!(
             "COMMIT: nobody executes until {quorum} replicas have seen that agreement, so that a new primary cannot lose {request}."
         );
-        phase(moment, "commit", template)
+        phase(moment, kinds::COMMIT.name, template)
     }),
     WrittenStep::showing(Trigger::Send(kinds::REPLY.name), |moment| {
         let template = text!(
@@ -46,7 +46,7 @@ pub(super) const PHASES: &[WrittenStep] = &[
             .scenario()
             .settings
             .flag(settings::REPLY_QUORUM.name);
-        phase(moment, "reply", template).filter(|_| !has_own_quorum)
+        phase(moment, kinds::REPLY.name, template).filter(|_| !has_own_quorum)
     }),
 ];
 
@@ -71,7 +71,7 @@ pub(super) fn is_plain(world: &dyn World) -> bool {
 
 /// A step about all messages of a kind, and about those who send and get them.
 fn phase(Moment { world, at, .. }: Moment<'_>, kind: &str, template: &str) -> Option<Step> {
-    let proposals = sent(world, "pre-prepare", &|_| true);
+    let proposals = sent(world, kinds::PRE_PREPARE.name, &|_| true);
     let &[Sent { from, label, .. }] = &proposals[..] else {
         return None;
     };
@@ -81,8 +81,8 @@ fn phase(Moment { world, at, .. }: Moment<'_>, kind: &str, template: &str) -> Op
         .number("weak", world.scenario().votes().weak())
         .text("request", name(world, op));
     let recipients: Vec<NodeId> = match kind {
-        "request" => vec![from],
-        "reply" => vec![op.client],
+        kinds::name::REQUEST => vec![from],
+        kinds::name::REPLY => vec![op.client],
         _ => servers(world, &|_| true),
     };
     let messages = sent(world, kind, &|_| true);
@@ -111,7 +111,8 @@ pub(super) fn cost(world: &dyn World) -> Option<Step> {
         count = world.stats().total_sent(),
         requests
     );
-    (is_normal && count(world, "request") == requests).then_some(Step::new(end?, sentence))
+    (is_normal && count(world, kinds::REQUEST.name) == requests)
+        .then_some(Step::new(end?, sentence))
 }
 
 /// The price of the normal case, if some requests share a proposal.
@@ -119,7 +120,7 @@ pub(super) fn batched(world: &dyn World) -> Option<Step> {
     let end = cost(world)?.at;
     let requests = issued_requests(world).count() as u64;
     let backups = u64::from(world.scenario().servers()) - 1;
-    let rounds = count(world, "pre-prepare").checked_div(backups)?;
+    let rounds = count(world, kinds::PRE_PREPARE.name).checked_div(backups)?;
     let sentence = t!(
         "Requests that wait share one sequence number. So {requests} requests cost only {rounds:one round|# rounds} of agreement.",
         requests,
@@ -133,8 +134,8 @@ pub(super) fn asked_again(world: &dyn World) -> Option<Step> {
     let timeout = spec::settings(&world.scenario().settings).client_timeout;
     let mut requests = issued_requests(world);
     let late = requests.find(|request| latency(request) >= Some(timeout))?;
-    let is_needless = count(world, "request") > issued_requests(world).count() as u64
-        && count(world, "view-change") == 0
+    let is_needless = count(world, kinds::REQUEST.name) > issued_requests(world).count() as u64
+        && count(world, kinds::VIEW_CHANGE.name) == 0
         && !has_losses(world);
     let sentence = t!(
         "No replica is faulty, but the network is slow: a reply takes {time}, so the client times out and asks again.",

@@ -1,7 +1,7 @@
 //! What the accounts read from a run that has ended, and how they word a step.
 
 use crate::flaw;
-use crate::kinds::KINDS;
+use crate::kinds::{self, KINDS};
 use crate::spec::{self, settings};
 use crate::stage::batch_name;
 use quorumscope_engine::base::quorum::Quorums;
@@ -117,7 +117,7 @@ pub(super) fn latency(request: &RequestRecord) -> Option<Span> {
 /// has not kept the events that tell.
 pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option<u32> {
     let wait = request.at..request.response?.0;
-    let mut opened = sent(world, "new-view", &|_| true);
+    let mut opened = sent(world, kinds::NEW_VIEW.name, &|_| true);
     // A primary repeats its NEW-VIEW for a replica that has missed it.
     let mut newest = 0;
     opened.retain(|sent| {
@@ -126,7 +126,7 @@ pub(super) fn view_changes(world: &dyn World, request: &RequestRecord) -> Option
         is_new && wait.contains(&sent.at)
     });
     let is_whole = (world.event_log().events.first()).is_some_and(|event| event.id == 0);
-    (is_whole || count(world, "new-view") == 0).then_some(opened.len() as u32)
+    (is_whole || count(world, kinds::NEW_VIEW.name) == 0).then_some(opened.len() as u32)
 }
 
 /// The latency of a request in the same run without faults, and its view changes there.

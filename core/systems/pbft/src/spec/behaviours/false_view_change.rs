@@ -1,5 +1,6 @@
 //! A Byzantine replica sends VIEW-CHANGE although the primary works.
 
+use crate::kinds;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
@@ -8,7 +9,7 @@ use quorumscope_engine::network::{ByzantineAct, ByzantinePlan, ByzantineRule};
 pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour::new("false-view-change", |scope| {
     let far = |ahead: i64| ByzantineRule {
         to: Vec::new(),
-        kinds: scope.spec.mask_of(&["view-change"]),
+        kinds: scope.spec.mask_of(&[kinds::VIEW_CHANGE.name]),
         sequence: None,
         per_mille: 1000,
         act: ByzantineAct::LieWith("far-view", ahead.unsigned_abs()),

@@ -1,5 +1,6 @@
 //! A Byzantine primary delays its proposals to just under the view-change timeout.
 
+use crate::kinds;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::model::parameter::{DefaultValue, Parameter, ParameterType};
@@ -9,7 +10,7 @@ pub(super) const SLOW_PRIMARY: Behaviour = Behaviour::new("slow-primary", |scope
     let delay = scope.args.span("delay_ms").unwrap_or(Span::from_ms(300));
     let rule = ByzantineRule {
         to: Vec::new(),
-        kinds: scope.spec.mask_of(&["pre-prepare"]),
+        kinds: scope.spec.mask_of(&[kinds::PRE_PREPARE.name]),
         sequence: None,
         per_mille: 1000,
         act: ByzantineAct::Delay(delay),

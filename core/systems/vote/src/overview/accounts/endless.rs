@@ -69,8 +69,8 @@ fn reports(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 
 /// Claims that some processes see no majority.
 fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
-    let fields =
-        Fields::new(&world.scenario().membership).nodes("who", &senders(world, "propose-1"));
+    let fields = Fields::new(&world.scenario().membership)
+        .nodes("who", &senders(world, kinds::PROPOSE_1.name));
     let template = text!(
         "The delays determine which reports count. Only {who} {who:sees|see} a majority, and {who:proposes|propose} 1."
     );
@@ -78,12 +78,12 @@ fn proposals(Moment { world, event, .. }: Moment<'_>) -> Option<Step> {
     if let EventKind::Sent { message, .. } = event.kind {
         step.messages.push(message);
     }
-    (!senders(world, "propose-none").is_empty()).then_some(step)
+    (!senders(world, kinds::PROPOSE_NONE.name).is_empty()).then_some(step)
 }
 
 /// The ending claims that these processes report 0 again, so they have counted no proposal of 1.
 fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
-    let zeros = senders(world, "report-0");
+    let zeros = senders(world, kinds::REPORT_0.name);
     let fields = Fields::new(&world.scenario().membership)
         .nodes("who", &zeros)
         .number("count", tolerated(world) as u64 + 1);
@@ -92,7 +92,7 @@ fn adoption(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     );
     let kinds = world.scenario().spec.kinds;
     let step = Step::naming(at, say(template, &fields)).with_messages(world, &|transit| {
-        let is_proposal = kinds[usize::from(transit.kind)].name == "propose-1";
+        let is_proposal = kinds[usize::from(transit.kind)].name == kinds::PROPOSE_1.name;
         is_proposal && transit.label.view == 1 && zeros.contains(&transit.to)
     });
     (!zeros.is_empty()).then_some(step)
