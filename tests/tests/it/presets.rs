@@ -87,6 +87,13 @@ fn every_file_opens_as_its_preset() {
 }
 
 #[test]
+fn a_preset_with_other_fields_is_not_taken_for_a_description() {
+    for text in ["preset: { name: two-of-four }", "preset:\n  protocol: raft"] {
+        assert!(source::scenario(text).is_err(), "{text}");
+    }
+}
+
+#[test]
 fn every_preset_meets_its_expectations() {
     let say =
         |preset: &Preset| unmet_expectation(preset).map(|why| format!("{}: {why}", preset.name));

@@ -15,10 +15,13 @@ const MERGED: [&str; 3] = ["settings", "workload", "cast"];
 /// The field of an overlay whose actions are appended to the script.
 const APPENDED: &str = "faults";
 
-/// Removes a `preset` that has fields. It describes the file's own scenario for the gallery.
+/// Removes a `preset` that describes the file's own scenario for the gallery. One without a title
+/// was meant to name a preset, and stays an error.
 pub(super) fn drop_description(root: &mut Node) {
-    let is_description =
-        |entry: &Entry| entry.key == "preset" && matches!(entry.value.content, Content::Object(_));
+    let is_description = |entry: &Entry| {
+        let mut fields = entry.value.entries().iter();
+        entry.key == "preset" && fields.any(|field| field.key == "title")
+    };
     if root.entries().iter().any(is_description) {
         root.take("preset");
     }
