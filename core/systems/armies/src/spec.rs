@@ -31,6 +31,7 @@ pub const SPEC: &Spec = &Spec::bare::<General>("armies")
     .message_kinds(kinds::KINDS)
     .normal_path(&[kinds::ORDER.name, kinds::ACK.name, kinds::LAST_ACK.name])
     .rules(rules::ALL)
+    .timeouts(&["dawn"])
     .stages(stages::STAGES)
     .terminology(Words {
         done: "decided",
@@ -43,4 +44,5 @@ pub const SPEC: &Spec = &Spec::bare::<General>("armies")
     .parameters(settings::ALL)
     .why_no_false_messages("both generals are loyal, and only their messengers can fail")
     .properties(properties::ALL)
+    .assumptions(properties::allow_for_slow_links)
     .workload(&[]);

@@ -2,7 +2,7 @@
 
 use crate::kinds::{self, index};
 use crate::node::{FIRST, General, other};
-use crate::presets::{ARMIES_ALL_ARRIVE, ARMIES_LAST_LOST, ARMIES_ORDER_LOST};
+use crate::presets::{ARMIES_ACK_LOST, ARMIES_ALL_ARRIVE, ARMIES_LAST_LOST};
 use crate::spec::settings::Settings;
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
@@ -18,7 +18,7 @@ use quorumscope_engine::{t, text};
 
 pub(crate) const ACCOUNTS: &[Written] = &[
     ALL_ARRIVE,
-    Written::new(&[ARMIES_LAST_LOST.name, ARMIES_ORDER_LOST.name], &[at_dawn])
+    Written::new(&[ARMIES_LAST_LOST.name, ARMIES_ACK_LOST.name], &[at_dawn])
         .given(loses_only_messages)
         .after(CAPTURE)
         .concluding(),

@@ -4,17 +4,19 @@ use super::settings::Settings;
 use super::stages::index::ATTACKS;
 use crate::node::{FIRST, other};
 use crate::rules::GRAY;
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property,
     RunStatus, Witness,
 };
+use quorumscope_engine::fault::names;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::shared::decisions::no_decision;
 use quorumscope_engine::shared::stages::{claimed, witness};
 use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::world::World;
 use quorumscope_engine::{declare, t, text};
 
 declare!(
@@ -32,11 +34,26 @@ declare!(
         .violation("Lone attack");
 );
 
+/// Whether the last message arrives by dawn, if each takes this much longer than it may.
+fn is_in_time(faults: &FaultAssumptions, extra: Span) -> bool {
+    let Settings { messages, dawn } = Settings::of(&faults.settings);
+    let longest = |trip: Span| Span(trip.0 + extra.0).times(messages.into());
+    faults.max_latency.is_some_and(|trip| longest(trip) <= dawn)
+}
+
+/// Links that are slower by a fixed time do no harm while the exchange still ends by dawn.
+pub(super) fn allow_for_slow_links(world: &dyn World, faults: &mut FaultAssumptions) {
+    let extras = world.scenario().script.iter().map(|action| {
+        let is_fixed = action.fault.name == names::SLOW && action.args.span("spread_ms").is_none();
+        Some(action.args.span("extra_ms").filter(|_| is_fixed)?.0)
+    });
+    let extra: Option<u64> = extras.sum();
+    faults.disturbed &= !extra.is_some_and(|extra| is_in_time(faults, Span(extra)));
+}
+
 /// No protocol can do better: see [6].
 fn guarantee(faults: &FaultAssumptions) -> Guarantee {
-    let Settings { messages, dawn } = Settings::of(&faults.settings);
-    let longest = faults.max_latency.map(|trip| trip.times(messages.into()));
-    if longest.is_none_or(|longest| longest > dawn) {
+    if !is_in_time(faults, Span::ZERO) {
         Guarantee::Never(t!("At this latency, the last message can arrive after dawn.").into())
     } else if faults.disturbed || faults.faulty_clocks + faults.ever_crashed() > 0 || faults.lost {
         Guarantee::NotNow(t!("No number of acknowledgements helps if one can go missing.").into())

@@ -27,7 +27,7 @@ fn attackers(world: &dyn World) -> Vec<u16> {
 fn every_preset_meets_its_expectations_across_seeds() {
     assert_presets(SYSTEM.presets, |name, world| match name {
         "armies-all-arrive" => attackers(world) == [0, 1],
-        "armies-order-lost" => attackers(world).is_empty(),
+        "armies-ack-lost" => attackers(world).is_empty(),
         _ => true,
     });
 }

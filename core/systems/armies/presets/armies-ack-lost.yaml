@@ -1,8 +1,8 @@
 preset:
-  title: The order is lost
+  title: The first acknowledgement is lost
   description: >
-    An omission failure takes the order, so no acknowledgement follows. Both generals stay in camp:
-    they agree, but nobody attacks.
+    An omission failure ends the exchange before its last message. Both generals stay in camp: they
+    agree, but nobody attacks.
   watch: Each general still awaits a message at dawn.
   chapter: omissions
   position: 30
@@ -15,4 +15,4 @@ protocol: armies
 latency: { model: constant, ms: 40 }
 settings: { dawn_ms: 450 }
 script:
-  - { do: cut, kinds: [attack] }
+  - { do: cut, kinds: [ack] }
