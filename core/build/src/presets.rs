@@ -280,6 +280,7 @@ script:
     fn a_mistake_has_its_file_and_line() {
         for (right, wrong, expected) in [
             ("watch:", "wach:", "6: wach is not one of: title, "),
+            ("watch:", "title: B\n  watch:", "6: "),
             ("crashes", "crash", "7: chapter must be one of: normal, "),
             ("min: 2", "min: -2", "8: min must be a whole number"),
             (

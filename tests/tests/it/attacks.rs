@@ -252,7 +252,7 @@ fn a_traitor_that_never_deviates_is_reported_with_what_it_needs() {
         (json!({}), 3, "lying-checkpoint", "a checkpoint"),
         (json!({}), 3, "lying-state", "a lagging replica"),
         (generals, 3, "always-attack", "another order"),
-        (signed, 3, "flip", "a loyal general"),
+        (signed, 3, "flip", "he cannot change"),
         (powerless, 0, "selfish", "find a block"),
     ] {
         let reasons = reasons(document, node, behaviour);
