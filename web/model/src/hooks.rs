@@ -30,6 +30,7 @@ pub(crate) struct Hooks {
     pub(crate) conflict_painter: Option<&'static dyn conflict::Painter>,
     pub(crate) build_tally: Option<tally::Builder>,
     pub(crate) draw_tally: Option<node_panel::TallyPainter>,
+    pub(crate) draw_handover: Option<node_panel::HandoverPainter>,
     pub(crate) build_votes: Option<panel_data::Builder>,
     pub(crate) read_votes: Option<node_panel::Reader>,
     pub(crate) build_chain: Option<panel_data::Builder>,
@@ -47,6 +48,7 @@ impl Hooks {
         conflict_painter: None,
         build_tally: None,
         draw_tally: None,
+        draw_handover: None,
         build_votes: None,
         read_votes: None,
         build_chain: None,
@@ -81,6 +83,7 @@ impl Hooks {
     const fn with_tally(mut self) -> Self {
         self.build_tally = Some(tally::build);
         self.draw_tally = Some(node_panel::DRAW_TALLY);
+        self.draw_handover = Some(node_panel::DRAW_HANDOVER);
         self
     }
 

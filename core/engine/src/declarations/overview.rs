@@ -1,7 +1,9 @@
 //! What the page's first screen says about a system: its topic, phases, captions and bound.
 
+mod handover;
 mod voting;
 
+pub use handover::{Handover, Mention, Reports};
 pub use voting::{Subject, Vote, VoteCount, Voting};
 
 use crate::analysis::voters::{Electorate, Presence, Roll, best_roll};

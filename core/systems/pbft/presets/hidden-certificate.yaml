@@ -10,18 +10,7 @@ preset:
   expects: { violated: [], answered: 2, views: 1, drops: [crashed] }
   point:
     control: none
-    at_ms: 1967
-    sentence: >
-      Three replicas prepared m1. One has crashed, and Byzantine replica 3 hides its certificate.
-      But honest replica 2 reports its own, so m1 keeps number 1.
-    proof: >
-      scenario("script.0.behaviour") == "hiding-view-change" and count(reached(name = prepared,
-      round = 0)) == 3 and not reached(name = prepared, node = 1, round = 0) and fault(name = crash,
-      node = 0, time_ms < at_ms) and delivered(kind = view-change, from = 3, to = 1, lie = true) and
-      delivered(kind = view-change, from = 2, to = 1, lie = false) and rule(name = propose, round =
-      1).sequence == 2 and holds(agreement)
-    nodes: [1, 2, 3]
-    messages: view-change
+    view: votes
 
 latency: { model: constant, ms: 10 }
 workload: { requests: 2, gap_ms: 400 }

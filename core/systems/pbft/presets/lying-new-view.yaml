@@ -10,16 +10,7 @@ preset:
   expects: { violated: [], answered: 5, views: 2, drops: [crashed] }
   point:
     control: none
-    at_ms: 2812
-    sentence: >
-      Replica 1's NEW-VIEW omits prepared requests. It must include the VIEW-CHANGEs, so every
-      honest backup sees the lie, and rejects it.
-    proof: >
-      scenario("script.0.behaviour") == "lying-new-view" and sent(kind = new-view, from = 1, time_ms
-      <= at_ms) and delivered(kind = new-view, from = 1, lie = true) and distinct(rule(name =
-      reject-view, round = 1).node) == servers - byzantine - down and not entered(round = 1, node >
-      1)
-    messages: new-view
+    view: votes
 
 nodes: 7
 script:

@@ -11,6 +11,7 @@ preset:
   expects: { violated: [], answered: 2, views: { min: 1 } }
   point:
     control: n
+    view: votes
 
 clients: 2
 latency: { model: constant, ms: 20 }

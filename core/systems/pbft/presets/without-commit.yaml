@@ -11,6 +11,7 @@ preset:
   expects: { violated: [agreement], answered: { min: 1, max: 2 }, views: { min: 1 } }
   point:
     control: n
+    view: votes
 
 clients: 2
 latency: { model: constant, ms: 20 }

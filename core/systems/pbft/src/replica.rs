@@ -73,6 +73,8 @@ pub struct Replica {
     pub(super) view_changes: LiteMap<NodeId, Signed<ViewChange>>,
     /// The NEW-VIEW that opened the present view.
     pub(super) new_view: Option<Signed<NewView>>,
+    /// The last NEW-VIEW that it rejected. Only observers read it.
+    pub(super) rejected_view: Option<Signed<NewView>>,
     /// Each replica's last VIEW-CHANGE that arrived after its view had begun: sender and view.
     pub(super) late_view_changes: Vec<(NodeId, u32)>,
     /// The count behind both backoffs of retransmission. During a view change, it counts expiries of
@@ -148,6 +150,7 @@ impl Replica {
             checkpoints: Checkpoints::new(Rc::new(Snapshot::initial(clients))),
             view_changes: LiteMap::new(),
             new_view: None,
+            rejected_view: None,
             late_view_changes: Vec::new(),
             backoff_count: 0,
             timed_request: None,

@@ -1,8 +1,11 @@
 //! The details of one message: its contents, causes and effects.
 
+mod digests;
+
 use crate::run::focus::Focus;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{DropReason, Event, EventId, EventKind, Transit, event_index};
+use quorumscope_engine::world::World;
 use serde_json::Value;
 
 /// The maximum number of effects shown.
@@ -26,6 +29,8 @@ pub struct MessageDetails {
     pub effects: Vec<EventId>,
     /// The message's contents; `None` if they are unavailable.
     pub contents: Option<Value>,
+    /// The same for a reader, with requests in place of digests.
+    pub readable: Option<Value>,
 }
 
 impl MessageDetails {
@@ -49,7 +54,18 @@ impl MessageDetails {
             lost,
             effects: event.map_or_else(Vec::new, |event| effects(event_log, event)),
             contents: None,
+            readable: None,
         })
+    }
+
+    pub(super) fn set_contents(&mut self, contents: Option<Value>, world: &dyn World) {
+        // The fields of a user's program mean what its author wants.
+        let is_given = world.scenario().spec.is_programmable();
+        self.readable = contents.as_ref().map(|contents| match is_given {
+            true => contents.clone(),
+            false => digests::fold(contents, world.event_log()),
+        });
+        self.contents = contents;
     }
 }
 

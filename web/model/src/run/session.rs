@@ -389,7 +389,8 @@ impl Session {
             MessageDetails::open(focus, world.event_log(), world.events())?
         };
         if let Some(sent) = details.sent {
-            details.contents = self.branch.contents(details.transit.message, sent);
+            let contents = self.branch.contents(details.transit.message, sent);
+            details.set_contents(contents, self.branch.world.borrow().as_ref());
         }
         Some(details)
     }

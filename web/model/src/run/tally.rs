@@ -2,6 +2,7 @@
 //!
 //! A feature installs its builder, which so stays out of the first download.
 
+pub(crate) mod handover;
 mod index;
 mod table;
 
@@ -75,6 +76,8 @@ pub struct Tally {
     pub(crate) rows: Vec<Row>,
     pub(crate) voters: Vec<NodeId>,
     pub(crate) quorum: usize,
+    /// During a change of view, the rows that take the place of the others where they fit.
+    pub(crate) handover: Option<handover::Rows>,
     /// What it shows, for screen readers.
     pub(crate) description: String,
 }
@@ -113,8 +116,21 @@ pub(crate) fn build(
     let is_table = present.board.is_vote_table();
     let holder =
         viewpoint.or(selected.filter(|node| node.index() < present.servers() && !is_table));
+    let mut handover = None;
     let (key, mut count) = index::read(world, votings, holder, |phases, slots| {
+        // Those rows compare what a node knows with what it says, which would solve an exercise.
+        if holder.is_none() && !present.board.is_concealed {
+            let source = handover::Source {
+                world,
+                present,
+                conflict,
+                votings,
+                slots,
+            };
+            handover = source.rows();
+        }
         let key = match holder {
+            _ if let Some(rows) = &handover => Some(rows.key),
             Some(node) => counted_by(node, present, votings, slots),
             None if is_table || conflict.is_some_and(|conflict| conflict.is_settled) => {
                 table::slot(world, present, votings, slots)
@@ -172,6 +188,7 @@ pub(crate) fn build(
         rows,
         voters,
         quorum,
+        handover,
         description: String::new(),
     };
     tally.description = describe(&tally, present);
@@ -181,6 +198,9 @@ pub(crate) fn build(
 /// A tally in words. A table also says who has voted.
 fn describe(tally: &Tally, present: &Present) -> String {
     let needed = threshold(tally.voting, tally.quorum, tally.voters.len());
+    if let Some(rows) = &tally.handover {
+        return rows.describe(present, &needed);
+    }
     let title = &tally.title.full;
     let mut parts = vec![match &tally.slot {
         Some(slot) => format!("{title}, {slot}, {needed}"),
@@ -343,7 +363,7 @@ fn count(
     let limit = holder.and(voting.limit).map_or(usize::MAX, |it| it(world));
     let (mut count, mut others, now) = (VoteCount::default(), 0, world.events());
     for slot in slots.iter().filter(|slot| (key..=last).contains(&slot.key)) {
-        for &(_, voter, value) in slot.votes.iter().take_while(|vote| vote.0 < now) {
+        for &(_, voter, value) in slot.until(now) {
             let is_own = Some(voter) == holder;
             others += usize::from(!is_own);
             if is_own || others <= limit {

@@ -142,8 +142,21 @@ pub(super) fn vote_table(present: &Present) -> Option<&'static dyn TablePainter>
     painter.filter(|_| present.board.is_vote_table())
 }
 
+/// Draws the tally of a change of view in an area, if it is one and fits.
+pub(crate) type HandoverPainter = fn(&mut Scene, &Tally, Rect, &Present) -> Option<()>;
+
+/// The table of the change of view that is under way, as a picture of its own, and in words.
+#[must_use]
+pub fn view_change_picture(present: &Present, (w, h): (f32, f32)) -> Option<(Scene, String)> {
+    let (mut scene, tally) = (Scene::default(), present.tally(None)?);
+    let area = rect(0.0, 0.0, w, h).inflate(-MARGIN / 2.0);
+    hooks::installed().draw_handover?(&mut scene, tally, area, present)?;
+    Some((scene, present.names().sentence(&tally.description)))
+}
+
 // For `hooks` alone: any other use would link the panel into the caller's part.
 pub(crate) const DRAW_TALLY: TallyPainter = tally::draw;
+pub(crate) const DRAW_HANDOVER: HandoverPainter = table::handover::draw;
 pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::Table;
 pub(crate) const READ_VOTES: Reader = read::<VoteTable>;
 pub(crate) const READ_CHAIN: Reader = read::<Chain>;

@@ -1,5 +1,6 @@
 //! Renders a JSON value as nested lists or as raw text.
 
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::t;
 use quorumscope_model::view::View;
 use serde_json::Value;
@@ -12,14 +13,16 @@ const MAX_PARTS: usize = 40;
 pub(super) fn readable(view: &View, value: &Value) -> Html {
     match value {
         Value::Object(fields) => {
+            // What a message says comes before the certificates that prove it.
+            let mut fields = Vec::from_iter(fields);
+            insertion_sort_by_key(&mut fields, |(_, value)| depth(value));
             let field = |(name, value): (&String, &Value)| {
-                let name = name.replace('_', " ");
-                html! { <><dt>{ t(&name) }</dt><dd>{ readable(view, value) }</dd></> }
+                html! { <><dt>{ title(name) }</dt><dd>{ inner(view, value) }</dd></> }
             };
-            html! { <dl class="facts">{ for fields.iter().map(field) }</dl> }
+            html! { <dl class="facts">{ for fields.into_iter().map(field) }</dl> }
         }
         Value::Array(parts) if parts.iter().any(Value::is_object) => {
-            let part = |part: &Value| html! { <li>{ readable(view, part) }</li> };
+            let part = |part: &Value| html! { <li>{ inner(view, part) }</li> };
             let more = parts.len().saturating_sub(MAX_PARTS);
             html! {
                 <ol class="parts">
@@ -28,13 +31,31 @@ pub(super) fn readable(view: &View, value: &Value) -> Html {
                 </ol>
             }
         }
-        Value::Array(parts) if parts.is_empty() => html! { t!("nothing") },
-        Value::Array(parts) => {
-            let all: Vec<String> = parts.iter().map(plain).collect();
-            html! { view.with_operations(&all.join(", ")) }
-        }
         other => html! { view.with_operations(&plain(other)) },
     }
+}
+
+/// Renders a part of a value. An object that holds no other takes one line.
+fn inner(view: &View, value: &Value) -> Html {
+    let Some(fields) = value.as_object().filter(|_| depth(value) == 1) else {
+        return readable(view, value);
+    };
+    let field = |(name, value): (&String, &Value)| format!("{}: {}", title(name), plain(value));
+    let line = Vec::from_iter(fields.iter().map(field)).join(" · ");
+    html! { view.with_operations(&line) }
+}
+
+/// How deeply objects are nested in a value.
+fn depth(value: &Value) -> usize {
+    match value {
+        Value::Object(fields) => 1 + fields.values().map(depth).max().unwrap_or(0),
+        Value::Array(parts) => parts.iter().map(depth).max().unwrap_or(0),
+        _ => 0,
+    }
+}
+
+fn title(field: &str) -> String {
+    t(&field.replace('_', " ")).into()
 }
 
 fn plain(value: &Value) -> String {
@@ -43,6 +64,8 @@ fn plain(value: &Value) -> String {
         Value::Bool(true) => t!("yes").into(),
         Value::Bool(false) => t!("no").into(),
         Value::String(text) => t(text).into(),
+        Value::Array(parts) if parts.is_empty() => t!("nothing").into(),
+        Value::Array(parts) => Vec::from_iter(parts.iter().map(plain)).join(", "),
         other => other.to_string(),
     }
 }

@@ -1,9 +1,10 @@
 //! Inspects a message: its contents, causes and effects.
 
 use super::{chain, json, target_button};
+use crate::browser::image::data_url;
 use crate::widgets::{PageContext, glossed};
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::model::protocol::{About, Label, NodeId};
 use quorumscope_engine::text::language::decimal;
 use quorumscope_engine::text::template::{Fields, say};
 use quorumscope_engine::trace::{DropReason, EventId};
@@ -13,6 +14,7 @@ use quorumscope_explain::narrator::ms;
 use quorumscope_model::action::{Action, Navigation, UiAction};
 use quorumscope_model::narration::narrator::cells::Terms;
 use quorumscope_model::run::message_details::MessageDetails;
+use quorumscope_model::scene::node_panel::view_change_picture;
 use quorumscope_model::ui::Target;
 use quorumscope_model::visibility::Fact;
 use quorumscope_systems as systems;
@@ -38,7 +40,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
         return html! { <p class="lead">{ body }</p> };
     }
     let contents = details.contents.as_ref();
-    let body = match (contents, details.lost) {
+    let body = match (&details.readable, details.lost) {
         (Some(contents), _) => json::readable(view, contents),
         // That it never left its sender would give the sender away.
         (None, Some(_)) if !view.ui.allows(Fact::Faults) => Html::default(),
@@ -59,7 +61,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
             <h2 key="title">{ view.message_label(&transit) }</h2>
             <p key="when" class="lead">{ delivery_status(context, details) }</p>
             <div key="menu" class="menu">
-                <button type="button" class="button strong" hidden={read_only} disabled={!in_flight} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Drop, delay or duplicate it") }</button>
+                <button type="button" class="button strong" hidden={read_only} disabled={!in_flight && !view.ui.is_own_run()} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions") }</button>
                 { target_button(context, Target::Node(transit.from)) }
                 { target_button(context, Target::Node(transit.to)) }
                 { target_button(context, Target::Link(transit.from, transit.to)) }
@@ -67,6 +69,7 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
                 { event_button(context, text!("Go to when it was delivered"), details.arrival) }
             </div>
             <p key="purpose" hidden={purpose.is_none()}>{ purpose.clone().map(glossed) }</p>
+            <div key="table">{ view_change(context, transit.kind) }</div>
             <h3 key="contents">{ t!("Contents") }</h3>
             <div key="says">{ body }</div>
             <div key="raw">{ raw.map(json::raw).unwrap_or_default() }</div>
@@ -75,6 +78,19 @@ pub(super) fn message(context: &PageContext, details: &MessageDetails) -> Html {
             <div key="why">{ details.sent.map_or_else(|| html! {}, |event| chain::chain(context, event)) }</div>
         </>
     }
+}
+
+/// The table of the view change that is under way, if a message of this kind is part of one.
+fn view_change(context: &PageContext, kind: u8) -> Option<Html> {
+    /// It fits the narrowest panel, and grows with a wider one.
+    const SIZE: (f32, f32) = (240.0, 200.0);
+    let present = &context.view.present;
+    let kind = present.kinds.get(usize::from(kind))?;
+    if kind.about != About::View {
+        return None;
+    }
+    let (scene, alt) = view_change_picture(present, SIZE)?;
+    Some(html! { <img class="view-change" src={data_url(&scene, SIZE)?} {alt} /> })
 }
 
 /// The header of a message that never left its sender.

@@ -1,6 +1,7 @@
 //! Which events are votes, and their count. The stage, the captions, the tour and the explanations
 //! of a run all count with this.
 
+use super::Handover;
 use crate::model::protocol::{Label, NodeId};
 use crate::model::stage::Hue;
 use crate::trace::{Event, EventKind};
@@ -28,6 +29,8 @@ pub struct Voting {
     pub is_cumulative: bool,
     /// How many votes of others a node counts, if it ignores further ones.
     pub limit: Option<fn(&dyn World) -> usize>,
+    /// What its votes carry into the view that they are for.
+    pub handover: Option<Handover>,
 }
 
 /// What votes are for.
@@ -64,6 +67,7 @@ impl Voting {
             correction: None,
             is_cumulative: false,
             limit: None,
+            handover: None,
         }
     }
 

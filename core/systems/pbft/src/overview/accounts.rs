@@ -3,8 +3,10 @@
 mod bound;
 mod commit;
 mod failover;
+mod handover;
 mod lie;
 mod normal;
+mod old_value;
 mod reading;
 
 use quorumscope_engine::declarations::account::Written;
@@ -42,5 +44,14 @@ pub(crate) const ACCOUNTS: &[Written] = &[
         .given(commit::has_only_cuts)
         .after(commit::STEPS)
         .concluding(),
+    Written::new(&["hidden-certificate"], &[handover::kept])
+        .given(|world| handover::has_traitor_and_crash(world, "hiding-view-change"))
+        .after(handover::HIDING),
+    Written::new(&["lying-new-view"], &[handover::rejected])
+        .given(|world| handover::has_traitor_and_crash(world, "lying-new-view"))
+        .after(handover::OMITTING),
+    old_value::ORDERED,
+    old_value::READ_ONLY,
+    old_value::THREE_AND_FOUR,
     super::twins::TWO_TESTS,
 ];

@@ -120,6 +120,7 @@ impl Replica {
         } else {
             // If the timer waits for this view, it runs on, and replaces this primary too.
             out.because(rules::REJECT_VIEW, view_label(body.view));
+            self.rejected_view = Some(new_view.clone());
         }
     }
 

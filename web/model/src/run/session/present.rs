@@ -108,6 +108,7 @@ impl Session {
             present = with_faults_hidden(present);
         }
         present.board.staging = self.staging.clone();
+        present.board.is_concealed = self.concealment != Concealment::None;
         present.board = Board::of(world, &present, active, self.callouts);
         if removable::removed(&world.scenario().settings).is_some() {
             present.board.mark_broken();

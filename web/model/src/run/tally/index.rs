@@ -3,7 +3,7 @@
 use quorumscope_engine::declarations::overview::{VoteCount, Voting};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::trace::{EventId, event_index};
+use quorumscope_engine::trace::{EventId, EventKind, event_index};
 use quorumscope_engine::world::World;
 use quorumscope_explain::phases::Phases;
 use quorumscope_explain::repeats::Repeats;
@@ -17,7 +17,8 @@ const MAX_SLOTS: usize = 8_192;
 /// A vote is looked up among this many of the latest slots.
 pub(super) const MAX_OPEN: usize = 1_024;
 
-/// The index of a step among those of its system, a round and a sequence number.
+/// The index of a step among those of its system, a round and a sequence number. The step after
+/// the last holds who has prepared what, if a change of view asks for that.
 pub(super) type Key = (usize, (u32, u64));
 
 /// The votes of one step in one slot.
@@ -26,6 +27,13 @@ pub(super) struct Slot {
     /// Each vote's event, voter and value, in order. There is at least one.
     pub(super) votes: Vec<(EventId, NodeId, u64)>,
     count: VoteCount,
+}
+
+impl Slot {
+    /// Its votes before an event.
+    pub(super) fn until(&self, now: EventId) -> &[(EventId, NodeId, u64)] {
+        &self.votes[..self.votes.partition_point(|vote| vote.0 < now)]
+    }
 }
 
 /// The votes that were cast, or those that one node holds.
@@ -107,8 +115,16 @@ impl Votes {
             };
         }
         let past = &events[..event_index(events, world.events())];
+        let handover = votings.iter().find_map(|voting| voting.handover);
+        let handover = handover.filter(|_| holder.is_none());
         for event in &past[event_index(past, self.indexed.end)..] {
             self.indexed.end = event.id + 1;
+            if let EventKind::RuleApplied(rule, label) = event.kind
+                && handover.is_some_and(|handover| handover.prepared == rule.name)
+            {
+                let key = (votings.len(), (label.view, label.sequence));
+                self.add(key, (event.id, event.node, label.digest));
+            }
             for (step, voting) in votings.iter().enumerate() {
                 let vote = match holder {
                     None => voting.cast(world, event),

@@ -6,18 +6,35 @@ use crate::run::present::Present;
 use quorumscope_engine::declarations::overview::{Subject, Voting};
 use quorumscope_engine::world::World;
 
-/// The first slot in which two values have a quorum, or else the first in which two have votes, or
-/// else the latest. `None` without traitors.
+/// The step whose slots the table chooses from. `None` without traitors.
+fn step(present: &Present, votings: &[Voting]) -> Option<usize> {
+    // The later steps of a slot only confirm the first.
+    let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
+    let step = votings.iter().position(is_for_values);
+    step.filter(|_| present.byzantine_count() > 0)
+}
+
+/// The contested slot, or else the latest.
 pub(super) fn slot(
     world: &dyn World,
     present: &Present,
     votings: &[Voting],
     slots: &[Slot],
 ) -> Option<Key> {
-    // The later steps of a slot only confirm the first.
-    let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
-    let step = votings.iter().position(is_for_values);
-    let step = step.filter(|_| present.byzantine_count() > 0)?;
+    let step = step(present, votings)?;
+    let latest = || Some(slots.iter().rfind(|slot| slot.key.0 == step)?.key);
+    let chosen = contested(world, present, votings, slots).or_else(latest);
+    Some(chosen.unwrap_or((step, (0, 0))))
+}
+
+/// The first slot in which two values have a quorum, or else the first in which two have votes.
+pub(super) fn contested(
+    world: &dyn World,
+    present: &Present,
+    votings: &[Voting],
+    slots: &[Slot],
+) -> Option<Key> {
+    let step = step(present, votings)?;
     let own = slots.iter().filter(|slot| slot.key.0 == step);
     let has_two = |slot: &&Slot, least: usize| {
         let values = count(
@@ -33,7 +50,5 @@ pub(super) fn slot(
     };
     let quorum = world.scenario().votes().quorum as usize;
     let first_with = |least| own.clone().take(MAX_OPEN).find(|slot| has_two(slot, least));
-    let contested = first_with(quorum).or_else(|| first_with(1));
-    let latest = contested.or_else(|| own.clone().next_back());
-    Some(latest.map_or((step, (0, 0)), |slot| slot.key))
+    Some(first_with(quorum).or_else(|| first_with(1))?.key)
 }

@@ -2,6 +2,7 @@
 //!
 //! Its geometry depends on the size and the voters alone, so nothing moves while votes come in.
 
+pub(super) mod handover;
 #[cfg(test)]
 mod tests;
 
@@ -60,6 +61,8 @@ struct Grid {
     pitch: f32,
     /// The room at each side, for the values and for their counts.
     side: f32,
+    /// The height of the name above each row, if it does not stand beside it.
+    caption: f32,
     /// How many values have room.
     rows: usize,
     text_size: f32,
@@ -82,6 +85,7 @@ impl Grid {
             head: rect((w - pitch * columns) / 2.0, top, pitch * columns, height),
             pitch,
             side: (w - pitch * columns) / 2.0 - MARGIN,
+            caption: 0.0,
             rows,
             text_size: if w < 480.0 { 12.0 } else { 15.0 },
         }
@@ -90,21 +94,26 @@ impl Grid {
     /// The box over `count` columns.
     fn cell(&self, row: usize, column: usize, count: usize) -> Rect {
         let left = self.head.x + self.pitch * column as f32;
-        let top = self.head.y + self.head.h * row as f32;
+        let top = self.head.y + (self.head.h + self.caption) * row as f32;
         let whole = rect(left, top, self.pitch * count as f32, self.head.h);
         let gap = (self.pitch * 0.14).min(10.0);
         Rect::from_center(whole.center(), (whole.w - gap, whole.h * 0.76))
     }
 }
 
+/// A picture without its margins.
+fn within((w, h): (f32, f32)) -> Rect {
+    rect(0.0, 0.0, w, h).inflate(-MARGIN)
+}
+
 impl TablePainter for Table {
     fn layout(&self, present: &Present, size: (f32, f32)) -> Layout {
         let mut layout = Layout::empty(size, &present.membership);
-        layout.tally = Some(rect(0.0, 0.0, size.0, size.1).inflate(-MARGIN));
+        layout.tally = Some(within(size));
         let Some(tally) = present.tally(None) else {
             return layout;
         };
-        let grid = Grid::of(tally, size);
+        let grid = handover::grid(tally, within(size)).unwrap_or_else(|| Grid::of(tally, size));
         for (slot, voter) in tally.voters.iter().enumerate() {
             let rect = grid.cell(0, slot, 1);
             layout.nodes[voter.index()] = NodePlace {
@@ -127,6 +136,9 @@ impl TablePainter for Table {
         let Some(tally) = present.tally(None) else {
             return scene;
         };
+        if handover::draw(&mut scene, tally, within(size), present).is_some() {
+            return scene;
+        }
         let grid = Grid::of(tally, size);
         if size.1 >= MIN_TITLED {
             let needed = t!("{count} needed", count = tally.quorum);
@@ -199,7 +211,9 @@ fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &Grid) 
             (Standing::Traitor, count) => t!("{count} traitors", count),
         };
         let half = width(&note, SMALL, false) / 2.0;
-        let middle = at(whole.center().x, grid.head.y - NOTES / 2.0 + 2.0);
+        let inset = half - grid.side;
+        let x = (whole.center().x.max(grid.head.x + inset)).min(grid.head.right() - inset);
+        let middle = at(x, grid.head.y - NOTES / 2.0 + 2.0);
         if middle.x - half > written_to {
             scene.plain_text(middle, note, (SMALL, false), Ink::Ink);
             written_to = middle.x + half + 4.0;

@@ -20,5 +20,10 @@ pub fn has_votes(state: &State) -> bool {
     let view = &state.view;
     // A shared figure may have room for them where this stage has none.
     let is_shared = state.ui.place.dialog == Some(Dialog::Share) && view.present.has_votes();
-    is_shared || view.shows_tally() || view.compared_runs().any(|run| run.present.has_votes())
+    // The inspector of a message shows the table of a view change.
+    let is_inspected = view.details.is_some() && view.present.has_votes();
+    is_shared
+        || is_inspected
+        || view.shows_tally()
+        || view.compared_runs().any(|run| run.present.has_votes())
 }

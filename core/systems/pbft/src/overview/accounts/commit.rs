@@ -1,8 +1,9 @@
 //! Why COMMIT is needed: a view change misses a request that only one replica has prepared.
 
+use super::handover::{CALLS, opening, received};
 use super::reading::{
-    Sent, described, fields, including, is_textbook_up_to_commit, name, request_of, senders, sent,
-    servers, settled, step,
+    described, fields, including, is_textbook_up_to_commit, name, request_of, sent, servers,
+    settled, step,
 };
 use crate::spec::settings;
 use crate::{kinds, rules};
@@ -18,8 +19,9 @@ use quorumscope_engine::world::World;
 pub(super) const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), proposal),
     WrittenStep::showing(Trigger::Rule(rules::PREPARED.name), alone),
-    WrittenStep::showing(Trigger::Send(kinds::VIEW_CHANGE.name), unheard),
-    WrittenStep::showing(Trigger::Send(kinds::NEW_VIEW.name), reused),
+    CALLS,
+    WrittenStep::showing(Trigger::Send(kinds::NEW_VIEW.name), unheard),
+    WrittenStep::showing(Trigger::Rule(rules::ENTER.name), reused),
 ];
 
 /// Whether the only faults are cut links.
@@ -103,39 +105,28 @@ fn alone(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 }
 
 fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
-    let (node, _) = lone(world)?;
-    let opened = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
-    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| {
-        label.view == opened.label.view
-    });
-    calls.retain(|call| call.at <= opened.at);
-    let is_heard = world.event_log().events.iter().any(|event| {
-        matches!(event.kind, EventKind::Delivered(call)
-            if (call.from, call.to) == (node, opened.from)
-                && event.at <= opened.at
-                && calls.iter().any(|sent| sent.message == call.message))
-    });
+    let ((node, _), opened) = (lone(world)?, opening(world)?);
+    let reporters = Vec::from_iter(received(world)?.iter().map(|call| call.from));
     let template = text!(
-        "The replicas time out, and report what they know to the next primary, {primary}. It does not hear from {who}."
+        "{Primary} cannot wait for more than {quorum} reports. None is from {who}, the only one that has prepared {first}."
     );
-    let step = step(world, at, (template, &about(world)?), &calls);
-    (!is_heard && node != opened.from).then(|| including(step, &senders(world, &calls)))
+    let step = step(world, at, (template, &about(world)?), &[opened]);
+    (!reporters.contains(&node) && node != opened.from).then(|| including(step, &reporters))
 }
 
-fn reused(
-    Moment {
-        world, event, at, ..
-    }: Moment<'_>,
-) -> Option<Step> {
-    let opened = Sent::by(event, kinds::NEW_VIEW.name)?;
-    let slot = (opened.label.view, lone(world)?.1.sequence);
-    let mut messages = sent(world, kinds::PRE_PREPARE.name, &|label| {
-        (label.view, label.sequence) == slot
-    });
-    messages.push(opened);
+fn reused(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+    let slot = (opening(world)?.label.view, lone(world)?.1.sequence);
+    let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
+        .map(|kind| sent(world, kind, &|label| (label.view, label.sequence) == slot));
     let template =
         text!("No report says that number {slot} is taken, so {primary} gives it to {second}.");
-    Some(step(world, at, (template, &about(world)?), &messages))
+    let at = at.max(messages[0].first()?.at);
+    Some(step(
+        world,
+        at,
+        (template, &about(world)?),
+        &messages.concat(),
+    ))
 }
 
 /// All replicas have executed the number, and only COMMIT has kept them in agreement.
@@ -153,7 +144,7 @@ pub(super) fn lost_number(world: &dyn World) -> Option<Step> {
             "All execute {second} as number {slot}. That is safe, since {who} had not executed {first}. Had {quorum} replicas sent COMMIT, the new primary would have heard of {first}."
         ),
         false => text!(
-            "As number {slot}, {who} has executed {first}, but the others execute {second}. COMMIT would have made it wait until enough replicas knew of {first} to tell any new primary."
+            "As number {slot}, {who} has executed {first}, but the others execute {second}. With COMMIT it would wait until {quorum} have prepared {first}, and any {quorum} reports include one of those."
         ),
     };
     let point = step(world, settled(world), (template, &about(world)?), &[]);

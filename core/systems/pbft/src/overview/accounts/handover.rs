@@ -1,0 +1,208 @@
+//! Why a prepared request survives a view change, although a traitor hides or omits it.
+
+use super::failover;
+use super::reading::{
+    Sent, fields, honest, including, is_honest, is_textbook, name, request_of, senders, sent,
+    servers, step,
+};
+use crate::replica::primary;
+use crate::{kinds, rules};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::{Label, NodeId, Rule};
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::Fields;
+use quorumscope_engine::trace::{Event, EventKind, Transit};
+use quorumscope_engine::world::World;
+
+const PREPARED: WrittenStep = WrittenStep::showing(Trigger::Start, prepared);
+const CRASH: WrittenStep = failover::CRASH[0];
+pub(super) const CALLS: WrittenStep =
+    WrittenStep::showing(Trigger::Send(kinds::VIEW_CHANGE.name), calls);
+const OPENS: Trigger = Trigger::Send(kinds::NEW_VIEW.name);
+
+pub(super) const HIDING: &[WrittenStep] =
+    &[PREPARED, CRASH, CALLS, WrittenStep::showing(OPENS, hidden)];
+pub(super) const OMITTING: &[WrittenStep] =
+    &[PREPARED, CRASH, CALLS, WrittenStep::showing(OPENS, bound)];
+
+/// Whether the faults are one tolerated traitor with this behaviour, one crash, and cut links.
+pub(super) fn has_traitor_and_crash(world: &dyn World, behaviour: &str) -> bool {
+    let scenario = world.scenario();
+    let count = |name: &str| {
+        let script = scenario.script.iter();
+        script.filter(|action| action.fault.name == name).count()
+    };
+    let behaves = |node| scenario.behaviour_of(node, scenario.until) == Some(behaviour);
+    (count(names::CORRUPT), count(names::CRASH)) == (1, 1)
+        && count(names::CUT) + 2 == scenario.script.len()
+        && !servers(world, &behaves).is_empty()
+        && scenario.votes().weak() > 1
+        && is_textbook(scenario)
+}
+
+/// The applications of a rule in a view.
+fn applied<'a>(world: &'a dyn World, rule: &Rule, view: u32) -> Vec<(&'a Event, Label)> {
+    let events = world.event_log().events.iter();
+    Vec::from_iter(events.filter_map(|event| match event.kind {
+        EventKind::RuleApplied(own, label) if own.name == rule.name && label.view == view => {
+            Some((event, label))
+        }
+        _ => None,
+    }))
+}
+
+/// The first NEW-VIEW, if it opens the second view.
+pub(super) fn opening(world: &dyn World) -> Option<Sent> {
+    let first = *sent(world, kinds::NEW_VIEW.name, &|_| true).first()?;
+    (first.label.view == 1).then_some(first)
+}
+
+/// When a backup first accepts that NEW-VIEW.
+pub(super) fn accepted(world: &dyn World) -> Option<Time> {
+    Some(applied(world, &rules::ENTER, 1).first()?.0.at)
+}
+
+/// The VIEW-CHANGEs that the second primary has received when it opens its view.
+pub(super) fn received(world: &dyn World) -> Option<Vec<Transit>> {
+    let (opened, events) = (opening(world)?, world.event_log().events.iter());
+    let before = events.take_while(|event| Sent::by(event, kinds::NEW_VIEW.name).is_none());
+    Some(Vec::from_iter(before.filter_map(
+        |event| match event.kind {
+            EventKind::Delivered(call)
+                if world.kinds()[usize::from(call.kind)].name == kinds::VIEW_CHANGE.name
+                    && (call.to, call.label.view) == (opened.from, 1) =>
+            {
+                Some(call)
+            }
+            _ => None,
+        },
+    )))
+}
+
+/// The last request that the first view prepares.
+struct Stake {
+    label: Label,
+    /// The replicas that prepare it: a quorum.
+    holders: Vec<NodeId>,
+    /// When the last of them does.
+    at: Time,
+}
+
+impl Stake {
+    /// `None` if a checkpoint covers it, since no report then mentions it, or if its primary runs.
+    fn of(world: &dyn World) -> Option<Self> {
+        let mut all = applied(world, &rules::PREPARED, 0);
+        let label = all.iter().max_by_key(|(_, label)| label.sequence)?.1;
+        all.retain(|(_, own)| *own == label);
+        let holders = servers(world, &|node| {
+            all.iter().any(|(event, _)| event.node == node)
+        });
+        let (at, opened) = (all.last()?.0.at, opening(world)?);
+        let covering = sent(world, kinds::CHECKPOINT.name, &|checkpoint| {
+            checkpoint.sequence >= label.sequence
+        });
+        let is_open = covering.iter().all(|checkpoint| checkpoint.at > opened.at);
+        let is_quorum = holders.len() >= world.scenario().votes().quorum as usize;
+        let is_left = at <= opened.at && !world.node_status(NodeId(0)).up;
+        (is_open && is_quorum && is_left).then_some(Self { label, holders, at })
+    }
+
+    /// The honest holders whose reports the second primary has.
+    fn witnesses(&self, world: &dyn World) -> Option<Vec<NodeId>> {
+        let (calls, next) = (received(world)?, opening(world)?.from);
+        let mut all = self.holders.clone();
+        all.retain(|node| {
+            let reports = *node == next || calls.iter().any(|call| call.from == *node);
+            reports && is_honest(world, *node)
+        });
+        (!all.is_empty()).then_some(all)
+    }
+}
+
+/// The fields of all sentences about the request at stake.
+fn about(world: &dyn World) -> Option<Fields<'_>> {
+    let stake = Stake::of(world)?;
+    let fields = fields(world)
+        .text("request", name(world, request_of(world, stake.label)?))
+        .number("slot", stake.label.sequence)
+        .number("count", stake.holders.len() as u64)
+        .node("primary", opening(world)?.from);
+    Some(fields)
+}
+
+fn prepared(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+    let stake = Stake::of(world)?;
+    let template = text!(
+        "{count} replicas prepare {request} as number {slot}. That is a quorum, so no later primary may give that number to another request."
+    );
+    let step = step(world, stake.at, (template, &about(world)?), &[]);
+    Some(including(step, &stake.holders))
+}
+
+/// The step at which enough replicas call for the second view to make all others join.
+fn calls(Moment { world, .. }: Moment<'_>) -> Option<Step> {
+    let (sizes, opened) = (world.scenario().votes(), opening(world)?);
+    let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
+    calls.retain(|call| call.at <= opened.at);
+    let is_enough = |last: &usize| senders(world, &calls[..=*last]).len() >= sizes.weak() as usize;
+    let at = calls[(0..calls.len()).find(is_enough)?].at;
+    let template = text!(
+        "Replicas time out, and report what they have prepared to the next primary, {primary}: VIEW-CHANGE."
+    );
+    let fields = fields(world).node("primary", primary(1, sizes.n));
+    Some(step(world, at, (template, &fields), &calls))
+}
+
+fn hidden(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+    let lie = received(world)?.into_iter().find(|call| call.forged)?;
+    let fields = about(world)?.node("who", lie.from);
+    let template = text!(
+        "{Primary} cannot wait for more than {quorum} reports. One is from the traitor, {who}, which hides {request}."
+    );
+    let stake = Stake::of(world).filter(|stake| stake.holders.contains(&lie.from))?;
+    let step = step(world, at, (template, &fields), &[]);
+    Some(including(step, &stake.witnesses(world)?))
+}
+
+/// The backups vote for the request again, under its old number.
+pub(super) fn kept(world: &dyn World) -> Option<Step> {
+    let stake = Stake::of(world)?;
+    let again = Label {
+        view: 1,
+        ..stake.label
+    };
+    sent(world, kinds::PREPARE.name, &|label| label == again).first()?;
+    let fields = about(world)?.nodes("who", &stake.witnesses(world)?);
+    let template = text!(
+        "{count} replicas prepared {request}, and {quorum} report. Two quorums always share an honest replica, here {who}. So {request} keeps number {slot}."
+    );
+    let point = step(world, accepted(world)?, (template, &fields), &[]);
+    Some(including(point, &servers(world, &|_| true)))
+}
+
+fn bound(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
+    let witnesses = Stake::of(world)?.witnesses(world)?;
+    let template = text!(
+        "{Primary} has {quorum} reports. Any {quorum} include an honest replica that prepared {request}, so {request} must keep number {slot}."
+    );
+    let step = step(world, at, (template, &about(world)?), &[opening(world)?]);
+    Some(including(step, &witnesses))
+}
+
+/// Every honest backup that runs has rejected the NEW-VIEW.
+pub(super) fn rejected(world: &dyn World) -> Option<Step> {
+    let (rejections, mut backups) = (applied(world, &rules::REJECT_VIEW, 1), honest(world));
+    backups.retain(|backup| world.node_status(*backup).up);
+    let mut at = Time::ZERO;
+    for backup in &backups {
+        let (first, _) = rejections.iter().find(|(event, _)| event.node == *backup)?;
+        at = at.max(first.at);
+    }
+    let template = text!(
+        "{Primary}, a traitor, omits {request} from its NEW-VIEW. But it must enclose the signed reports, so every honest backup sees the lie, and rejects it."
+    );
+    let point = step(world, at, (template, &about(world)?), &[]);
+    Some(including(point, &backups))
+}

@@ -1,0 +1,325 @@
+//! The tally of a change of view: what each voter had prepared, what it reports, and what the new
+//! leader carries over.
+
+use super::index::{Key, Slot};
+use super::{count, table};
+use crate::run::colours::request_at;
+use crate::run::conflict::{Conflict, Look, ranges};
+use crate::run::present::Present;
+use quorumscope_engine::declarations::overview::{Mention, Reports, Subject, Voting};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::{Hue, Text};
+use quorumscope_engine::t;
+use quorumscope_engine::world::World;
+
+/// How an entry looks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fill {
+    /// No message has arrived.
+    Missing,
+    /// It has no value.
+    Plain,
+    Value(Hue),
+    /// A traitor's message, which differs from what it knows.
+    Lie,
+}
+
+/// One box.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Entry {
+    pub(crate) text: Text,
+    pub(crate) fill: Fill,
+}
+
+impl Entry {
+    fn new(text: impl Into<Text>, fill: Fill) -> Self {
+        let text = text.into();
+        Self { text, fill }
+    }
+
+    fn missing() -> Self {
+        Self::new("", Fill::Missing)
+    }
+}
+
+/// A row with an entry for each server.
+#[derive(Debug)]
+pub(crate) struct Line {
+    pub(crate) name: Text,
+    pub(crate) entries: Vec<Entry>,
+    /// How many of them count towards a quorum.
+    pub(crate) count: usize,
+}
+
+/// What one change of view does with the last slot that was prepared before it.
+#[derive(Debug)]
+pub(crate) struct Rows {
+    /// The votes for the view.
+    pub(super) key: Key,
+    pub(crate) title: String,
+    pub(crate) prepared: Line,
+    pub(crate) reports: Line,
+    /// The correct servers that had prepared a value and report it: the overlap of both rows.
+    pub(crate) witnesses: Vec<NodeId>,
+    /// The title of the new leader's message, and what that says.
+    pub(crate) opening: (&'static str, Entry),
+}
+
+/// What the rows are read from.
+pub(super) struct Source<'a> {
+    pub(super) world: &'a dyn World,
+    pub(super) present: &'a Present,
+    pub(super) conflict: Option<&'a Conflict>,
+    pub(super) votings: &'a [Voting],
+    pub(super) slots: &'a [Slot],
+}
+
+/// A server's latest preparation in one slot.
+#[derive(Clone, Copy)]
+struct Prepared {
+    view: u32,
+    value: u64,
+}
+
+impl Source<'_> {
+    /// The rows of the latest change of view, until a quorum has prepared something in the new one.
+    /// A figure's table keeps them if they show a lie or a loss. A contested slot comes first.
+    pub(super) fn rows(&self) -> Option<Rows> {
+        let mut votings = self.votings.iter().enumerate();
+        let (step, declared) = votings.find_map(|(step, voting)| Some((step, voting.handover?)))?;
+        let (sizes, is_table) = (
+            self.world.scenario().votes(),
+            self.present.board.is_vote_table(),
+        );
+        // Fewer callers may all be faulty, and change nothing.
+        let called = (self.of_step(step)).filter(|slot| self.voters(slot) >= sizes.weak());
+        let view = called.map(|slot| slot.key.1.0).max()?;
+        let is_over = (self.preparations())
+            .any(|slot| slot.key.1.0 >= view && self.voters(slot) >= sizes.quorum);
+        let keeps_contest = is_table || self.conflict.is_some_and(|conflict| conflict.is_settled);
+        let contested = || table::contested(self.world, self.present, self.votings, self.slots);
+        if is_over && !is_table || keeps_contest && contested().is_some() {
+            return None;
+        }
+        let earlier = self.preparations().filter(|slot| slot.key.1.0 < view);
+        let slot = earlier.map(|slot| slot.key.1.1).max().unwrap_or(1);
+        let prepared = self.prepared(view, slot);
+        let reports = (declared.read)(self.world, (view, slot))?;
+        let mut kinds = self.present.kinds.iter();
+        let kind = kinds.find(|kind| kind.name == declared.opening)?;
+        let rows = Rows {
+            key: (step, (view, 0)),
+            title: t!("View change to view {view} · number {slot}", view, slot),
+            prepared: self.prepared_line(&prepared),
+            reports: self.reports_line(&prepared, &reports),
+            witnesses: self.witnesses(&prepared, &reports),
+            opening: (t(kind.title), self.opening(&reports, (view, slot))),
+        };
+        let is_lie = |entry: &Entry| entry.fill == Fill::Lie;
+        let has_lie = rows.reports.entries.iter().any(is_lie) || is_lie(&rows.opening.1);
+        let has_loss = rows.prepared.count > 0 && reports.opening == Some(Mention::Nothing);
+        (!is_over || has_lie || has_loss).then_some(rows)
+    }
+
+    fn of_step(&self, step: usize) -> impl Iterator<Item = &Slot> {
+        self.slots.iter().filter(move |slot| slot.key.0 == step)
+    }
+
+    fn preparations(&self) -> impl Iterator<Item = &Slot> {
+        self.of_step(self.votings.len())
+    }
+
+    fn voters(&self, slot: &Slot) -> u32 {
+        slot.until(self.world.events()).len() as u32
+    }
+
+    fn is_honest(&self, node: NodeId) -> bool {
+        self.present.actors[node.index()].status.honest
+    }
+
+    /// For each server, what it last prepared in a slot before a view.
+    fn prepared(&self, next: u32, sequence: u64) -> Vec<Option<Prepared>> {
+        let mut all = vec![None::<Prepared>; self.present.servers()];
+        for slot in self.preparations() {
+            let (view, own) = slot.key.1;
+            if view >= next || own != sequence {
+                continue;
+            }
+            for &(_, voter, value) in slot.until(self.world.events()) {
+                let known = &mut all[voter.index()];
+                if known.is_none_or(|known| known.view < view) {
+                    *known = Some(Prepared { view, value });
+                }
+            }
+        }
+        all
+    }
+
+    fn name(&self, value: u64) -> String {
+        let values = self.present.spec.values;
+        values.map_or_else(String::new, |values| {
+            (values.name)(self.world, value).1.full
+        })
+    }
+
+    /// A value in the colour that the stage and the caption give it.
+    fn value(&self, value: u64) -> Entry {
+        let name = self.name(value);
+        let hue = match self.conflict.filter(|conflict| conflict.has_values()) {
+            Some(conflict) => conflict.look_named(&name).unwrap_or(Look::Other).hue(),
+            None => request_at(&name, self.present).map_or(Hue::SLATE, |(_, hue)| hue),
+        };
+        Entry::new(name, Fill::Value(hue))
+    }
+
+    fn prepared_line(&self, prepared: &[Option<Prepared>]) -> Line {
+        let all = || prepared.iter().flatten();
+        let latest = all().max_by_key(|own| own.view);
+        let name = match latest.map(|latest| latest.view) {
+            Some(view) if all().all(|own| own.view == view) => t!("Prepared in view {view}", view),
+            _ => t!("Prepared").into(),
+        };
+        let entry = |own: &Option<Prepared>| match own {
+            Some(own) => self.value(own.value),
+            None => Entry::new(t!("nothing"), Fill::Plain),
+        };
+        Line {
+            name: Text::from(name).or(t!("Prepared")),
+            entries: prepared.iter().map(entry).collect(),
+            count: latest.map_or(0, |latest| {
+                all().filter(|own| own.value == latest.value).count()
+            }),
+        }
+    }
+
+    fn reports_line(&self, prepared: &[Option<Prepared>], reports: &Reports) -> Line {
+        let mut entries = vec![Entry::missing(); prepared.len()];
+        for &(node, mention) in &reports.received {
+            entries[node.index()] = match (mention, prepared[node.index()]) {
+                (Mention::Nothing, Some(own)) if !self.is_honest(node) => {
+                    let text = Text::from(t!("hides {value}", value = self.name(own.value)));
+                    Entry::new(text.or(t!("hides")), Fill::Lie)
+                }
+                (Mention::Nothing, _) => Entry::new(t!("nothing"), Fill::Plain),
+                (Mention::Checkpoint, _) => Entry::new(t!("checkpoint"), Fill::Plain),
+                (Mention::Value(value), _) => self.value(value),
+            };
+        }
+        let node = self.present.membership.short(reports.leader);
+        Line {
+            name: Text::from(t!("Reports to {node}", node)).or(t!("Reports")),
+            entries,
+            count: reports.received.len(),
+        }
+    }
+
+    fn witnesses(&self, prepared: &[Option<Prepared>], reports: &Reports) -> Vec<NodeId> {
+        let is_witness = |node: &NodeId| {
+            let reported = |own: Prepared| (*node, Mention::Value(own.value));
+            let report = prepared[node.index()].map(reported);
+            self.is_honest(*node) && report.is_some_and(|report| reports.received.contains(&report))
+        };
+        Vec::from_iter((0..prepared.len() as u16).map(NodeId).filter(is_witness))
+    }
+
+    fn opening(&self, reports: &Reports, (view, slot): (u32, u64)) -> Entry {
+        let worded = |value: u64, words: &dyn Fn(&str) -> String| {
+            let Entry { text, fill } = self.value(value);
+            let short = format!("{slot}: {}", text.full);
+            Entry::new(Text::from(words(&text.full)).or(short), fill)
+        };
+        match reports.opening {
+            None if reports.is_opened => Entry::new(t!("sent"), Fill::Plain),
+            None => Entry::missing(),
+            Some(opening) if reports.rejections > 0 => self.rejected(reports, opening),
+            Some(Mention::Checkpoint) => Entry::new(t!("checkpoint"), Fill::Plain),
+            Some(Mention::Value(value)) => worded(value, &|value| {
+                t!("number {slot} stays {value}", slot, value)
+            }),
+            Some(Mention::Nothing) => match self.proposed((view, slot)) {
+                Some(value) => worded(value, &|value| {
+                    t!("number {slot} is free · {value} takes it", slot, value)
+                }),
+                None => Entry::new(t!("number {slot} is free", slot), Fill::Plain),
+            },
+        }
+    }
+
+    fn rejected(&self, reports: &Reports, opening: Mention) -> Entry {
+        let verdict = t!("rejected by {count}", count = reports.rejections);
+        let mentions = || reports.received.iter().map(|(_, mention)| *mention);
+        let reported = mentions().find_map(|mention| match mention {
+            Mention::Value(value) => Some(value),
+            _ => None,
+        });
+        let text = match reported.filter(|_| mentions().all(|mention| mention != opening)) {
+            Some(value) => {
+                let lie = t!("omits {value}", value = self.name(value));
+                Text::from(format!("{lie} · {verdict}"))
+            }
+            None => verdict.into(),
+        };
+        Entry::new(text, Fill::Lie)
+    }
+
+    /// The first value with a vote in a slot.
+    fn proposed(&self, slot: (u32, u64)) -> Option<u64> {
+        let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
+        let step = self.votings.iter().position(is_for_values)?;
+        let voting = &self.votings[step];
+        let votes = count(self.world, voting, (step, slot), self.slots, None);
+        Some(votes.0.first()?.0)
+    }
+}
+
+impl Line {
+    /// Its count against the quorum.
+    pub(crate) fn against(&self, quorum: usize) -> Text {
+        let count = self.count;
+        match count <= quorum {
+            true => Text::from(t!("{some} of {all}", some = count, all = quorum))
+                .or(format!("{count}/{quorum}")),
+            false => count.to_string().into(),
+        }
+    }
+
+    /// Each different entry, with its servers.
+    fn describe(&self, present: &Present) -> String {
+        let mut groups: Vec<(&Entry, Vec<NodeId>)> = Vec::new();
+        for (node, entry) in (0..).map(NodeId).zip(&self.entries) {
+            match groups.iter_mut().find(|(known, _)| *known == entry) {
+                _ if entry.fill == Fill::Missing => {}
+                Some((_, nodes)) => nodes.push(node),
+                None => groups.push((entry, vec![node])),
+            }
+        }
+        let parts = Vec::from_iter(groups.iter().map(|(entry, nodes)| {
+            let nodes = ranges(nodes, &present.membership);
+            format!("{} ({nodes})", entry.text.full)
+        }));
+        match parts.is_empty() {
+            true => format!("{}: 0", self.name.full),
+            false => format!("{}: {}", self.name.full, parts.join(", ")),
+        }
+    }
+}
+
+impl Rows {
+    /// What they show, for screen readers.
+    pub(super) fn describe(&self, present: &Present, needed: &str) -> String {
+        let mut parts = vec![
+            format!("{}, {needed}", self.title),
+            self.prepared.describe(present),
+            self.reports.describe(present),
+        ];
+        if !self.witnesses.is_empty() {
+            let nodes = ranges(&self.witnesses, &present.membership);
+            parts.push(t!("Honest and in both rows: {nodes}", nodes));
+        }
+        let (kind, entry) = &self.opening;
+        if entry.fill != Fill::Missing {
+            parts.push(format!("{kind}: {}", entry.text.full));
+        }
+        parts.join("; ").replace(" · ", ", ") + "."
+    }
+}

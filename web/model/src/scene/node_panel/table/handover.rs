@@ -1,0 +1,189 @@
+//! Draws the table during a change of view: what was prepared, the reports, and what carries over.
+
+#[cfg(test)]
+mod tests;
+
+use super::super::marks::{centred, write};
+use super::{Grid, NOTES, ROW_HEIGHTS, TITLE, draw_blank, draw_names};
+use crate::geometry::{Rect, at, rect};
+use crate::run::present::Present;
+use crate::run::tally::Tally;
+use crate::run::tally::handover::{Entry, Fill, Line};
+use crate::scene::measure::SMALL;
+use crate::scene::pen::Pen;
+use crate::scene::shapes::colour;
+use crate::scene::{Align, Ink, Scene};
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
+
+/// The names of the voters, and three rows.
+const LINES: f32 = 4.0;
+/// The height of a row's name where it stands above the row.
+const CAPTION: f32 = 16.0;
+/// A narrower picture has those names above the rows, if it is high enough.
+const ROOMY_WIDTH: f32 = 440.0;
+/// The least width with names beside the rows.
+const MIN_WIDTH: f32 = 240.0;
+/// The room for names and for counts beside the rows, in a narrow picture and in a roomy one.
+const SIDES: [(f32, f32); 2] = [(72.0, 36.0), (140.0, 56.0)];
+const MAX_PITCH: f32 = 96.0;
+const MAX_HEIGHT: f32 = 44.0;
+
+/// The places of the boxes, if the tally is of a change of view and the area has room for that.
+pub(super) fn grid(tally: &Tally, area: Rect) -> Option<Grid> {
+    tally.handover.as_ref()?;
+    let (is_roomy, least) = (area.w >= ROOMY_WIDTH, NOTES + LINES * ROW_HEIGHTS.0);
+    let is_stacked = !is_roomy && area.h >= least + TITLE + (LINES - 1.0) * CAPTION;
+    let (caption, (left, right)) = match is_stacked {
+        true => (CAPTION, (0.0, 0.0)),
+        false => (0.0, SIDES[usize::from(is_roomy)]),
+    };
+    let above = NOTES + if area.h < least + TITLE { 0.0 } else { TITLE };
+    let room = area.h - above - (LINES - 1.0) * caption;
+    let height = (room / LINES).min(MAX_HEIGHT).floor();
+    let columns = tally.voters.len().max(1) as f32;
+    let pitch = ((area.w - left - right) / columns).min(MAX_PITCH);
+    let spare = area.w - left - right - pitch * columns;
+    let top = area.y + above + ((room - height * LINES) / 2.0).floor();
+    (area.h >= least && (is_stacked || area.w >= MIN_WIDTH)).then(|| Grid {
+        head: rect(area.x + left + spare / 2.0, top, pitch * columns, height),
+        pitch,
+        side: left + spare / 2.0,
+        caption,
+        rows: LINES as usize - 1,
+        text_size: if is_roomy && height >= 24.0 {
+            14.0
+        } else {
+            12.0
+        },
+    })
+}
+
+/// Draws the tally of a change of view. `None` for any other, and if the area is too small.
+pub(in crate::scene::node_panel) fn draw(
+    scene: &mut Scene,
+    tally: &Tally,
+    area: Rect,
+    present: &Present,
+) -> Option<()> {
+    let (rows, grid) = (tally.handover.as_ref()?, grid(tally, area)?);
+    if grid.head.y - NOTES - TITLE >= area.y {
+        let needed = t!("{count} needed", count = tally.quorum);
+        let title = Text::from(format!("{} · {needed}", rows.title)).or(t!("View change"));
+        let pen = Pen::new(grid.text_size.min(13.0), false, Ink::Muted);
+        let over = if area.w < ROOMY_WIDTH {
+            area
+        } else {
+            grid.head
+        };
+        let middle = at(over.center().x, grid.head.y - NOTES - TITLE / 2.0);
+        centred(scene, pen, &title, middle, 2.0 * (area.right() - middle.x));
+    }
+    draw_names(scene, present, tally, &grid);
+    for (row, line) in (1..).zip([&rows.prepared, &rows.reports]) {
+        draw_entries(scene, line, (&grid, row));
+        let taken = draw_count(scene, (line, tally.quorum), (&grid, row), area);
+        draw_name(scene, &line.name, (&grid, row), taken);
+    }
+    for neighbours in rows.witnesses.chunk_by(|one, next| one.0 + 1 == next.0) {
+        let cells = [1, 2].map(|row| grid.cell(row, neighbours[0].index(), neighbours.len()));
+        draw_frame(scene, cells, &grid);
+    }
+    let ((kind, entry), bar) = (&rows.opening, grid.cell(3, 0, tally.voters.len()));
+    draw_entry(scene, entry, bar, grid.text_size);
+    draw_name(scene, &(*kind).into(), (&grid, 3), 0.0);
+    Some(())
+}
+
+/// Where an entry has no room in its own column, neighbours that are alike share a box.
+fn draw_entries(scene: &mut Scene, line: &Line, (grid, row): (&Grid, usize)) {
+    let room = grid.cell(row, 0, 1).w - 2.0;
+    let is_tight = |entry: &Entry| {
+        let pen = Pen::new(SMALL, matches!(entry.fill, Fill::Value(_)), Ink::Ink);
+        entry.fill != Fill::Missing && pen.fit(&entry.text, room).is_none()
+    };
+    let mut column = 0;
+    for alike in (line.entries).chunk_by(|one, next| one == next && is_tight(one)) {
+        let area = grid.cell(row, column, alike.len());
+        draw_entry(scene, &alike[0], area, grid.text_size);
+        column += alike.len();
+    }
+}
+
+fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
+    let (fill, edge, ink) = match entry.fill {
+        Fill::Missing => return draw_blank(scene, area),
+        Fill::Plain => (Ink::Paper, Some((Ink::Edge, 1.0)), Ink::Muted),
+        Fill::Value(hue) => (Ink::Kind(colour(hue.0)), None, Ink::OnKind(colour(hue.0))),
+        Fill::Lie => (Ink::Traitor, None, Ink::OnTraitor),
+    };
+    scene.rounded_rect(area, (area.w / 2.0).min(4.0), Some(fill), edge);
+    let pen = Pen::new(size, entry.fill != Fill::Plain, ink);
+    if let Some(text) = pen.shrink(&entry.text, area.w - 2.0) {
+        text.draw(scene, area.center().offset(0.0, 0.5), Align::Middle);
+    }
+}
+
+/// Frames the columns in which the quorums of both rows overlap. The frame crosses no row's name.
+fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &Grid) {
+    let both = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
+    let frames: &[Rect] = match grid.caption > 0.0 {
+        true => &[upper, lower],
+        false => &[both],
+    };
+    let distance = ((grid.pitch - grid.cell(1, 0, 1).w) / 2.0).min(3.0);
+    for frame in frames {
+        scene.rounded_rect(frame.inflate(distance), 6.0, None, Some((Ink::Ink, 2.0)));
+    }
+}
+
+/// The middle of the line above a row.
+fn caption_y(grid: &Grid, row: usize) -> f32 {
+    grid.cell(row, 0, 1).y - CAPTION / 2.0 - 3.0
+}
+
+/// Writes a row's count, which stands out once it is a quorum, and returns its width.
+fn draw_count(
+    scene: &mut Scene,
+    (line, quorum): (&Line, usize),
+    (grid, row): (&Grid, usize),
+    area: Rect,
+) -> f32 {
+    let pen = match line.count >= quorum {
+        true => Pen::new(grid.text_size, true, Ink::Ink),
+        false => Pen::new(grid.text_size, false, Ink::Muted),
+    };
+    let (count, right) = (line.against(quorum), grid.head.right());
+    if grid.caption > 0.0 {
+        let end = (at(right - 2.0, caption_y(grid, row)), Align::End);
+        return write(scene, pen, &count, end, grid.head.w / 3.0);
+    }
+    let start = (
+        at(right + 4.0, grid.cell(row, 0, 1).center().y),
+        Align::Start,
+    );
+    write(scene, pen, &count, start, area.right() - right - 2.0)
+}
+
+/// Writes a row's name. Above the row, its count has `taken` some of the width.
+fn draw_name(scene: &mut Scene, name: &Text, (grid, row): (&Grid, usize), taken: f32) {
+    let (first, pen) = (
+        grid.cell(row, 0, 1),
+        Pen::new(grid.text_size, true, Ink::Ink),
+    );
+    let (anchor, align, room) = match grid.caption > 0.0 {
+        true => (
+            at(first.x, caption_y(grid, row)),
+            Align::Start,
+            grid.head.w - taken - 12.0,
+        ),
+        false => (
+            at(grid.head.x - 4.0, first.center().y),
+            Align::End,
+            grid.side - 2.0,
+        ),
+    };
+    if let Some(name) = pen.shrink(name, room).or_else(|| pen.elide(name, room)) {
+        name.draw(scene, anchor, align);
+    }
+}
