@@ -19,6 +19,9 @@ use quorumscope_engine::{skips, text};
 /// The general who sends the order.
 pub(crate) const FIRST: NodeId = NodeId(0);
 
+/// A drifting clock may read this much past dawn when its timer fires on time.
+const GRACE: Span = Span::from_ms(1);
+
 /// The general who is not this one.
 pub(crate) const fn other(general: NodeId) -> NodeId {
     NodeId(1 - general.0)
@@ -55,12 +58,15 @@ impl Protocol for General {
     }
 
     fn step(&mut self, input: Input<'_, Self>, moment: &Moment, out: &mut Out<Self>) {
+        let is_late = passed(moment).0 > self.context.settings.dawn.0 + GRACE.0;
         match input {
             // His decision is final [4].
             _ if self.attacks.is_some() => {}
             Input::Start => self.begin(moment, out),
-            Input::Message { msg, .. } if msg.number == self.awaited => self.receive(*msg, out),
-            Input::Timer(()) => self.decide(out),
+            Input::Message { msg, .. } if msg.number == self.awaited && !is_late => {
+                self.receive(*msg, out)
+            }
+            Input::Timer(()) => self.decide(is_late, out),
             _ => {}
         }
     }
@@ -111,9 +117,8 @@ impl General {
 
     /// Waits for dawn, also after a restart [5]. The first general sends the order [1].
     fn begin(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let passed = moment.local().max(0).unsigned_abs();
         let dawn = self.context.settings.dawn;
-        out.set_timer((), Span(dawn.0.saturating_sub(passed)));
+        out.set_timer((), Span(dawn.0.saturating_sub(passed(moment).0)));
         if self.awaited == 0 {
             self.awaited = self.expected().next().unwrap_or_default();
             if self.context.id() == FIRST {
@@ -136,11 +141,12 @@ impl General {
         out.send(other(self.context.id()), Msg { number, is_last });
     }
 
-    /// Attacks only with every message that was meant for him [3].
-    fn decide(&mut self, out: &mut Out<Self>) {
+    /// Attacks only with every message that was meant for him, and only at dawn [3].
+    fn decide(&mut self, is_late: bool, out: &mut Out<Self>) {
         let is_last_sender = self.context.id() == self.context.settings.last_sender();
-        let attacks =
-            self.has_all() && !(is_last_sender && skips!(self.context, flaw::AWAITS_PROOF, []));
+        let attacks = !is_late
+            && self.has_all()
+            && !(is_last_sender && skips!(self.context, flaw::AWAITS_PROOF, []));
         if !self.has_all() {
             out.because(rules::DOUBT, label(self.awaited));
         }
@@ -148,4 +154,9 @@ impl General {
         let stage = if attacks { ATTACKS } else { STAYS };
         out.claim(reached(stage, Label::default()));
     }
+}
+
+/// The time by a general's own clock.
+fn passed(moment: &Moment) -> Span {
+    Span(moment.local().max(0).unsigned_abs())
 }

@@ -17,25 +17,39 @@ use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
 pub(crate) const ACCOUNTS: &[Written] = &[
-    ALL_ARRIVE,
-    Written::new(&[ARMIES_LAST_LOST.name, ARMIES_ACK_LOST.name], &[at_dawn])
-        .given(loses_only_messages)
-        .after(CAPTURE)
-        .concluding(),
+    EXCHANGE,
     Written::of_twins(
         [ARMIES_ALL_ARRIVE.name, ARMIES_LAST_LOST.name],
         last_sender_cannot_tell,
     ),
 ];
 
-const ALL_ARRIVE: Written = Written::new(&[ARMIES_ALL_ARRIVE.name], &[at_dawn])
-    .given(|world| world.scenario().script.is_empty())
-    .after(EXCHANGE)
-    .concluding();
+/// The page tells the steps before a violation only if they are those of the opening run, so one
+/// account serves with and without a loss.
+const EXCHANGE: Written = Written::new(
+    &[
+        ARMIES_ALL_ARRIVE.name,
+        ARMIES_LAST_LOST.name,
+        ARMIES_ACK_LOST.name,
+    ],
+    &[at_dawn],
+)
+.given(loses_only_messages)
+.after(STEPS)
+.concluding();
 
-const EXCHANGE: &[WrittenStep] = &[
+const STEPS: &[WrittenStep] = &[
+    // A cut that holds from the start is told with the order.
+    WrittenStep::at(Trigger::Action(names::CUT), |Moment { at, .. }| {
+        (at > Time::ZERO).then(|| t!("The enemy lies in wait for a messenger. Neither general is told.").into())
+    })
+    .optional(),
     WrittenStep::at(Trigger::Send(kinds::ORDER.name), |Moment { world, .. }| {
-        let template = text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives.");
+        let mut script = world.scenario().script.iter();
+        let template = match script.any(|action| action.at == Time::ZERO) {
+            true => text!("The enemy lies in wait for a messenger. {Who} sends the order to attack at dawn."),
+            false => text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives."),
+        };
         Some(about(world, FIRST, template))
     }),
     WrittenStep::at(Trigger::Send(kinds::ACK.name), |Moment { world, event, .. }| {
@@ -48,20 +62,14 @@ const EXCHANGE: &[WrittenStep] = &[
         Some(about(world, event.node, template))
     })
     .optional(),
-];
-
-const CAPTURE: &[WrittenStep] = &[
-    WrittenStep::at(Trigger::Action(names::CUT), |_| {
-        Some(t!("The enemy lies in wait for a messenger. Neither general is told.").into())
-    })
-    .optional(),
     WrittenStep::at(
         Trigger::Where(|event, _| matches!(event.kind, EventKind::Dropped(..))),
         |Moment { world, event, .. }| {
             let template = text!("The messenger of {who} is captured, which {who} cannot see.");
             Some(about(world, Arrow::of(event)?.transit.from, template))
         },
-    ),
+    )
+    .optional(),
 ];
 
 fn loses_only_messages(world: &dyn World) -> bool {
@@ -99,8 +107,9 @@ fn at_dawn(world: &dyn World) -> Option<Step> {
 fn last_sender_cannot_tell([whole, cut]: [&dyn World; 2]) -> Option<Twins> {
     let sender = settings(whole).last_sender();
     let last = lost(cut).filter(|arrow| usize::from(arrow.transit.kind) == index::LAST_ACK)?;
-    let mut lead = ALL_ARRIVE.prove(whole)?.lead;
+    let mut lead = EXCHANGE.prove(whole)?.lead;
     let are_alike = settings(whole) == settings(cut)
+        && whole.scenario().script.is_empty()
         && loses_only_messages(cut)
         && arrivals(whole, sender) == arrivals(cut, sender)
         && [attacks(whole, other(sender))?, attacks(cut, sender)?] == [true; 2];

@@ -70,3 +70,18 @@ fn a_restart_keeps_the_hour_and_loses_the_messages_only_with_the_disk() {
         assert_eq!(world.now().ms(), 1000.0);
     }
 }
+
+#[test]
+fn a_general_who_misses_dawn_does_not_attack_later() {
+    let pause = |until: u64| json!([{ "at_ms": 900, "until_ms": until, "do": "pause", "node": 1 }]);
+    assert_eq!(attackers(&*exchange(3, &pause(990))), [0, 1]);
+    let restart = json!([
+        { "at_ms": 900, "do": "crash", "node": 1 },
+        { "at_ms": 1100, "do": "restart", "node": 1 },
+    ]);
+    for script in [pause(1100), restart] {
+        let world = exchange(3, &script);
+        assert_eq!(attackers(&*world), [0], "{script}");
+        assert_eq!(broken(&*world), ["agreement"], "{script}");
+    }
+}

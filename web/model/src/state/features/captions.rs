@@ -369,6 +369,11 @@ fn full_caption(
         .or_else(|| state.playback.has_stepped().then(step)?)
         .or_else(|| {
             let mut line = violation?.line.clone();
+            // Steps that have led to a violation end on their own point.
+            if let Some(account) = accounts::told(state).filter(|own| own.point.at == present.now) {
+                let (tone, point) = (line.tone, written::point(account, present));
+                return Some(Line { tone, ..point });
+            }
             let cause = beyond_bound.filter(|account| account.point.at == present.now);
             line.why = (cause.map(|account| account.point.sentence.clone())).or(line.why);
             Some(line)
