@@ -360,7 +360,8 @@ fn kind(name: &'static str) -> Kind {
     };
     Kind {
         title,
-        one: title,
+        // The quotes keep a user's name from being capitalized or translated in a sentence.
+        one: interned(&format!("“{title}”")),
         ..Kind::new(name, letter, About::View, description)
     }
 }

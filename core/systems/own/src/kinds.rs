@@ -9,7 +9,9 @@ declare!(
     type Index = u8;
 
     pub(crate) const ECHO: Kind =
-        Kind::new("echo", 'E', About::View, "asks a server to return a value");
+        Kind::new("echo", 'E', About::View, "asks a server to return a value")
+            .with_article("“echo”");
 
-    pub(crate) const ECHO_OK: Kind = Kind::new("echo_ok", 'e', About::View, "answers a request");
+    pub(crate) const ECHO_OK: Kind =
+        Kind::new("echo_ok", 'e', About::View, "answers a request").with_article("“echo_ok”");
 );

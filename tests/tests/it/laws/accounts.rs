@@ -246,7 +246,7 @@ fn no_step_tells_the_future(run: &Run, steps: &[Told]) -> Vec<String> {
     Vec::from_iter(wrong.map(|(at, sentence)| format!("at {at}: {sentence}")))
 }
 
-fn no_step_is_a_placeholder(run: &Run, steps: &[Told]) -> Vec<String> {
+fn no_step_is_a_placeholder(_: &Run, steps: &[Told]) -> Vec<String> {
     const SIGNS: [&str; 7] = [
         "{",
         "_",
@@ -257,15 +257,8 @@ fn no_step_is_a_placeholder(run: &Run, steps: &[Told]) -> Vec<String> {
         "At first",
     ];
     let is_placeholder = |sentence: &str| {
-        // A user's program names its own messages, such as `echo_ok`.
-        let kinds = run.world.kinds();
-        let is_given = |word: &&str| {
-            run.scenario().spec.is_programmable()
-                && kinds
-                    .iter()
-                    .any(|kind| kind.name.eq_ignore_ascii_case(word))
-        };
-        let ours = Vec::from_iter(sentence.split(' ').filter(|word| !is_given(word))).join(" ");
+        // What stands in quotes is a user's own word, such as “echo_ok”.
+        let ours = String::from_iter(sentence.split(['“', '”']).step_by(2));
         !sentence.ends_with('.') || SIGNS.iter().any(|sign| ours.contains(sign))
     };
     let wrong = steps

@@ -1,6 +1,8 @@
 //! A reason tells the mechanism, with the right nodes, causes and units.
 
 use super::evidence::{at, check};
+use quorumscope_engine::fault;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::slices::finish;
 use quorumscope_explain::outcome::{self, story};
@@ -228,4 +230,26 @@ fn a_ring_without_lookups_counts_none() {
     let settings = json!({ "bits": 6, "ids": [10, 30], "lookups": 0 });
     let says = reason(&json!({ "protocol": "chord", "nodes": 2, "settings": settings }));
     assert_eq!(says, "2 of 2 members have the right successor.");
+}
+
+#[test]
+fn a_replica_that_reads_what_waited_behind_a_partition_has_not_caught_up() {
+    let pause = json!({ "at_ms": 100, "until_ms": 3000, "do": "pause", "node": 3 });
+    let partition = json!({ "at_ms": 2500, "do": "partition", "groups": [[0, 1, 2, 4], [3]] });
+    for (script, is_back) in [(json!([pause]), true), (json!([pause, partition]), false)] {
+        let scenario = read(&json!({ "workload": { "requests": 2 }, "script": script }));
+        let world = run(&scenario);
+        let done = [0, 3].map(|node| world.summary(NodeId(node)).done);
+        assert!(done[0] > 0 && done[0] == done[1], "{done:?}");
+        let said = told(&scenario);
+        assert_eq!(said.contains("has caught up"), is_back, "{said}");
+    }
+}
+
+#[test]
+fn a_sentence_keeps_the_name_of_a_programs_message_as_typed() {
+    let drop = json!({ "do": "tamper", "kinds": ["echo_ok"], "to": 0, "how": "drop" });
+    let scenario = read(&json!({ "protocol": "own", "script": [drop] }));
+    let said = fault::brief(&scenario.script[0], &scenario, false, None);
+    assert!(said.starts_with("“echo_ok” to "), "{said}");
 }
