@@ -1,14 +1,16 @@
 //! The account of a run: what it means, in a few steps that end on its point.
 //!
 //! An account is a function of the scenario. It is [`written`] if an author's words fit the run.
-//! Otherwise its point is the first sentence of the outcome's reason, so the two cannot disagree
-//! (`ending`). Steps that nobody has written are inferred (`lead`): the faults, their detection and
-//! the recovery, or the phases of a run without faults.
+//! A fault of one vote ends on what its recipient has counted (`count`). Otherwise the point is the
+//! first sentence of the outcome's reason, so the two cannot disagree (`ending`). Steps that nobody
+//! has written are inferred (`lead`): the faults, their detection and the recovery, or the phases of
+//! a run without faults.
 //!
 //! Its sentences number every node, and hide nothing. A reader applies the stage's names to them,
 //! and leaves out what an exercise or a viewpoint hides.
 
 mod causes;
+mod count;
 mod ending;
 mod lead;
 pub mod passages;
@@ -42,6 +44,8 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     let moment = moment.map(|at| at.min(scenario.until));
     let whole = written(scenario).await;
     let whole = whole.filter(|account| Some(account.point.at) >= added_at);
+    // A count has one step, while the reader must see all faults.
+    let is_count = matches!(&whole, Some(account) if account.source == Source::Count);
     let (steps, point) = match whole {
         Some(account) => written::until(account, moment),
         None => (Vec::new(), None),
@@ -49,7 +53,7 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     // A demo's passages are joined with the story of its faults.
     let is_demo = demo::of(scenario).is_some() && scenario.notes().is_empty();
     let tells_added = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
-    let has_lead = !steps.is_empty() && tells_added && !is_demo;
+    let has_lead = !steps.is_empty() && tells_added && !is_demo && !is_count;
     let stories = match has_lead && point.is_some() {
         true => Vec::new(),
         false => story::of(scenario).await,

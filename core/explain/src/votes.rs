@@ -1,8 +1,9 @@
 //! Names and orders the values of a count of votes.
 
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
-use quorumscope_engine::declarations::overview::{Vote, VoteCount, Voting};
-use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::declarations::overview::{Subject, Vote, VoteCount, Voting};
+use quorumscope_engine::model::protocol::{Label, NodeId};
+use quorumscope_engine::t;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 
@@ -28,6 +29,20 @@ pub fn named(world: &dyn World, count: VoteCount) -> Vec<Ballots> {
     }));
     insertion_sort_by_key(&mut all, |it| it.rank);
     all
+}
+
+/// What a vote with this label is for.
+pub(crate) fn name(world: &dyn World, voting: &Voting, label: Label) -> Option<String> {
+    Some(match voting.subject {
+        Subject::Value => {
+            (world.scenario().spec.values?.name)(world, label.digest)
+                .1
+                .full
+        }
+        Subject::View => t!("view {view}", view = label.view),
+        Subject::Kind(_, names) => format!("“{}”", t(names.get(label.digest as usize)?)),
+        Subject::Named(_, name) => name(world, label).0,
+    })
 }
 
 /// The value that a caption tells a vote as, unless it is for none. Invented digests are one value.

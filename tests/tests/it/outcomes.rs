@@ -5,6 +5,7 @@ mod evidence;
 mod faulty;
 mod first_cause;
 mod mechanisms;
+mod one_message;
 pub(crate) mod oracle;
 pub(crate) mod replays;
 mod right_values;

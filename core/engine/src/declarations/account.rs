@@ -58,6 +58,8 @@ pub enum Source {
     Preset,
     /// A [`Written`] account.
     System,
+    /// The votes that the recipient of one lost, late, repeated or forged message has counted.
+    Count,
     /// The run itself.
     Inferred,
 }

@@ -1,6 +1,7 @@
 //! Chooses what an author has written about a run, and proves it. None of this links a replay of
 //! another scenario.
 
+use super::count;
 use super::recording::{Recording, whole_run};
 use crate::outcome::trials::{LONGEST_RUN, Trials};
 use crate::repeats::Repeats;
@@ -14,17 +15,21 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::{World, open};
 
 /// The most events of a run whose claims are checked. A demo has no other words, so it gets more.
-const MAX_EVENTS: u64 = 50_000;
+pub(super) const MAX_EVENTS: u64 = 50_000;
 
-/// The scenario's notes, else the point of an unchanged preset, else the first account of its demo
-/// or system whose claims hold. It works in [`slices`](crate::outcome::slices).
+/// The scenario's notes, else the point of an unchanged preset, else the count of a vote that the
+/// last fault has struck, else the first account of its demo or system whose claims hold. It works
+/// in [`slices`](crate::outcome::slices).
 pub async fn written(scenario: &Scenario) -> Option<Account> {
     let notes = scenario.reached_notes().into_iter();
     let mut notes = Vec::from_iter(notes.map(|note| Step::new(note.at, &*note.text)));
     if let Some(last) = notes.pop() {
         return Some(Account::new(notes, last, Source::Notes));
     }
-    let proved = of_system(scenario).await;
+    let proved = match count::of(scenario).await {
+        None => of_system(scenario).await,
+        counted => counted,
+    };
     let Some((point, callouts)) = of_preset(scenario).await else {
         return proved;
     };

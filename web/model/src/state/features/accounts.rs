@@ -110,7 +110,8 @@ fn found(state: &State, account: Account) -> Box<Found> {
     let opening = Opening::of(scenario.spec.name).preset;
     let is_opening = opening.is_some_and(|name| account.presets.contains(&name));
     let has_passages = Presentation::of(scenario).plays_whole();
-    let tells_steps = (account.concludes || account.source == Source::Preset)
+    let tells_steps = (account.concludes
+        || matches!(account.source, Source::Preset | Source::Count))
         && !account.lead.is_empty()
         && !has_passages
         && (is_opening || !account.has_violation);

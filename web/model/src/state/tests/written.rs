@@ -4,8 +4,10 @@ use super::experiments::{finished, opening, paused};
 use super::*;
 use crate::action::{Edit, Navigation, UiAction};
 use crate::edit::experiments::fitting;
+use crate::edit::message_faults::{lies, of_network};
 use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
+use crate::playback::Command;
 use crate::state::features::stories;
 use quorumscope_engine::analysis::voters::best_roll;
 use quorumscope_engine::base::time::Span;
@@ -72,6 +74,43 @@ fn a_crash_and_a_slow_network_end_on_one_comparison() {
     page.act(Action::Edit(Edit::moving("mean-latency", slow)));
     let all = assert_tells_account(&mut page);
     assert!(all.contains("The timeout is too short, and a healthy primary is voted out."));
+}
+
+#[test]
+fn a_lost_last_messenger_is_told_up_to_the_lone_attack() {
+    let mut page = paused(&opening("armies"));
+    press(&mut page, "Lose the last messenger");
+    let all = assert_tells_account(&mut page);
+    assert!(
+        all.contains("is captured") && all.ends_with("so he attacks alone."),
+        "{all}"
+    );
+}
+
+#[test]
+fn a_lost_vote_and_a_lie_rest_on_what_their_recipient_has_counted() {
+    for is_lie in [false, true] {
+        let (run, now) = (opening("pbft"), Time(90_000));
+        let mut page = paused(&run);
+        page.finish(Navigation::PauseAt(now));
+        let mut all = page
+            .state
+            .view
+            .present
+            .flights
+            .iter()
+            .map(|flight| flight.transit);
+        let vote = all.find(|vote| (vote.from.0, vote.to.0) == (1, 3)).unwrap();
+        let mut offers = match is_lie {
+            true => lies(vote, &run),
+            false => of_network(vote, Some(now), &run),
+        };
+        page.state.playback.apply(Command::Play);
+        page.act(Change::ByHand(offers.remove(0).intervention));
+        let all = assert_tells_account(&mut page);
+        let count = "Replica 3 still has 3 votes for m1: those of replicas 0 and 2, and its own.";
+        assert!(all.ends_with(count), "{all}");
+    }
 }
 
 #[test]

@@ -1,0 +1,121 @@
+//! Finds in the trace the message that an action has struck.
+
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::overview::Voting;
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::protocol::Label;
+use quorumscope_engine::trace::{DropReason, EventKind, Transit};
+use quorumscope_engine::world::World;
+
+/// What an action does to one message.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fate {
+    Dropped,
+    Delayed,
+    Doubled,
+    /// Its sender forges or withholds it.
+    Lie,
+}
+
+impl Fate {
+    pub(super) fn of(action: &FaultInjection) -> Option<Self> {
+        if action.fault.name != names::TAMPER {
+            return action.liar().map(|_| Self::Lie);
+        }
+        Some(match action.args.name("how")? {
+            "drop" => Self::Dropped,
+            "delay" => Self::Delayed,
+            _ => Self::Doubled,
+        })
+    }
+}
+
+/// One copy of a message, and its fate.
+#[derive(Clone, Copy)]
+pub(super) struct Struck {
+    pub(super) fate: Fate,
+    pub(super) transit: Transit,
+    /// When it arrived or was lost.
+    pub(super) ended: Time,
+    /// The place of that event in the log.
+    place: usize,
+}
+
+impl Struck {
+    /// That of the action with this index, unless the trace leaves it in doubt.
+    pub(super) fn by(world: &dyn World, index: usize) -> Option<Self> {
+        let (action, log) = (&world.scenario().script[index], world.event_log());
+        let fate = Fate::of(action).filter(|_| !log.no_effect.contains_key(&(index as u32)))?;
+        let shows_fate = |arrow: &Arrow| match fate {
+            Fate::Lie => {
+                arrow.transit.sent >= action.at
+                    && (arrow.transit.forged || arrow.lost == Some(DropReason::Withheld))
+            }
+            Fate::Dropped => arrow.lost == Some(DropReason::Chosen) && arrow.ended == action.at,
+            Fate::Delayed | Fate::Doubled => {
+                (arrow.transit.sent..=arrow.ended).contains(&action.at)
+            }
+        };
+        let mut all = Vec::from_iter(log.events.iter().enumerate().filter_map(|(place, event)| {
+            let arrow = Arrow::of(event).filter(shows_fate)?;
+            is_meant(action, &arrow.transit, world).then_some(Self {
+                fate,
+                transit: arrow.transit,
+                ended: arrow.ended,
+                place,
+            })
+        }));
+        let number = action.args.number("message").map(i64::unsigned_abs);
+        let has_number = |one: &Self| Some(one.transit.message.0) == number;
+        if all.iter().any(has_number) {
+            all.retain(has_number);
+        }
+        let first = *all.first()?;
+        let is_alone = all.iter().all(|other| other.transit == first.transit);
+        (is_alone || fate == Fate::Lie).then_some(first)
+    }
+
+    /// Whether messages of its kind are votes in this step.
+    pub(super) fn is_of(&self, world: &dyn World, voting: &Voting) -> bool {
+        voting.votes.contains(&kind_name(&self.transit, world))
+    }
+
+    /// The vote that its recipient gets from it, or would have got.
+    pub(super) fn vote(&self, world: &dyn World, voting: &Voting) -> Option<Label> {
+        let mut arrival = world.event_log().events[self.place].clone();
+        (arrival.node, arrival.kind) = (self.transit.to, EventKind::Delivered(self.transit));
+        Some(voting.held(world, &arrival)?.label)
+    }
+
+    /// Whether one node alone sends messages of its kind in its round, and to several others.
+    pub(super) fn is_proposal(&self, world: &dyn World) -> bool {
+        let own = self.transit;
+        let all = world.event_log().events.iter().filter_map(Arrow::of);
+        let mut alike = (all.map(|arrow| arrow.transit))
+            .filter(|other| (other.kind, other.label.view) == (own.kind, own.label.view));
+        alike.clone().all(|other| other.from == own.from) && alike.any(|other| other.to != own.to)
+    }
+}
+
+fn kind_name(transit: &Transit, world: &dyn World) -> &'static str {
+    world.kinds()[usize::from(transit.kind)].name
+}
+
+/// Whether a message has all that an action says about it, apart from its number.
+fn is_meant(
+    FaultInjection { args, .. }: &FaultInjection,
+    transit: &Transit,
+    world: &dyn World,
+) -> bool {
+    let is = |name, own: u64| {
+        args.number(name)
+            .is_none_or(|wanted| wanted.unsigned_abs() == own)
+    };
+    let kinds = args.names("kinds");
+    args.node("to") == Some(transit.to)
+        && args.node("from").is_none_or(|from| from == transit.from)
+        && (kinds.is_empty() || kinds.contains(&kind_name(transit, world)))
+        && is("view", transit.label.view.into())
+        && is("sequence", transit.label.sequence)
+}

@@ -1,0 +1,180 @@
+//! A fault of one vote ends on what its recipient has counted.
+
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Source, Step};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::world::open;
+use quorumscope_explain::account::{self, Focus};
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_systems as systems;
+use quorumscope_testkit::read;
+use serde_json::{Value, json};
+
+/// How many of a run's first votes are struck in turn.
+const VOTES: usize = 8;
+
+fn scenario(system: &str, script: &[Value]) -> Scenario {
+    let latency = json!({ "model": "constant", "ms": 10 });
+    read(&json!({ "protocol": system, "latency": latency, "until_ms": 3000, "script": script }))
+}
+
+/// The votes that arrive in a run, each with the instant.
+fn votes(scenario: &Scenario) -> Vec<(Time, Transit)> {
+    let mut world = open(scenario);
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let is_vote = |arrow: &Arrow| {
+        let kind = scenario.spec.kinds[usize::from(arrow.transit.kind)].name;
+        let mut votings = systems::votings(scenario.spec.name).iter();
+        arrow.lost.is_none() && votings.any(|voting| voting.votes.contains(&kind))
+    };
+    Vec::from_iter(
+        arrows
+            .filter(is_vote)
+            .map(|arrow| (arrow.ended, arrow.transit)),
+    )
+}
+
+/// The action that strikes a vote. `how` is a way to tamper with it, or a lie.
+fn strike(system: &str, vote: &Transit, how: &str) -> Value {
+    let kind = scenario(system, &[]).spec.kinds[usize::from(vote.kind)].name;
+    let mut action = json!({ "from": vote.from, "to": vote.to, "kinds": [kind],
+        "view": vote.label.view, "sequence": vote.label.sequence });
+    let (name, field, at_ms) = match how {
+        "drop" | "delay" | "duplicate" => ("tamper", "how", vote.sent.ms() + 1.0),
+        _ => ("dictate", "choice", vote.sent.ms() - 1.0),
+    };
+    (action["do"], action[field], action["at_ms"]) =
+        (json!(name), json!(how), json!(at_ms.max(0.0)));
+    if how == "delay" {
+        action["extra_ms"] = json!(15);
+    }
+    action
+}
+
+/// The point of a figure in which the reader has added the last action, if that is a count.
+fn count(scenario: &Scenario) -> Option<Step> {
+    let added = Some(scenario.script.len() - 1);
+    let told = finish(account::of(
+        scenario,
+        Focus {
+            moment: None,
+            added,
+        },
+    ));
+    (told.source == Source::Count).then_some(told.point)
+}
+
+/// A sentence about a quorum has as many votes as it names, and each of those has arrived.
+fn assert_is_true(point: &Step, scenario: &Scenario, struck: &Transit) {
+    let says = &point.sentence;
+    println!("{} at {}: {says}", scenario.spec.name, point.at);
+    assert!(says.split(' ').count() <= 30, "{says}");
+    let arrived = votes(scenario);
+    let has_arrived = |voter| {
+        arrived.iter().any(|(at, vote)| {
+            (vote.from, vote.to, vote.label.view) == (voter, struck.to, struck.label.view)
+                && *at <= point.at
+                && !vote.forged
+                && (voter != struck.from || vote.kind == struck.kind)
+        })
+    };
+    if says.contains(" missing.") {
+        assert!(!has_arrived(struck.from), "{says}");
+        return;
+    }
+    let (_, list) = says.split_once(": ").unwrap();
+    let numbers = list.split(|sign: char| !sign.is_ascii_digit());
+    let named = Vec::from_iter(numbers.flat_map(str::parse).map(NodeId));
+    assert!(named.iter().all(|voter| has_arrived(*voter)), "{says}");
+    let count = named.len() + usize::from(says.contains("its own"));
+    assert!(says.contains(&format!("has {count} votes")), "{says}");
+}
+
+fn voting_systems() -> impl Iterator<Item = &'static str> {
+    let names = systems::ALL.iter().map(|system| system.spec.name);
+    names.filter(|name| !systems::votings(name).is_empty())
+}
+
+#[test]
+fn each_fault_of_a_vote_ends_on_a_true_count_in_every_system_that_votes() {
+    assert!(voting_systems().count() >= 7);
+    for system in voting_systems() {
+        let calm = scenario(system, &[]);
+        let choices = calm.spec.choices.iter().map(|choice| choice.name);
+        let lies = choices.filter(|name| ["withhold", "other-digest"].contains(name));
+        for how in ["drop", "delay", "duplicate"].into_iter().chain(lies) {
+            let mut told = 0;
+            for (_, vote) in votes(&calm).iter().take(VOTES) {
+                let run = scenario(system, &[strike(system, vote, how)]);
+                if let Some(point) = count(&run) {
+                    assert_is_true(&point, &run, vote);
+                    told += 1;
+                }
+            }
+            assert!(told > 0, "{system}: {how}");
+        }
+    }
+}
+
+#[test]
+fn enough_lost_votes_cost_the_quorum_in_every_system_that_votes() {
+    for system in voting_systems() {
+        let all = votes(&scenario(system, &[]));
+        let mut told = Vec::new();
+        for (_, first) in all.iter().take(VOTES) {
+            let step = |vote: &Transit| (vote.to, vote.kind, vote.sent);
+            let mut script = Vec::new();
+            for (_, vote) in all.iter().filter(|(_, vote)| step(vote) == step(first)) {
+                script.push(strike(system, vote, "drop"));
+                let run = scenario(system, &script);
+                if let Some(point) = count(&run) {
+                    assert_is_true(&point, &run, vote);
+                    told.push(point.sentence);
+                }
+            }
+        }
+        let is_short = |says: &String| says.contains(" missing.") || says.contains("had to wait");
+        assert!(told.iter().any(is_short), "{system}: {told:?}");
+    }
+}
+
+#[test]
+fn a_node_that_waits_in_vain_times_out() {
+    let (_, vote) = votes(&scenario("commit", &[]))[0];
+    let point = count(&scenario("commit", &[strike("commit", &vote, "drop")])).unwrap();
+    assert!(
+        point.sentence.ends_with("is missing. So it times out."),
+        "{point:?}"
+    );
+}
+
+#[test]
+fn the_sentence_follows_one_fault_and_then_a_second() {
+    let all = votes(&scenario("pbft", &[]));
+    let says = |faults: &[(u16, &str)]| {
+        let script = Vec::from_iter(faults.iter().map(|(from, how)| {
+            let mut votes = all.iter().map(|(_, vote)| vote);
+            let vote = votes.find(|vote| (vote.from.0, vote.to.0) == (*from, 3));
+            strike("pbft", vote.unwrap(), how)
+        }));
+        count(&scenario("pbft", &script))
+            .map(|point| point.sentence)
+            .unwrap_or_default()
+    };
+    let still = "Replica 3 still has 3 votes for m1: those of replicas 0 and 2, and its own.";
+    for how in ["drop", "delay", "other-digest"] {
+        assert_eq!(says(&[(1, how)]), still);
+    }
+    assert_eq!(
+        says(&[(1, "drop"), (2, "delay")]),
+        "Replica 3 had to wait for replica 2. Now it has 3 votes for m1: those of replicas 0 and 2, and its own."
+    );
+    let short = says(&[(1, "other-digest"), (2, "other-digest")]);
+    let missing = "Replica 3 has only 2 of 3 votes for m1: those of replicas 1 and 2 are missing. ";
+    assert!(short.starts_with(missing), "{short}");
+}
