@@ -11,7 +11,7 @@ import { DIST } from './site.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
-const IDEAS = 26;
+const IDEAS = 32;
 const HTML = readFileSync(join(DIST, 'primer/index.html'), 'utf8');
 /** Only the shipped page has stills. */
 const WITH_STILLS = { skip: !HTML.includes('data:image/svg') && 'the development page has no stills' };

@@ -9,14 +9,6 @@ preset:
   expects: { violated: [], answered: 1, views: { max: 2 } }
   point:
     control: dead_after_ms
-    at_ms: 5700
-    sentence: >
-      DataNode 1 sends no more heartbeats, so the NameNode has declared it dead. Its map task runs
-      again on another DataNode.
-    proof: >
-      fault(name = crash, time_ms < 3500) and suspected(node = 0, peer = 1, time_ms < at_ms) and
-      count(rule(name = again, time_ms < at_ms)) == 1 and last(rule(name = map)).time_ms < at_ms and
-      last(rule(name = mapped)).time_ms > at_ms and not rule(name = mapped, node = 1)
 
 protocol: hadoop
 script:

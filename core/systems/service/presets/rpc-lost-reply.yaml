@@ -10,11 +10,6 @@ preset:
   expects: { violated: [], answered: 0, views: 0 }
   point:
     control: "attempts:1..3"
-    at_ms: 150
-    sentence: The call is executed, but its reply is lost. The client cannot tell whether it ran.
-    proof: >
-      lost(kind = answer) and count(rule(name = worked)) == 1 and report("servers.0.state.balance")
-      == 10 and failure(time_ms <= at_ms) and not delivered(to = 1)
     view: spacetime
     twin: rpc-lost-request
 

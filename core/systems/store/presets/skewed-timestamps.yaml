@@ -10,15 +10,6 @@ preset:
   expects: { violated: [fresh, atomic, kept], answered: 3, views: 0 }
   point:
     control: stamp
-    at_ms: 400
-    sentence: >
-      Client 3's clock is ahead, so the later write of client 4 has the lower timestamp. Under last
-      write wins, the replicas discard it.
-    proof: >
-      scenario("settings.stamp") == "clock" and scenario("script.0.node") == 3 and
-      scenario("script.0.offset_ms") > 0 and last(rule(name = write)).node == 4 and count(rule(name
-      = older, time_ms > 300, time_ms < at_ms)) == 3 and violated(kept)
-    violation: true
 
 protocol: store
 clients: 2

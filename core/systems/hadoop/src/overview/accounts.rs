@@ -1,5 +1,99 @@
-//! The accounts of this system's runs.
+//! The account of a map task whose DataNode crashes.
 
-use quorumscope_engine::declarations::account::Written;
+use crate::rules;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
+use quorumscope_engine::declarations::demo::applies_rule;
+use quorumscope_engine::fault::names;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::world::World;
+use quorumscope_engine::{t, text};
 
-pub(crate) const ACCOUNTS: &[Written] = &[];
+pub(crate) const ACCOUNTS: &[Written] = &[Written::new(&["worker-dies-mapping"], &[runs_again])
+    .given(|world| crash(world).is_some())
+    .after(STEPS)];
+
+const STEPS: &[WrittenStep] = &[
+    WrittenStep::at(Trigger::Rule(rules::MAP.name), |_| {
+        Some(t!("The NameNode gives each block's map task to a DataNode.").into())
+    }),
+    WrittenStep::showing(Trigger::Action(names::CRASH), |moment| {
+        about_crashed(
+            moment,
+            text!("{Node} crashes before it finishes its map task. No other node is told."),
+        )
+    }),
+    WrittenStep::showing(Trigger::Where(is_declared_dead), |moment| {
+        about_crashed(
+            moment,
+            text!("Timeout. {Who} has had no heartbeat from {node}, and declares it dead."),
+        )
+    }),
+];
+
+/// The instant and the node of the run's only action, if that is a crash.
+fn crash(world: &dyn World) -> Option<(Time, NodeId)> {
+    match &world.scenario().script[..] {
+        [action] if action.fault.name == names::CRASH => {
+            Some((action.at, action.args.node("node")?))
+        }
+        _ => None,
+    }
+}
+
+fn is_declared_dead(event: &Event, world: &dyn World) -> bool {
+    matches!(event.kind, EventKind::Claimed(Claim::Suspects { node, on: true })
+        if crash(world).is_some_and(|(_, crashed)| crashed == node))
+}
+
+fn about_crashed(
+    Moment {
+        world, event, at, ..
+    }: Moment<'_>,
+    template: &str,
+) -> Option<Step> {
+    let fields = Fields::new(&world.scenario().membership)
+        .node("who", event.node)
+        .node("node", crash(world)?.1);
+    Some(Step::naming(at, say(template, &fields)))
+}
+
+/// The middle of the second attempt, if the crash costs one task, which its node had not finished.
+fn runs_again(world: &dyn World) -> Option<Step> {
+    let (crashed_at, node) = crash(world)?;
+    let events = &world.event_log().events;
+    let uses = |rule| events.iter().filter(move |event| applies_rule(event, rule));
+    let task = |event: &Event| match event.kind {
+        EventKind::RuleApplied(_, label) => Some(label),
+        _ => None,
+    };
+    let [again] = Vec::from_iter(uses(rules::AGAIN.name))[..] else {
+        return None;
+    };
+    let of_task = |rule| Vec::from_iter(uses(rule).filter(|event| task(event) == task(again)));
+    let (attempts, ends) = (of_task(rules::MAP.name), of_task(rules::MAPPED.name));
+    let ([first, second], [done]) = (&attempts[..], &ends[..]) else {
+        return None;
+    };
+    let declared = events.iter().find(|event| is_declared_dead(event, world))?;
+    let fields = Fields::new(&world.scenario().membership)
+        .node("node", node)
+        .node("other", done.node)
+        .text("time", duration(second.at.since(crashed_at)));
+    let template = text!(
+        "The map task of {node} runs again on {other}, {time} after the crash. No other task is repeated."
+    );
+    let is_cause = first.at <= crashed_at
+        && declared.at == again.at
+        && again.at <= second.at
+        && second.at < done.at;
+    is_cause.then(|| {
+        Step::naming(
+            Time(second.at.0.midpoint(done.at.0)),
+            say(template, &fields),
+        )
+    })
+}

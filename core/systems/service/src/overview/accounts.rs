@@ -1,5 +1,6 @@
 //! The accounts of the smallest runs of the service. Those of its demos are with the demos.
 
+mod lost_reply;
 mod steps;
 
 use crate::balancer::Policy;
@@ -34,6 +35,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
         .after(steps::TWO_SERVERS)
         .given(is_plain)
         .concluding(),
+    lost_reply::ONE_CALL,
 ];
 
 /// Whether the servers answer by themselves, and call no procedure and no provider.

@@ -1,6 +1,8 @@
-//! The accounts of one read after a restart, of split brain, and of overlapping quorums.
+//! The accounts of one read after a restart, of split brain, of overlapping quorums and of a skewed
+//! clock.
 
 mod overlap;
+mod skew;
 mod split_brain;
 
 use crate::spec::properties;
@@ -20,6 +22,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
         .concluding(),
     split_brain::TWO_WRITES,
     overlap::LAGGING_REPLICA,
+    skew::LAST_WRITE_WINS,
 ];
 
 const MISSED_WRITE: &[WrittenStep] = &[

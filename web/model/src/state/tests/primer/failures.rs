@@ -4,6 +4,7 @@ use super::Figure;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::declarations::demo::applies_rule;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::trace::annotation::Annotation;
@@ -52,6 +53,85 @@ fn passes(figure: &Figure) -> Vec<bool> {
 #[track_caller]
 fn assert_says(figure: &Figure, words: &str) {
     assert!(figure.sentence().contains(words), "{}", figure.sentence());
+}
+
+/// How often a rule is applied in the whole run.
+fn uses(figure: &Figure, rule: &str) -> usize {
+    let world = figure.finished();
+    let events = world.event_log().events.iter();
+    events.filter(|event| applies_rule(event, rule)).count()
+}
+
+#[test]
+fn a_later_write_is_lost_only_if_the_skew_exceeds_its_lead() {
+    for (skew, is_lost) in [(50, false), (199, false), (201, true), (500, true)] {
+        let figure = Figure::at("skew", skew);
+        let world = figure.finished();
+        assert!(issued_requests(&*world).all(|request| request.response.is_some()));
+        assert_eq!(violates(&figure, "kept"), is_lost, "{skew}");
+        assert_says(
+            &figure,
+            if is_lost {
+                "older value, x = 1"
+            } else {
+                "returns x = 2"
+            },
+        );
+    }
+}
+
+#[test]
+fn a_lost_task_runs_again_and_sooner_after_a_shorter_wait() {
+    let [short, long] = Figure::at_ends("lost-task").map(|figure| {
+        assert_eq!(uses(&figure, "again"), 1);
+        assert_says(&figure, "runs again on");
+        assert!(broken(&*figure.finished()).is_empty());
+        figure.metric("finished_ms")
+    });
+    assert!(short < long);
+}
+
+#[test]
+fn a_repeated_request_runs_twice_unless_the_server_remembers_it() {
+    let with_table = Figure::of("lost-reply").with("duplicate_table", "memory");
+    for (figure, executions, words) in [
+        (Figure::at("lost-reply", 1), 1, "gives up"),
+        (Figure::of("lost-reply"), 2, "twice"),
+        (with_table, 1, "only repeats its reply"),
+    ] {
+        assert_eq!(uses(&figure, "worked"), executions, "{words}");
+        assert_says(&figure, words);
+    }
+}
+
+#[test]
+fn a_hidden_request_keeps_its_number() {
+    for figure in Figure::at_ends("pbft-handover") {
+        let world = figure.finished();
+        assert!(sent(&*world, "new-view") > 0 && broken(&*world).is_empty());
+        assert_says(&figure, "m1 keeps number 1");
+    }
+}
+
+#[test]
+fn a_client_waits_for_one_reply_more_than_there_may_be_traitors() {
+    for (figure, replies) in Figure::at_ends("pbft-replies").iter().zip([2, 3]) {
+        assert!(broken(&*figure.finished()).is_empty());
+        assert_says(figure, &format!("f + 1 = {replies} equal replies"));
+    }
+}
+
+#[test]
+fn one_traitor_fools_the_client_of_three_replicas_and_not_of_four() {
+    for (figure, is_fooled) in Figure::at_ends("pbft-too-few").iter().zip([true, false]) {
+        let says = figure.sentence();
+        assert_eq!(!broken(&*figure.finished()).is_empty(), is_fooled, "{says}");
+        assert_eq!(
+            says.contains("accepts the old value A"),
+            is_fooled,
+            "{says}"
+        );
+    }
 }
 
 #[test]
