@@ -47,8 +47,14 @@ impl Client {
             membership: context.membership,
             quorums: context.quorums,
             timeout,
-            session: Session::default(),
+            session: Session::new(context),
         }
+    }
+
+    /// Its requests and replies.
+    #[must_use]
+    pub const fn session(&self) -> &Session {
+        &self.session
     }
 
     fn send_next<P: Replicated>(&mut self, out: &mut Out<P>) {
@@ -74,7 +80,7 @@ impl Client {
         }
         let by = self.session.count(from, result, false).all.count();
         if by >= self.quorums.weak()
-            && let Some(op) = self.session.finish()
+            && let Some(op) = self.session.finish(result)
         {
             out.because(P::ACCEPT_REPLY, request_label(op));
             out.cancel_timer(P::RETRY);

@@ -15,6 +15,7 @@ pub mod service;
 pub mod session;
 pub mod spec;
 pub mod stage;
+pub mod store;
 
 /// The `Extras::family` of pBFT and its successors.
 pub const FAMILY: &str = "byzantine-replication";

@@ -1,6 +1,8 @@
 //! The replicated service, with the stored replies that make execution at most once.
 
-use crate::request::{Batch, op_digest};
+use crate::request::{Batch, false_result, op_digest};
+use crate::spec::OLD_VALUE;
+use crate::store::Store;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{NodeContext, Op, Results};
 
@@ -13,17 +15,21 @@ pub struct LastReply {
     pub result: u64,
 }
 
-/// One server's copy of the service.
+/// One server's copy of the service. A request returns the state after it, or, in a run that
+/// stores keys, the value of its key.
 #[derive(Clone, Debug)]
 pub struct Service {
     /// A hash chain of the executed writes.
     pub state: u64,
+    /// The values; empty unless the run stores keys.
+    pub store: Store,
     /// The stored reply of each identity of each client.
     pub last_replies: Vec<LastReply>,
     /// The number of servers, which is the first client's ID.
     servers: u32,
     /// The number of identities of a client.
     concurrency: usize,
+    stores_keys: bool,
 }
 
 impl Service {
@@ -33,12 +39,14 @@ impl Service {
         let concurrency = usize::from(context.concurrency());
         Self {
             state: 0,
+            store: Store::default(),
             last_replies: vec![
                 LastReply::default();
                 usize::from(context.membership.clients()) * concurrency
             ],
             servers: context.quorums.n,
             concurrency,
+            stores_keys: context.stores_keys,
         }
     }
 
@@ -86,14 +94,33 @@ impl Service {
     /// Executes one request, stores its reply, and returns its result.
     #[inline]
     pub fn apply(&mut self, op: Op) -> u64 {
-        self.state = next_state(self.state, op);
+        let result = perform(
+            &mut self.state,
+            self.stores_keys.then_some(&mut self.store),
+            op,
+        );
         if let Some(client) = self.client_index(op) {
             self.last_replies[client] = LastReply {
                 number: op.number,
-                result: self.state,
+                result,
             };
         }
-        self.state
+        result
+    }
+
+    /// The result of a read in the present state.
+    #[must_use]
+    pub fn read(&self, op: Op) -> u64 {
+        match self.stores_keys {
+            true => self.store.read(op.key),
+            false => self.state,
+        }
+    }
+
+    /// The results that these requests would have, computed on a copy.
+    pub fn preview(&self, ops: &[Op]) -> impl Iterator<Item = (Op, u64)> {
+        let (mut state, mut store) = (self.state, self.stores_keys.then(|| self.store.clone()));
+        (ops.iter()).map(move |op| (*op, perform(&mut state, store.as_mut(), *op)))
     }
 
     /// Executes the [unexecuted](Self::unexecuted) requests of a batch, and returns them with their
@@ -104,6 +131,31 @@ impl Service {
         let results = ops.iter().map(|op| self.apply(*op)).collect();
         (ops, results)
     }
+}
+
+/// Changes the state by one request, and returns the result.
+#[inline]
+fn perform(state: &mut u64, store: Option<&mut Store>, op: Op) -> u64 {
+    *state = next_state(*state, op);
+    let Some(store) = store else {
+        return *state;
+    };
+    let result = store.execute(op);
+    if !op.read {
+        *state = store.digest(*state);
+    }
+    result
+}
+
+/// What a Byzantine server replies in place of `result`: an invented result, or for the choice
+/// [`OLD_VALUE`] the value that the last write replaced. Only a read of a written key has that.
+#[must_use]
+pub fn wrong_result(liar: &Service, choice: &str, op: Op, result: u64) -> Option<u64> {
+    if choice != OLD_VALUE {
+        return Some(false_result(op));
+    }
+    let entry = liar.store.entry(op.key)?;
+    (op.read && entry.write == result).then_some(entry.overwritten)
 }
 
 /// The state after `op`: a hash chain, so it depends on the order of writes. Reads do not change

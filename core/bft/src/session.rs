@@ -1,9 +1,11 @@
 //! What every client keeps: its requests, one of them outstanding, and the replies to that one.
 
 use crate::request::hex;
+use quorumscope_engine::check::common_properties::{describe_write, write_of};
+use quorumscope_engine::check::consistency::value_of;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::{
-    AuthenticatedSender, DiskState, NodeDetails, NodeSummary, Op, Voters, Votes,
+    AuthenticatedSender, DiskState, NodeContext, NodeDetails, NodeSummary, Op, Voters, Votes,
 };
 use quorumscope_engine::{t, text};
 use std::collections::VecDeque;
@@ -16,12 +18,27 @@ pub struct Session {
     replies: Vec<Replies>,
     answered: u64,
     attempts: u32,
+    stores_keys: bool,
+    /// How the last request was answered, in a run that stores keys.
+    last: Option<Box<Tally>>,
+}
+
+/// The replies to one request, by their result.
+#[derive(Clone, Debug)]
+pub struct Tally {
+    /// The request.
+    pub op: Op,
+    /// The replies, in the order in which their results first arrived.
+    pub replies: Vec<Replies>,
+    /// The result that the client has accepted.
+    pub accepted: Option<u64>,
 }
 
 /// The servers that replied with one result.
 #[derive(Clone, Debug)]
 pub struct Replies {
-    result: u64,
+    /// The result.
+    pub result: u64,
     /// Those that had committed the request.
     pub committed: Voters,
     /// Those, and the ones that replied tentatively.
@@ -29,6 +46,15 @@ pub struct Replies {
 }
 
 impl Session {
+    /// A session without requests.
+    #[must_use]
+    pub fn new<S>(context: &NodeContext<S>) -> Self {
+        Self {
+            stores_keys: context.stores_keys,
+            ..Self::default()
+        }
+    }
+
     /// Queues a request.
     #[inline]
     pub fn submit(&mut self, op: Op) {
@@ -93,11 +119,29 @@ impl Session {
         matching
     }
 
-    /// Ends the outstanding request as answered, and returns it.
+    /// The replies to the outstanding request, or else to the last one.
+    #[must_use]
+    pub fn tally(&self) -> Option<Tally> {
+        let open = self.current.map(|op| Tally {
+            op,
+            replies: self.replies.clone(),
+            accepted: None,
+        });
+        open.or_else(|| self.last.as_deref().cloned())
+    }
+
+    /// Ends the outstanding request with this result, and returns it.
     #[inline]
-    pub fn finish(&mut self) -> Option<Op> {
+    pub fn finish(&mut self, result: u64) -> Option<Op> {
         let op = self.current.take()?;
         self.answered += 1;
+        if self.stores_keys {
+            self.last = Some(Box::new(Tally {
+                op,
+                replies: std::mem::take(&mut self.replies),
+                accepted: Some(result),
+            }));
+        }
         self.replies.clear();
         Some(op)
     }
@@ -106,7 +150,10 @@ impl Session {
     #[must_use]
     pub fn rebooted(&self, kept: DiskState) -> Self {
         match kept {
-            DiskState::Nothing => Self::default(),
+            DiskState::Nothing => Self {
+                stores_keys: self.stores_keys,
+                ..Self::default()
+            },
             _ => Self {
                 replies: Vec::new(),
                 attempts: 0,
@@ -140,11 +187,15 @@ impl Session {
     #[must_use]
     pub fn details(&self, summary: NodeSummary, membership: Membership) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);
+        let name = |result| match self.stores_keys && value_of(result) == result {
+            true => t(&describe_write(write_of(result))).to_owned(),
+            false => hex(result),
+        };
         let results = self.replies.iter().map(|matching| {
             let who = Vec::from_iter(matching.all.iter().map(|id| membership.bare_name(id)));
             t!(
                 "{result} from {replicas}",
-                result = hex(matching.result),
+                result = name(matching.result),
                 replicas = who.join(", ")
             )
         });

@@ -3,7 +3,8 @@
 
 use quorumscope_engine::fault::Behaviour;
 use quorumscope_engine::fault::behaviours::{PER_MILLE, TO, rule};
-use quorumscope_engine::model::parameter::{NodeFilter, Parameter};
+use quorumscope_engine::model::parameter::{DefaultValue, NodeFilter, Parameter, ParameterType};
+use quorumscope_engine::model::spec::Choice;
 use quorumscope_engine::model::workload::{
     ARRIVALS, CONCURRENCY, GAP, RATE, READS, REQUEST_BYTES, REQUESTS,
 };
@@ -42,13 +43,48 @@ pub const fn double_vote(description: &'static str) -> Behaviour {
     .parameters(&[TO, PER_MILLE])
 }
 
-/// A server gives clients a [false result](crate::request::false_result).
+/// The name of the lie that answers a read with the value before the last write.
+pub const OLD_VALUE: &str = "old-value";
+
+/// That lie, for one reply.
+pub const OLD_VALUE_CHOICE: Choice = Choice::new(OLD_VALUE, "a reply with the old value");
+
+/// Which wrong result [`CORRUPT_REPLY`] gives.
+pub const RESULT: Parameter = Parameter::new(
+    "result",
+    ParameterType::Choice(&[INVENTED, OLD_VALUE]),
+)
+.description(
+    "An invented result for every request, or the old value for a read in a run with values. \
+         Default: an invented result.",
+)
+.default_value(DefaultValue::Nothing);
+
+const INVENTED: &str = "invented-result";
+
+/// How sentences word [`RESULT`] and its two values.
+pub mod phrases {
+    use quorumscope_engine::text;
+
+    /// The parameter.
+    pub const RESULT: (&str, &str) = (super::RESULT.name, text!("with the {value}"));
+    /// Its default.
+    pub const INVENTED: (&str, &str) = (super::INVENTED, text!("invented result"));
+    /// Its other value.
+    pub const OLD_VALUE: (&str, &str) = (super::OLD_VALUE, text!("old value"));
+}
+
+/// A server gives clients a [wrong result](crate::service::wrong_result).
 pub const CORRUPT_REPLY: Behaviour = Behaviour::new("corrupt-reply", |scope| {
-    rule(scope, ByzantineAct::Lie("corrupt-reply"))
+    let lie = match scope.args.name(RESULT.name) {
+        Some(OLD_VALUE) => OLD_VALUE,
+        _ => "corrupt-reply",
+    };
+    rule(scope, ByzantineAct::Lie(lie))
 })
 .title("Corrupt reply")
 .description("Replies to clients with a wrong result.")
-.parameters(&[TO, PER_MILLE]);
+.parameters(&[TO, PER_MILLE, RESULT]);
 
 /// A server proposes although another one leads.
 pub const OUT_OF_TURN: Behaviour = Behaviour::strategy("out-of-turn")

@@ -1,5 +1,7 @@
 //! Requests and clients on the stage, which look the same in every protocol.
 
+pub mod stored;
+
 use crate::request::NULL;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::audit::Audit;
@@ -49,6 +51,9 @@ fn request_hue(names: Operations<'_>, op: Op) -> Hue {
 #[must_use]
 pub fn message_hue(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Hue> {
     let names = Operations::new(scenario, Some(log));
+    if let Some(op) = stored::answered(scenario, log, transit) {
+        return Some(stored::result_cell(names, op, transit.label.digest).hue);
+    }
     Some(request_hue(names, names.carried(transit)?))
 }
 

@@ -51,6 +51,7 @@ mod properties;
 mod reference;
 mod registry;
 mod removable;
+mod replicated_values;
 mod restarts;
 mod scenarios;
 mod script;

@@ -32,6 +32,7 @@ enum Form {
 /// Names the operations of one run. It is cheap to create and allocates nothing itself.
 #[derive(Clone, Copy, Debug)]
 pub struct Operations<'a> {
+    scenario: &'a Scenario,
     spec: &'static Spec,
     membership: &'a Membership,
     run: Option<&'a EventLog>,
@@ -42,6 +43,7 @@ impl<'a> Operations<'a> {
     #[must_use]
     pub const fn new(scenario: &'a Scenario, run: Option<&'a EventLog>) -> Self {
         Self {
+            scenario,
             spec: scenario.spec,
             membership: &scenario.membership,
             run,
@@ -117,16 +119,22 @@ impl<'a> Operations<'a> {
     #[must_use]
     pub fn result(&self, op: Op, result: u64) -> Option<String> {
         let key = key_name(self.keyed(op).filter(|op| op.read)?.key);
-        let write = value_of(result);
-        Some(match (NodeId((write >> 32) as u16), write as u32) {
-            (_, 0) => format!("{key} = {}", self.initial_value()),
-            (client, number) if has_siblings(result) => t!(
-                "{key} = {value} and its siblings",
-                key,
-                value = self.written(client, number)
-            ),
-            (client, number) => format!("{key} = {}", self.written(client, number)),
+        let value = self.stored(result);
+        Some(match has_siblings(result) && result as u32 > 0 {
+            true => t!("{key} = {value} and its siblings", key, value),
+            false => format!("{key} = {value}"),
         })
+    }
+
+    /// The value of the write that a result identifies. A Byzantine node can invent a result.
+    #[must_use]
+    pub fn stored(&self, result: u64) -> String {
+        let write = value_of(result);
+        match (NodeId((write >> 32) as u16), write as u32) {
+            (_, 0) => self.initial_value().into(),
+            (client, _) if client.0 >= self.membership.total() => t!("forged").into(),
+            (client, number) => self.written(client, number).to_string(),
+        }
     }
 
     /// Replaces each operation identifier in a text with its display name.
@@ -151,7 +159,7 @@ impl<'a> Operations<'a> {
         let mut mentioned = says
             .char_indices()
             .filter_map(|(at, _)| self.parse(&says[at..]));
-        let seen = self.spec.stores_keys() && mentioned.any(|(op, _)| !listed(op));
+        let seen = self.scenario.stores_keys() && mentioned.any(|(op, _)| !listed(op));
         self.with_keys(self.replace(says, |op| match seen && listed(op) {
             true => Form::Compact,
             false => Form::Full,
@@ -161,7 +169,7 @@ impl<'a> Operations<'a> {
     /// Replaces key numbers in a text with their display names: `key x` for `key 0`.
     #[must_use]
     pub fn with_keys(&self, text: String) -> String {
-        if !self.spec.stores_keys() {
+        if !self.scenario.stores_keys() {
             return text;
         }
         let word = t!("key {key}", key = String::new());
@@ -177,7 +185,7 @@ impl<'a> Operations<'a> {
     fn keyed(&self, op: Op) -> Option<Op> {
         let asked = self.run?.requests.get(op.client.index())?;
         let issued = asked.get((op.number as usize).checked_sub(1)?)?.op;
-        (issued.number == op.number && self.spec.stores_keys()).then_some(issued)
+        (issued.number == op.number && self.scenario.stores_keys()).then_some(issued)
     }
 
     fn named(&self, op: Op, form: Form) -> String {
@@ -185,19 +193,21 @@ impl<'a> Operations<'a> {
             0 => String::new(),
             other => char::from(b'a' + other.min(25)).into(),
         };
+        let keyed = self.keyed(op);
         if self.spec.numbers_requests {
             let value = self.value(op.client, op.number);
             let given = (self.membership.shown_request_names()).find(|(own, _)| *own == value);
             let number = match given {
-                Some((_, name)) if op.variant == 0 => name,
-                _ => format!("m{value}{variant}"),
+                Some((_, name)) if op.variant == 0 => Some(name),
+                _ => keyed.is_none().then(|| format!("m{value}{variant}")),
             };
-            return match form {
-                Form::Full => t!("request {number}", number),
-                Form::Compact => number,
-            };
+            match (number, form) {
+                (Some(number), Form::Full) => return t!("request {number}", number),
+                (Some(number), Form::Compact) => return number,
+                (None, _) => {}
+            }
         }
-        if let Some(issued) = self.keyed(op) {
+        if let Some(issued) = keyed {
             let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
             return match (issued.read, form) {
                 (true, _) => format!("get {key}"),

@@ -136,7 +136,7 @@ pub(super) const OF_ACTIONS: &[Need] = &[
     need(
         &["request.key"],
         &[Condition::When(
-            |it| it.workload.0.contains_key("keys"),
+            |it| it.workload.0.contains_key("keys") || it.stores_keys(),
             text!("No effect: this system's requests have no keys."),
         )],
     ),

@@ -88,7 +88,7 @@ fn fields<'a>(
             None => {}
         }
     }
-    if matches!(action.fault.name, names::READ | names::WRITE) && spec.stores_keys() {
+    if matches!(action.fault.name, names::READ | names::WRITE) && scenario.stores_keys() {
         // The default key. An explicit key was added earlier and takes precedence.
         fields = fields.text("key", key_name(0));
     }
@@ -189,7 +189,7 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
         Value::Number(number) => match parameter {
             "per_mille" => Arg::Text(percent(*number as f64 / 10.0)),
             "ppm" => Arg::Text(percent(number.unsigned_abs() as f64 / 1e4)),
-            "key" if spec.stores_keys() => Arg::Text(key_name(*number as u32)),
+            "key" if spec.takes_values() => Arg::Text(key_name(*number as u32)),
             "value" => Arg::Text(number.to_string()),
             _ => Arg::Number(number.unsigned_abs()),
         },
@@ -206,7 +206,7 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
                 .title_of(name)
                 .map_or_else(|| plain(name), |title| lower(t(title))),
             "cause" => plain(name),
-            "value" if spec.stores_keys() => quoted(name),
+            "value" if spec.takes_values() => quoted(name),
             "body" | "value" | "name" | "message_name" | "received_as" => (*name).into(),
             _ => choice(spec, parameter, name),
         }),

@@ -1,9 +1,11 @@
 //! The names of keys, and the values that a script writes to them.
 
+use crate::fault::{FaultInjection, names};
 use crate::model::parameter::{Args, Parameter, Value};
 use crate::model::protocol::Op;
 use crate::model::spec::Spec;
 use crate::model::workload;
+use crate::scenario::Scenario;
 use std::fmt;
 
 /// The names of the first keys; the others are numbered.
@@ -32,10 +34,31 @@ impl Spec {
             && !self.is_programmable()
     }
 
+    /// Whether a script may write values to its keys.
+    #[must_use]
+    pub fn takes_values(&self) -> bool {
+        self.optional_values || self.stores_keys()
+    }
+
     /// Whether its workload has this setting.
     #[must_use]
     pub(crate) fn workload_has(&self, parameter: &Parameter) -> bool {
         self.workload.iter().any(|own| own.name == parameter.name)
+    }
+}
+
+impl Scenario {
+    /// Whether the operations of this run are reads and writes of keys.
+    #[must_use]
+    pub fn stores_keys(&self) -> bool {
+        let names_entry = |action: &FaultInjection| {
+            matches!(action.fault.name, names::READ | names::WRITE)
+                && (action.args.0.contains_key("key") || action.args.0.contains_key("value"))
+        };
+        match self.spec.optional_values {
+            true => self.script.iter().any(names_entry),
+            false => self.spec.stores_keys(),
+        }
     }
 }
 

@@ -99,7 +99,7 @@ pub(super) fn read_action(
         must_act,
         ..FaultInjection::new(fault, args)
     };
-    if context.spec.stores_keys() {
+    if context.spec.takes_values() {
         key_value::refuse_repeated(&from, &action, earlier)?;
     }
     Ok(action)

@@ -145,7 +145,7 @@ impl ScriptMapper<'_> {
             order.args.0.remove(parameter.name);
         }
         // A stored value is not the argument of a call.
-        if fault.name == names::WRITE && spec.stores_keys() != self.first.spec.stores_keys() {
+        if fault.name == names::WRITE && spec.takes_values() != self.first.spec.takes_values() {
             order.args.0.remove("value");
         }
         let needs_leader = self.map_behaviour(&mut order)?;

@@ -14,6 +14,7 @@ use crate::spec::settings;
 pub(super) use cards::principal;
 pub(crate) use illustration::chain;
 pub(crate) use logs::LOG_FORMAT;
+use quorumscope_bft::stage::stored;
 use quorumscope_bft::stage::{batch_hue, batch_name};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::Opening;
@@ -29,9 +30,11 @@ pub(crate) use values::VALUES;
 pub(crate) const STAGING: Staging<Node> = Staging {
     arrangement: |run| ring(run.membership(), 152, 152),
     headline: headline::headline,
-    card: cards::card,
-    label,
-    state,
+    card: |run, node| stored::card(run, node, cards::card(run, node)),
+    label: |run, transit, msg| {
+        stored::label(run.world, transit).unwrap_or_else(|| label(run, transit, msg))
+    },
+    state: |run, node| stored::state(run, node, state(run, node)),
     ..Staging::DEFAULT
 };
 

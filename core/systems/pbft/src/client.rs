@@ -43,13 +43,18 @@ struct TentativeReplies {
 impl Client {
     pub(super) fn new(context: NodeContext) -> Self {
         Self {
+            session: Session::new(&context),
             context,
             view: 0,
             reported_views: Vec::new(),
             is_read_only: false,
-            session: Session::default(),
             tentative: Vec::new(),
         }
+    }
+
+    /// Its requests and replies.
+    pub(super) const fn session(&self) -> &Session {
+        &self.session
     }
 
     /// The number of replicas.
@@ -191,7 +196,7 @@ impl Client {
 
     /// Ends the current request with the result of this many matching replies, and sends the next.
     fn accept(&mut self, replies: u32, result: u64, out: &mut Out<Pbft>) {
-        let Some(op) = self.session.finish() else {
+        let Some(op) = self.session.finish(result) else {
             return;
         };
         self.learn_view();

@@ -10,6 +10,9 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::COMMITTED_LOCAL => unprepared(violation),
         properties::name::UNMOVED => forced(violation),
+        properties::name::READS if violation.world.scenario().stores_keys() => {
+            common::stale_read(violation)
+        }
         properties::name::READS => {
             let text = t!("got a newer state first");
             let newer = fact(violation.node(0)?, text).or(t!("newer"));

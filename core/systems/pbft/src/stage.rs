@@ -12,6 +12,7 @@ use super::message::{Msg, NULL};
 use crate::spec::settings;
 pub(super) use cards::principal;
 pub(super) use logs::LOG_FORMAT;
+use quorumscope_bft::stage::stored;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
@@ -23,9 +24,11 @@ pub(super) use values::VALUES;
 pub(super) const STAGING: Staging<Pbft> = Staging {
     arrangement: |run| ring(run.membership(), 152, 152),
     headline: headline::headline,
-    card: cards::card,
-    label,
-    state: state::state,
+    card: |run, node| stored::card(run, node, cards::card(run, node)),
+    label: |run, transit, msg| {
+        stored::label(run.world, transit).unwrap_or_else(|| label(run, transit, msg))
+    },
+    state: |run, node| stored::state(run, node, state::state(run, node)),
     ..Staging::DEFAULT
 };
 

@@ -15,6 +15,7 @@ pub(crate) use illustration::vote_table;
 pub(crate) use logs::LOG_FORMAT;
 use quorumscope_bft::request::hex;
 use quorumscope_bft::stage::batch_hue;
+use quorumscope_bft::stage::stored;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::{Label, NodeId, Op};
@@ -31,9 +32,11 @@ type Run<'a> = Observer<'a, Node>;
 pub(crate) const STAGING: Staging<Node> = Staging {
     arrangement: |run| ring(run.membership(), 152, 152),
     headline: headline::headline,
-    card: cards::card,
-    label,
-    state,
+    card: |run, node| stored::card(run, node, cards::card(run, node)),
+    label: |run, transit, msg| {
+        stored::label(run.world, transit).unwrap_or_else(|| label(run, transit, msg))
+    },
+    state: |run, node| stored::state(run, node, state(run, node)),
     ..Staging::DEFAULT
 };
 

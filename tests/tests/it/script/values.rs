@@ -31,6 +31,9 @@ fn a_read_returns_the_value_written() {
         ("store", "k9 = empty"),
         ("raft", "k9 = empty"),
         ("cache", "k9 = 0"),
+        ("pbft", "k9 = empty"),
+        ("tendermint", "k9 = empty"),
+        ("hotstuff", "k9 = empty"),
     ] {
         let scenario = read(&scripted(protocol, &script));
         assert_eq!(read(&scenario.canonical()), scenario);
@@ -89,13 +92,14 @@ fn numbered_writes_never_have_a_value_of_the_script() {
 
 #[test]
 fn unsupported_keys_and_values_are_rejected() {
+    quorumscope_systems::add(quorumscope_echo::SYSTEM);
     let write = |field: &str, value: Value| json!([{ "do": "write", field: value }]);
     let twice = json!([{ "do": "write", "value": 1 }, { "do": "write", "key": "y", "value": 1 },
         { "do": "write", "key": "x", "value": "1" }]);
     for (protocol, script, says) in [
-        ("pbft", write("value", 1.into()), "stores no values"),
+        ("echo", write("value", 1.into()), "stores no values"),
         ("service", write("value", 1.into()), "set procedure to add"),
-        ("pbft", write("key", "x".into()), "have no keys"),
+        ("echo", write("key", "x".into()), "have no keys"),
         ("raft", write("key", "balance".into()), "x, y, z, k3"),
         (
             "raft",

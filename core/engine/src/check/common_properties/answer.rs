@@ -5,12 +5,14 @@
 //! request, or passes over it. Any other reply that precedes the execution is false at once.
 //! While such a comparison is outstanding, the property is unchecked.
 
+use super::fresh::{describe_write, operation, write_of};
 use crate::check::assumptions::FaultAssumptions;
 use crate::check::property::{
     ByzantineEvent, CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Property,
     Witness,
 };
 use crate::model::protocol::{AuthenticatedSender, Claim, Op};
+use crate::scenario::Scenario;
 use crate::text::template::{Fields, say};
 use crate::{t, text};
 use litemap::LiteMap;
@@ -25,7 +27,7 @@ pub const ANSWER: Property = Property {
     severity: 8,
     guarantee: FaultAssumptions::reply_guarantee,
     claims: &[ClaimFilter::Applied, ClaimFilter::Answered],
-    checker: |_| Box::new(CorrectReplies::default()),
+    checker: |scenario| reply_checker(scenario, false),
 };
 
 /// How many of the latest accepted results can wait for a correct node.
@@ -34,9 +36,10 @@ const MAX_UNCONFIRMED: usize = 256;
 /// The checker of [`ANSWER`] for a system whose early replies to reads may be tentative. If it
 /// `orders_reads`, none of them bypasses the log, and none is exempt.
 #[must_use]
-pub fn reply_checker(orders_reads: bool) -> Box<dyn Checker> {
+pub fn reply_checker(scenario: &Scenario, orders_reads: bool) -> Box<dyn Checker> {
     Box::new(CorrectReplies {
         orders_reads,
+        stores_keys: scenario.stores_keys(),
         ..CorrectReplies::default()
     })
 }
@@ -82,6 +85,8 @@ struct Unconfirmed {
 #[derive(Clone, Debug, Default)]
 struct CorrectReplies {
     orders_reads: bool,
+    /// If so, the result of a read identifies a write.
+    stores_keys: bool,
     by_correct: Results,
     by_traitors: Results,
     unconfirmed: Vec<Unconfirmed>,
@@ -159,7 +164,7 @@ impl CorrectReplies {
                     correct == reply.result
                 });
                 if !is_confirmed {
-                    report(reply.op, reply.result, correct, context);
+                    report(reply.op, reply.result, correct, self.stores_keys, context);
                 }
                 false
             });
@@ -173,14 +178,20 @@ impl CorrectReplies {
         }
         if let Some(correct) = self.by_correct.of(op) {
             if !correct.contains(&result) {
-                report(op, result, correct.first().copied(), context);
+                report(
+                    op,
+                    result,
+                    correct.first().copied(),
+                    self.stores_keys,
+                    context,
+                );
             }
             return;
         }
         let by_traitors = self.by_traitors.of(op).unwrap_or_default();
         let is_computed_by_traitor = by_traitors.contains(&result);
         if !early && !is_computed_by_traitor {
-            return report(op, result, None, context);
+            return report(op, result, None, self.stores_keys, context);
         }
         if self.unconfirmed.len() == MAX_UNCONFIRMED {
             self.unconfirmed.remove(0);
@@ -195,19 +206,29 @@ impl CorrectReplies {
 }
 
 #[cold]
-fn report(op: Op, result: u64, correct: Option<u64>, context: &mut CheckContext<'_>) {
-    let hex = |result: u64| format!("{result:016x}");
-    let honest = correct.map(hex);
+fn report(
+    op: Op,
+    result: u64,
+    correct: Option<u64>,
+    stores_keys: bool,
+    context: &mut CheckContext<'_>,
+) {
+    let is_known = |write| operation(context.event_log, write, context.now).is_some();
+    let name = |result: u64| match stores_keys && op.read && write_of(result).is_none_or(is_known) {
+        true => describe_write(write_of(result)),
+        false => format!("{result:016x}"),
+    };
+    let honest = correct.map(name);
     let fields = Fields::new(&context.membership)
         .node("who", op.client)
         .text("op", op.to_string())
-        .text("result", hex(result))
+        .text("result", name(result))
         .maybe("honest", honest.clone());
     let template = match honest {
         Some(_) => "{who} accepted {result} for {op}; the correct result is {honest}",
         None => "{who} accepted {result} for {op}, which no correct node had executed",
     };
-    let values = vec![honest.unwrap_or_else(|| "none".into()), hex(result)];
+    let values = vec![honest.unwrap_or_else(|| "none".into()), name(result)];
     context.breaks.push(Witness {
         at: context.now,
         nodes: vec![op.client],

@@ -78,7 +78,7 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
 #[must_use]
 pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
     let op = violation.op(0)?;
-    let op = match violation.world.scenario().spec.stores_keys() {
+    let op = match violation.world.scenario().stores_keys() {
         true => violation.operations().name(op),
         false => violation.op_name(op),
     };
@@ -93,7 +93,8 @@ pub fn initial_value(key: u32) -> String {
 }
 
 /// A read, and the write or the read of the newer value that had ended before it began.
-fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
+#[must_use]
+pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     let (client, Claim::Answered { op, result, .. }) = violation.cause()? else {
         return None;
     };

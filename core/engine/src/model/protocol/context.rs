@@ -67,6 +67,8 @@ pub struct NodeContext<S> {
     pub settings: S,
     /// The service time distribution, for subtasks whose times are drawn separately.
     pub service_time: ServiceTime,
+    /// Whether the operations of the run are reads and writes of keys.
+    pub stores_keys: bool,
     concurrency: u16,
     /// The nodes' regions, if any: a node is given its distance to others and does not measure it.
     regions: Option<Rc<Regions>>,
@@ -92,6 +94,7 @@ impl<S> NodeContext<S> {
             quorums: scenario.votes(),
             settings,
             service_time: ServiceTime::new(&scenario.workload),
+            stores_keys: scenario.stores_keys(),
             concurrency: scenario.concurrency(),
             regions: match &scenario.latency {
                 Latency::Regions(regions) => Some(Rc::clone(regions)),

@@ -210,14 +210,12 @@ pub(super) fn done(
             },
             Some(duration(at.since(request.at))),
         ),
-        None if late.is_none() && world.scenario().spec.stores_keys() => {
+        None if late.is_none() && world.scenario().stores_keys() => {
             ("{Client} completes {op} on time.", None)
         }
         None if late.is_none() => ("{Op} is answered on time.", None),
         None if world.scenario().spec.words.jobs => ("The job is done, {time} late.", late),
-        None if world.scenario().spec.stores_keys() => {
-            ("{Client} completes {op}, {time} late.", late)
-        }
+        None if world.scenario().stores_keys() => ("{Client} completes {op}, {time} late.", late),
         None => ("{Op} is answered, {time} late.", late),
     };
     say(

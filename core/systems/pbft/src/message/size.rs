@@ -50,9 +50,9 @@ fn new_view(view: &NewView, sizes: &Sizes) -> u64 {
 fn state_reply(reply: &StateReply, sizes: &Sizes) -> u64 {
     let (proof, snapshot) = &reply.stable;
     let mut size = SIGNED + sizes.certificate(proof.voters());
-    size += snapshot
-        .as_ref()
-        .map_or(0, |snapshot| RECORD * snapshot.last_replies.len() as u64);
+    size += snapshot.as_ref().map_or(0, |snapshot| {
+        RECORD * (snapshot.last_replies.len() + snapshot.store.entries().len()) as u64
+    });
     for committed in &reply.committed {
         size += sizes.certificate(committed.voters());
     }

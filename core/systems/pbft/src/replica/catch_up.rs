@@ -264,8 +264,7 @@ impl Replica {
         let label = self.label(proof.sequence(), proof.digest());
         out.because(rules::TRANSFERRED, label);
         self.last_executed = snapshot.sequence;
-        self.service.state = snapshot.state;
-        self.service.last_replies.clone_from(&snapshot.last_replies);
+        snapshot.restore(&mut self.service);
         self.pending.retain(|op| self.service.is_unexecuted(*op));
         // Tells the checkers of the state transfer, since it skips executions.
         out.claim(Claim::StateTransferred { label });

@@ -10,6 +10,8 @@ use crate::certificate::CheckpointProof;
 use crate::message::Msg;
 use crate::{Pbft, rules};
 use litemap::LiteMap;
+use quorumscope_bft::service::Service;
+use quorumscope_bft::store::Store;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{AuthenticatedSender, NodeId, Out};
 use std::rc::Rc;
@@ -21,6 +23,8 @@ pub struct Snapshot {
     pub sequence: u64,
     /// The hash chain of the executed writes.
     pub state: u64,
+    /// The values of the keys.
+    pub store: Store,
     /// The last reply to each client.
     pub last_replies: Vec<LastReply>,
 }
@@ -31,6 +35,7 @@ impl Snapshot {
         Self {
             sequence: 0,
             state: 0,
+            store: Store::default(),
             last_replies: vec![LastReply::default(); clients],
         }
     }
@@ -42,7 +47,14 @@ impl Snapshot {
         for reply in &self.last_replies {
             hash = mix(hash ^ u64::from(reply.number)) ^ reply.result;
         }
-        hash
+        self.store.digest(hash)
+    }
+
+    /// Puts a service into this state.
+    pub(crate) fn restore(&self, service: &mut Service) {
+        service.state = self.state;
+        service.store.clone_from(&self.store);
+        service.last_replies.clone_from(&self.last_replies);
     }
 }
 
@@ -149,6 +161,7 @@ impl Replica {
         let snapshot = Snapshot {
             sequence,
             state: self.service.state,
+            store: self.service.store.clone(),
             last_replies: self.service.last_replies.clone(),
         };
         let digest = snapshot.digest();

@@ -5,6 +5,7 @@
 use super::log::{Log, Stage};
 use super::{LastReply, Replica};
 use crate::certificate::Prepared;
+use quorumscope_bft::store::Store;
 use quorumscope_engine::base::copy_on_write::reserve_one;
 use quorumscope_engine::model::protocol::{DiskState, Voters};
 
@@ -19,8 +20,8 @@ pub(crate) enum Write {
     Committed(u64),
     /// A client's previous reply. It forms one atomic write with the next `Executed`.
     LastReply(u16, LastReply),
-    /// A batch was executed; holds the previous state.
-    Executed(u64),
+    /// A batch was executed; holds the previous state and values.
+    Executed(u64, Store),
     /// The view changed; holds the previous `view` and `active`.
     View(u32, bool),
 }
@@ -64,11 +65,7 @@ fn at_checkpoint(before: &Replica) -> Replica {
     replica.log = Log::new(before.context.settings.window);
     replica.log.collect_garbage(snapshot.sequence);
     replica.last_executed = snapshot.sequence;
-    replica.service.state = snapshot.state;
-    replica
-        .service
-        .last_replies
-        .clone_from(&snapshot.last_replies);
+    snapshot.restore(&mut replica.service);
     replica.checkpoints = before.checkpoints.stable_only();
     replica.next_sequence = snapshot.sequence + 1;
     // The journal begins at the checkpoint, so its first change of view holds the view of that time.
@@ -110,9 +107,9 @@ fn undo(replica: &mut Replica, lost: u32) {
                 }
             }
             Write::LastReply(..) => {}
-            Write::Executed(state) => {
+            Write::Executed(state, store) => {
                 replica.last_executed -= 1;
-                replica.service.state = state;
+                (replica.service.state, replica.service.store) = (state, store);
                 while let Some(&Write::LastReply(client, record)) = replica.journal.last() {
                     replica.service.last_replies[usize::from(client)] = record;
                     replica.journal.pop();

@@ -4,7 +4,6 @@ use super::Replica;
 use super::disk::Write;
 use crate::message::{Batch, Msg};
 use crate::{Pbft, rules};
-use quorumscope_bft::service::next_state;
 use quorumscope_engine::model::protocol::{Claim, Label, Op, Out, Results};
 
 impl Replica {
@@ -40,7 +39,7 @@ impl Replica {
             "execution follows sequence numbers without gaps"
         );
         out.because(rules::EXECUTED, label);
-        let previous_state = self.service.state;
+        let undo = Write::Executed(self.service.state, self.service.store.clone());
         self.last_executed = label.sequence;
         let already_replied = self.context.settings.tentative && self.tentative == Some(label);
         let mut results = Results::new();
@@ -63,7 +62,7 @@ impl Replica {
                 self.reply(*op, *result, out);
             }
         }
-        self.journal_write(Write::Executed(previous_state));
+        self.journal_write(undo);
         self.pending.retain(|op| self.service.is_unexecuted(*op));
         self.take_checkpoint(out);
     }
@@ -72,10 +71,8 @@ impl Replica {
     /// change aborts the request. Here the results are computed on a copy.
     pub(super) fn execute_tentatively(&mut self, label: Label, batch: &Batch, out: &mut Out<Pbft>) {
         out.because(rules::TENTATIVE, label);
-        let mut state = self.service.state;
-        for op in self.service.unexecuted(batch).iter() {
-            state = next_state(state, *op);
-            self.reply_tentatively(*op, state, out);
+        for (op, result) in self.service.preview(&self.service.unexecuted(batch)) {
+            self.reply_tentatively(op, result, out);
         }
         self.tentative = Some(label);
     }

@@ -54,7 +54,7 @@ impl Replica {
             }
             self.pending_reads.remove(index);
             out.because(rules::READ, request_label(op));
-            self.reply_tentatively(op, self.service.state, out);
+            self.reply_tentatively(op, self.service.read(op), out);
         }
     }
 }

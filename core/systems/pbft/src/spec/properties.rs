@@ -92,7 +92,9 @@ declare!(
     pub(crate) const ANSWER: &Property = common_properties::ANSWER
         .source("Castro & Liskov, OSDI 1999, section 4.1")
         .guarantee(correct_replies)
-        .checker(|scenario| reply_checker(!scenario.settings.flag(settings::READ_ONLY.name)))
+        .checker(|scenario| {
+            reply_checker(scenario, !scenario.settings.flag(settings::READ_ONLY.name))
+        })
         .violation(text!("Wrong reply"));
 
     pub(crate) const PROGRESS: &Property = common_properties::PROGRESS

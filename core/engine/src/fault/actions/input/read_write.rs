@@ -75,8 +75,10 @@ impl Fault {
     #[must_use]
     pub fn uses(&self, parameter: &Parameter, spec: &Spec) -> bool {
         match (self.name, parameter.name) {
-            (names::READ | names::WRITE, "key") => spec.workload_has(&workload::KEYS),
-            ("write", "value") => spec.stores_keys() || spec.check_argument.is_some(),
+            (names::READ | names::WRITE, "key") => {
+                spec.takes_values() || spec.workload_has(&workload::KEYS)
+            }
+            ("write", "value") => spec.takes_values() || spec.check_argument.is_some(),
             _ => true,
         }
     }

@@ -32,6 +32,7 @@ fn different_snapshots_have_different_digests() {
         sequence,
         state,
         last_replies: vec![LastReply { number, result }],
+        ..Snapshot::initial(0)
     };
     let bits = || (0..64).map(|bit| 1u64 << bit);
     let images: Vec<Snapshot> = std::iter::once(image(0, 5, 0, 0))
@@ -43,6 +44,20 @@ fn different_snapshots_have_different_digests() {
     assert_eq!(digests.len(), images.len());
     let sequences: BTreeSet<u64> = bits().map(|bit| image(bit, 3, 0, 0).digest()).collect();
     assert_eq!(sequences.len(), 64);
+}
+
+#[test]
+fn the_digest_depends_on_each_key_and_value() {
+    let digest = |(key, number)| {
+        let mut image = Snapshot::initial(1);
+        let mut write = op(number);
+        write.key = key;
+        image.store.execute(write);
+        image.digest()
+    };
+    let mut digests = BTreeSet::from([(0, 1), (0, 2), (1, 1)].map(digest));
+    digests.insert(Snapshot::initial(1).digest());
+    assert_eq!(digests.len(), 4);
 }
 
 #[test]
@@ -58,6 +73,7 @@ fn the_digest_depends_on_the_order_of_last_replies() {
         sequence: 2,
         state: 5,
         last_replies: records.to_vec(),
+        ..Snapshot::initial(0)
     };
     assert_ne!(image([early, late]).digest(), image([late, early]).digest());
 }

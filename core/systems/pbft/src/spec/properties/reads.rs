@@ -3,6 +3,7 @@
 use crate::spec::settings;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
+use quorumscope_engine::check::common_properties::ATOMIC;
 use quorumscope_engine::check::property::{
     CheckContext, Checker, ClaimFilter, Evaluation, EvaluationContext, Guarantee, Property, Witness,
 };
@@ -24,13 +25,21 @@ pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
         ClaimFilter::Applied,
         ClaimFilter::Answered,
     ])
-    .checker(|_| Box::new(Reads::default()))
+    .checker(|scenario| match scenario.stores_keys() {
+        // A read then returns a value, and no state digest.
+        true => (ATOMIC.checker)(scenario),
+        false => Box::new(Reads::default()),
+    })
     .violation(text!("Stale read"));
 
 /// The replies to a request and the quorum that answers a later read must share an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
     let (quorums, settings) = (assumptions.quorums, &assumptions.settings);
-    let safe = assumptions.agreement();
+    let safe = match assumptions.agreement() {
+        // Traitors that can convince a client by themselves can give it an old value.
+        Guarantee::Promised => assumptions.reply_guarantee(),
+        other => other,
+    };
     if !safe.is_guaranteed()
         || !settings.flag(settings::READ_ONLY.name)
         || settings.flag(settings::REPLY_QUORUM.name)

@@ -428,6 +428,12 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
         };
         let args = action.args.0.iter().filter(|(name, _)| own(name));
         let args = args.map(|(name, value)| {
+            let own = format!(
+                "{}.{name}",
+                action.args.name("behaviour").unwrap_or_default()
+            );
+            let mut phrases = narrator.scenario.spec.phrases.iter();
+            let phrase = phrases.find(|(key, _)| *key == own || key == name);
             let name = name.trim_end_matches("_ms").replace('_', " ");
             let name = name.replace("per mille", "share").replace("kinds", "types");
             let text = expected_arg(narrator, &name, value).text(&narrator.scenario.membership);
@@ -435,6 +441,7 @@ fn action_field(narrator: &Narrator<'_>, index: u32, name: &str) -> Vec<Arg> {
                 Value::Groups(_) => text,
                 _ if name == "split clients" => "with conflicting real requests".into(),
                 _ if text.starts_with(&name) => text,
+                _ if let Some((_, phrase)) = phrase => phrase.replace("{value}", &text),
                 _ => format!("{name} {text}"),
             }
         });
@@ -468,12 +475,15 @@ fn expected_arg(narrator: &Narrator<'_>, field: &str, value: &Value) -> Arg {
         Value::Number(number) if field == "ppm" => {
             Arg::Text(format!("{} %", number.abs() as f64 / 1e4))
         }
-        Value::Number(key) if field == "key" && spec.stores_keys() => Arg::Text(
+        Value::Number(key) if field == "key" && spec.takes_values() => Arg::Text(
             quorumscope_engine::analysis::operations::key_name(*key as u32),
         ),
         // A written value may be negative.
         Value::Number(number) if field == "value" => Arg::Text(number.to_string()),
         Value::Number(number) => Arg::Number(number.unsigned_abs()),
+        Value::Name(name) if field == "value" && spec.takes_values() => {
+            Arg::Text(format!("\"{name}\""))
+        }
         Value::Name(name) => {
             let phrase = spec.behaviour(name).map(Behaviour::predicate_phrase);
             // A disk state's title is capitalized for menus, so lowercase it within a sentence.
@@ -481,7 +491,8 @@ fn expected_arg(narrator: &Narrator<'_>, field: &str, value: &Value) -> Arg {
                 true => title[..1].to_lowercase() + &title[1..],
                 false => title.into(),
             };
-            let title = phrase.or(spec.title_of(name).map(lower));
+            let is_titled = matches!(field, "choice" | "keeps");
+            let title = phrase.or(spec.title_of(name).filter(|_| is_titled).map(lower));
             Arg::Text(title.unwrap_or_else(|| name.replace('-', " ")))
         }
         Value::Names(names) => {

@@ -1,0 +1,217 @@
+//! The values of a run that stores keys: on the cards, on the replies, and in reports.
+//!
+//! Each function adds to what the protocol shows, and leaves any other run as it is.
+
+use super::{forged, request_hue};
+use crate::service::Service;
+use crate::session::{Replies, Session, Tally};
+use crate::store::Entry;
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::base::sorted::insertion_sort_by_key;
+use quorumscope_engine::check::common_properties::write_of;
+use quorumscope_engine::check::consistency::{value_of, write_id};
+use quorumscope_engine::model::protocol::{NodeId, Op, Voters};
+use quorumscope_engine::model::stage::{
+    Card, Cell, Cells, Fill, Hue, MessageLabel, Observer, Principal, Row, Text, Tone,
+};
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::trace::event_log::EventLog;
+use quorumscope_engine::world::World;
+use serde_json::{Map, Value};
+use std::cmp::Reverse;
+
+/// The name of the replies in all three protocols, as a kind of message.
+const REPLY: &str = "reply";
+
+/// A node of a protocol: a server or a client.
+pub trait Holder {
+    /// A server's copy of the service.
+    fn service(&self) -> Option<&Service>;
+    /// The session that a client's card is about.
+    fn session(&self) -> Option<&Session>;
+}
+
+/// A server's card with its values first, or a client's with its replies by value.
+#[must_use]
+pub fn card<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut card: Card) -> Card {
+    if !run.world.scenario().stores_keys() {
+        return card;
+    }
+    if let Some(service) = run.node(node).service() {
+        card.rows.insert(0, values_row(run, node, service));
+        return card;
+    }
+    let tally = run.node(node).session().and_then(Session::tally);
+    if let Some(tally) = tally.as_ref().filter(|_| card.tag.tone != Tone::Warn) {
+        card.tag = client_tag(Operations::of(run.world), tally);
+    }
+    card.rows = match tally {
+        Some(tally) => tally_rows(run.world, node, &tally),
+        None => vec![Row::Cells(Cells::default()), Row::line("")],
+    };
+    card
+}
+
+/// A server's first value, or the result that leads at a client.
+#[must_use]
+pub fn principal<P: Holder>(run: &Observer<'_, P>, node: NodeId) -> Option<Principal> {
+    if !run.world.scenario().stores_keys() {
+        return None;
+    }
+    let principal = Principal::of_card(card(run, node, Card::default()));
+    principal.hue.is_some().then_some(principal)
+}
+
+/// The label of a reply: the value that it claims.
+#[must_use]
+pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
+    let op = answered(world.scenario(), world.event_log(), transit)?;
+    let (names, result) = (Operations::of(world), transit.label.digest);
+    let Cell { text, hue, .. } = result_cell(names, op, result);
+    let kind = world.default_label(transit).text.full;
+    let full = (names.result(op, result)).unwrap_or_else(|| format!("{kind} {}", text.full));
+    Some(MessageLabel {
+        hue: Some(hue),
+        ..MessageLabel::new(Text::from(full).or(text.full))
+    })
+}
+
+/// A server's state in reports, with its `values`.
+#[must_use]
+pub fn state<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut state: Value) -> Value {
+    let service = run.node(node).service();
+    if let Some(service) = service.filter(|_| run.world.scenario().stores_keys()) {
+        let (names, mut values) = (Operations::of(run.world), Map::new());
+        for entry in service.store.entries() {
+            let value = write_of(entry.write).map(|(client, number)| names.written(client, number));
+            values.insert(key_name(entry.key), value.into());
+        }
+        state["values"] = values.into();
+    }
+    state
+}
+
+/// The request that a message answers, if it is a reply in a run that stores keys.
+pub(super) fn answered(scenario: &Scenario, log: &EventLog, transit: &Transit) -> Option<Op> {
+    let kind = scenario.spec.kinds.get(usize::from(transit.kind))?;
+    if kind.name != REPLY || !scenario.stores_keys() {
+        return None;
+    }
+    let index = (transit.label.sequence as usize).checked_sub(1)?;
+    Some(log.requests.get(transit.to.index())?.get(index)?.op)
+}
+
+/// A result in the colour of the write that it identifies: the value of a read, or `ok`.
+pub(super) fn result_cell(names: Operations<'_>, op: Op, result: u64) -> Cell {
+    let is_invented = value_of(result) != result;
+    let text = match op.read {
+        true => names.stored(result),
+        false if result == write_id(op.client, op.number) => t!("ok").into(),
+        false => forged().into(),
+    };
+    let write = write_of(result).filter(|_| !is_invented);
+    let hue = write.map_or(Hue::SLATE, |(client, number)| {
+        request_hue(names, Op::plain(client, number, false))
+    });
+    Cell::new(text.clone(), hue, Fill::Solid, text)
+}
+
+fn values_row<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service) -> Row {
+    let names = Operations::of(run.world);
+    let cell = |entry: &Entry| {
+        let value = result_cell(names, Op::plain(node, 0, true), entry.write);
+        let full = format!("{} = {}", key_name(entry.key), value.text.full);
+        Cell {
+            text: Text::from(full.clone()).or(value.text.full),
+            description: full,
+            key: Some(entry.key.into()),
+            ..value
+        }
+    };
+    let cells = Vec::from_iter(service.store.entries().iter().map(cell));
+    let note = match false_claim(run, node, service) {
+        Some(result) => Text::from(t!("says {value}", value = names.stored(result))).observed(),
+        None if cells.is_empty() => names.initial_value().into(),
+        None => Text::default(),
+    };
+    Row::Cells(Cells {
+        cells,
+        note,
+        ..Cells::default()
+    })
+}
+
+/// What a traitor has answered to a client's latest read, unless that is the value which it holds.
+fn false_claim<P: Holder>(run: &Observer<'_, P>, node: NodeId, service: &Service) -> Option<u64> {
+    if run.world.node_status(node).honest {
+        return None;
+    }
+    let tallies = run
+        .nodes
+        .iter()
+        .filter_map(|other| other.session()?.tally());
+    tallies.filter(|tally| tally.op.read).find_map(|tally| {
+        let own = tally
+            .replies
+            .iter()
+            .filter(|replies| replies.all.contains(node));
+        own.map(|replies| replies.result)
+            .find(|result| *result != service.read(tally.op))
+    })
+}
+
+/// The replies by their result, the accepted or leading one first, and how many that one needs.
+/// All counts share the first row, since a small card has no other.
+fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
+    let is_accepted = |replies: &Replies| tally.accepted == Some(replies.result);
+    let mut ranked = Vec::from_iter(&tally.replies);
+    insertion_sort_by_key(&mut ranked, |replies| {
+        (!is_accepted(replies), Reverse(replies.all.count()))
+    });
+    // A replica that has caught up and changed its answer counts once.
+    let mut counted = Voters::default();
+    let cell = |replies: &&Replies| {
+        let before = counted.count();
+        counted.merge(&replies.all);
+        let result = result_cell(Operations::of(world), tally.op, replies.result);
+        let (count, value) = (counted.count() - before, result.text.full);
+        let full = format!("{count} × {value}");
+        let fill = match is_accepted(replies) {
+            true => Fill::Solid,
+            false => Fill::Tentative,
+        };
+        let text = Text::from(full.clone()).or(format!("{count}×{value}"));
+        (count > 0).then(|| Cell::new(text, result.hue, fill, full))
+    };
+    let cells = Cells {
+        cells: Vec::from_iter(ranked.iter().filter_map(cell)),
+        note: if ranked.is_empty() {
+            t!("no reply yet")
+        } else {
+            ""
+        }
+        .into(),
+        ..Cells::default()
+    };
+    let held = ranked.first().map_or(0, |leading| leading.all.count());
+    let needed = world.summary(node).votes.map_or(0, |votes| votes.needed);
+    let mark = if tally.accepted.is_some() { " ✓" } else { "" };
+    let progress = Text::from(t!("{held} of {needed} needed", held, needed) + mark);
+    vec![
+        Row::Cells(cells),
+        Row::line(progress.or(format!("{held}/{needed}{mark}"))),
+    ]
+}
+
+/// A client's request, or the value that it has read.
+fn client_tag(names: Operations<'_>, tally: &Tally) -> Text {
+    match tally
+        .accepted
+        .and_then(|result| names.result(tally.op, result))
+    {
+        Some(value) => Text::from(t!("read {value}", value)).or(value),
+        None => Text::from(names.name(tally.op)).or(names.compact(&tally.op.to_string())),
+    }
+}

@@ -1,0 +1,319 @@
+//! Write A, write B, read, and a traitor answers A: why a client waits for f + 1 equal replies, and
+//! why quorums must share more than the traitor.
+
+use super::reading::{count, fields, including, is_honest, sent, servers, step};
+use crate::kinds;
+use crate::spec::settings;
+use quorumscope_engine::analysis::operations::{Operations, key_name};
+use quorumscope_engine::analysis::space_time::Arrow;
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::consistency::write_id;
+use quorumscope_engine::declarations::account::{
+    Moment, Side, Step, Trigger, Twins, Written, WrittenStep,
+};
+use quorumscope_engine::model::protocol::{Claim, NodeId, Op};
+use quorumscope_engine::model::removable::removed;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::{Event, EventKind, Transit};
+use quorumscope_engine::world::{World, issued_requests};
+use quorumscope_engine::{t, text};
+
+pub(super) const ORDERED: Written = Written::new(&["wrong-answers"], &[outvoted, fooled])
+    .given(|world| world.scenario().stores_keys() && !is_read_only(world))
+    .after(STEPS)
+    .concluding();
+
+pub(super) const READ_ONLY: Written = Written::new(&PRESETS, &[overlap])
+    .given(|world| world.scenario().stores_keys() && is_read_only(world))
+    .after(STEPS)
+    .concluding();
+
+pub(super) const THREE_AND_FOUR: Written = Written::of_twins(PRESETS, three_and_four);
+
+const PRESETS: [&str; 2] = ["read-among-three", "read-among-four"];
+
+/// The read is the client's third request.
+const READ: u64 = 3;
+
+const STEPS: &[WrittenStep] = &[
+    WrittenStep::showing(Trigger::EndOfRequest, |Moment { world, at, .. }| {
+        let run = Reading::of(world)?;
+        let template = text!("The client writes {key} = {old}, and the replicas store it.");
+        let step = run.step(at, template);
+        lacking(world, run.writes[0], at).is_empty().then_some(step)
+    }),
+    WrittenStep::showing(Trigger::EndOfRequest, |moment| {
+        Some(Reading::of(moment.world)?.overwriting())
+    }),
+    WrittenStep::showing(
+        Trigger::Where(answers_read),
+        |Moment { world, at, .. }| {
+            let run = Reading::of(world)?;
+            let replies = sent(world, kinds::REPLY.name, &|label| label.sequence == READ);
+            let first = Vec::from_iter(replies.into_iter().filter(|reply| reply.at < run.lie.at));
+            let step = step(world, at, (run.answering()?, &run.fields()), &first);
+            Some(including(step, &[run.read.client]))
+        },
+    ),
+    WrittenStep::showing(Trigger::Send(kinds::REQUEST.name), |Moment { world, at, .. }| {
+        let run = Reading::of(world)?;
+        let template = text!(
+            "No value has {quorum} equal replies. So the client asks again, and now the replicas order the read like a write."
+        );
+        run.shares_honest()?.then(|| run.step(at, template))
+    })
+    .optional(),
+];
+
+fn is_read_only(world: &dyn World) -> bool {
+    world.scenario().settings.flag(settings::READ_ONLY.name)
+}
+
+fn answers_read(event: &Event, world: &dyn World) -> bool {
+    Trigger::Send(kinds::REPLY.name).is(event, world)
+        && matches!(event.kind, EventKind::Sent { label, .. } if label.sequence == READ)
+}
+
+/// The honest replicas that have not executed a write by an instant.
+fn lacking(world: &dyn World, write: Op, at: Time) -> Vec<NodeId> {
+    servers(world, &|node| {
+        let mut entries = world.executed(node).into_iter();
+        is_honest(world, node) && !entries.any(|entry| entry.at <= at && entry.ops.contains(&write))
+    })
+}
+
+/// A reply to the read, as the client got it.
+#[derive(Clone, Copy)]
+struct Reply {
+    at: Time,
+    transit: Transit,
+}
+
+/// A run in which one client writes a key twice and then reads it, and a traitor answers with the
+/// first value before the client has accepted one.
+struct Reading<'a> {
+    world: &'a dyn World,
+    writes: [Op; 2],
+    read: Op,
+    /// When the second write was answered.
+    overwritten_at: Time,
+    /// The replies that the client got until it accepted one.
+    replies: Vec<Reply>,
+    /// The first lie that it got by then.
+    lie: Reply,
+    accepted_at: Time,
+    accepted: u64,
+    /// On how many equal replies it did so.
+    by: u32,
+}
+
+impl<'a> Reading<'a> {
+    fn of(world: &'a dyn World) -> Option<Self> {
+        let [old, new, read] = Vec::from_iter(issued_requests(world).take(4))[..] else {
+            return None;
+        };
+        let overwritten_at = new.response?.0;
+        let has_shape = [old, new].iter().all(|write| {
+            !write.op.read && (write.op.client, write.op.key) == (read.op.client, read.op.key)
+        });
+        if !(has_shape && read.op.read && old.end()? <= new.at && overwritten_at <= read.at) {
+            return None;
+        }
+        let mut replies = Vec::new();
+        let (accepted_at, accepted, by) = world.event_log().events.iter().find_map(|event| {
+            match event.kind {
+                EventKind::Claimed(Claim::Answered { op, result, by, .. }) if op == read.op => {
+                    return Some((event.at, result, by));
+                }
+                EventKind::Delivered(transit)
+                    if world.kinds()[usize::from(transit.kind)].name == kinds::REPLY.name
+                        && transit.label.sequence == READ =>
+                {
+                    replies.push(Reply {
+                        at: event.at,
+                        transit,
+                    });
+                }
+                _ => {}
+            }
+            None
+        })?;
+        // Of the replies of one instant, the lie may come just after the deciding one.
+        let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+        let Arrow { transit, ended, .. } = arrows.find(|arrow| {
+            let Transit { to, label, .. } = arrow.transit;
+            let is_reply = (to, label.sequence) == (read.op.client, READ);
+            is_reply && arrow.transit.forged && arrow.lost.is_none() && arrow.ended <= accepted_at
+        })?;
+        let lie = Reply { at: ended, transit };
+        (lie.transit.label.digest == result_of(old.op)).then_some(Self {
+            world,
+            writes: [old.op, new.op],
+            read: read.op,
+            overwritten_at,
+            replies,
+            lie,
+            accepted_at,
+            accepted,
+            by,
+        })
+    }
+
+    /// The replicas that have answered with the value of this write.
+    fn answerers(&self, write: Op) -> Vec<NodeId> {
+        servers(self.world, &|node| {
+            let mut all = self.replies.iter().map(|reply| reply.transit);
+            all.any(|reply| reply.from == node && reply.label.digest == result_of(write))
+        })
+    }
+
+    fn traitors(&self) -> Vec<NodeId> {
+        servers(self.world, &|node| !is_honest(self.world, node))
+    }
+
+    /// The honest replicas that answer with the old value.
+    fn behind(&self) -> Vec<NodeId> {
+        let mut nodes = self.answerers(self.writes[0]);
+        nodes.retain(|node| is_honest(self.world, *node));
+        nodes
+    }
+
+    fn has_new_value(&self) -> bool {
+        self.accepted == result_of(self.writes[1])
+    }
+
+    fn fields(&self) -> Fields<'a> {
+        let value = |write| Operations::of(self.world).stored(result_of(write));
+        fields(self.world)
+            .text("key", key_name(self.read.key))
+            .text("old", value(self.writes[0]))
+            .text("new", value(self.writes[1]))
+            .node("traitor", self.lie.transit.from)
+            .nodes("behind", &self.behind())
+            .number("by", self.by)
+    }
+
+    /// A step about all nodes.
+    fn step(&self, at: Time, template: &str) -> Step {
+        Step::new(at, say(template, &self.fields()).text)
+    }
+
+    fn overwriting(&self) -> Step {
+        let template = match self.behind()[..] {
+            [] => text!("Then it writes {key} = {new}. From now on, a read must return {new}."),
+            _ => text!(
+                "The client overwrites {old} with {new}. A quorum with the traitor confirms it, but {behind} {behind:misses|miss} it."
+            ),
+        };
+        self.step(self.overwritten_at, template)
+    }
+
+    /// The sentence about the first replies to the read.
+    fn answering(&self) -> Option<&'static str> {
+        match (self.traitors().len(), self.behind().len()) {
+            (_, 0) => Some(text!(
+                "It reads {key}. {Traitor} is a traitor, and answers with the old value {old}. The client cannot tell who lies."
+            )),
+            (1, 1) => Some(text!(
+                "The client reads {key}. The traitor answers {old}, and so does {behind}, which knows no better."
+            )),
+            _ => None,
+        }
+    }
+
+    /// Whether two quorums share an honest replica, if that alone explains the value of the read:
+    /// the client has waited for a whole quorum, in the write too, and one honest replica is behind.
+    fn shares_honest(&self) -> Option<bool> {
+        let scenario = self.world.scenario();
+        let (sizes, behind) = (scenario.votes(), self.behind());
+        let waits = scenario.settings.flag(settings::REPLY_QUORUM.name) && self.by == sizes.quorum;
+        let is_plain = waits
+            && is_read_only(self.world)
+            && removed(&scenario.settings).is_none()
+            && self.traitors().len() == 1
+            && behind.len() == 1
+            && behind == lacking(self.world, self.writes[1], self.lie.transit.sent);
+        let shares_honest = sizes.safe_with(1);
+        let expected = result_of(self.writes[usize::from(shares_honest)]);
+        (is_plain && self.accepted == expected).then_some(shares_honest)
+    }
+}
+
+const fn result_of(write: Op) -> u64 {
+    write_id(write.client, write.number)
+}
+
+/// The traitors are too few to convince the client.
+fn outvoted(world: &dyn World) -> Option<Step> {
+    let run = Reading::of(world)?;
+    let is_guarded =
+        run.by == world.scenario().votes().weak() && run.traitors().len() < run.by as usize;
+    let template = text!(
+        "The client waits for f + 1 = {by} equal replies, of which one must be honest. So it accepts {new}, and not {old}."
+    );
+    (is_guarded && run.has_new_value()).then(|| run.step(run.accepted_at, template))
+}
+
+/// The client waits for no more replies than there are traitors.
+fn fooled(world: &dyn World) -> Option<Step> {
+    let run = Reading::of(world)?;
+    let is_fooled = run.accepted == result_of(run.writes[0]) && run.behind().is_empty();
+    let template = text!(
+        "The client believes {by:a single reply|# equal replies}, so it needs no honest replica. It accepts the old value {old}."
+    );
+    is_fooled.then(|| run.step(run.accepted_at, template))
+}
+
+fn overlap(world: &dyn World) -> Option<Step> {
+    let run = Reading::of(world)?;
+    let template = match run.shares_honest()? {
+        true => text!(
+            "Two quorums of {quorum} among {n} share an honest replica, so {old} cannot get {quorum} equal replies. The client ends with {new}."
+        ),
+        false => text!(
+            "The quorums of the write and the read, {quorum} among {n}, share only the traitor. So the client accepts the old value {old}."
+        ),
+    };
+    Some(run.step(run.accepted_at, template))
+}
+
+fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
+    let (few, enough) = (Reading::of(worlds[0])?, Reading::of(worlds[1])?);
+    let sizes = worlds.map(|world| world.scenario().votes());
+    let is_pair = sizes.map(|sizes| (sizes.n, sizes.quorum)) == [(3, 2), (4, 3)]
+        && !few.shares_honest()?
+        && enough.shares_honest()?
+        && worlds[0].scenario().script == worlds[1].scenario().script;
+    if !is_pair {
+        return None;
+    }
+    let mut overwriting = few.overwriting();
+    overwriting.at = few.overwritten_at.max(enough.overwritten_at);
+    let (sent, arrived) = (few.lie.transit.sent, few.lie.at);
+    let mut answering = few.step(sent, few.answering()?);
+    answering.clearest = Some(sent + Span(arrived.since(sent).0 / 2));
+    let counting = text!(
+        "Among three, those two are a quorum. Among four, the client needs three equal replies, so it waits and asks again."
+    );
+    let point = text!(
+        "Quorums of 2 among 3 share only the traitor, who hides {new}. Quorums of 3 among 4 also share an honest replica, which has {new}."
+    );
+    // The two writes take one REQUEST each.
+    let has_asked_again = (enough.replies.iter()).any(|reply| reply.at > few.accepted_at)
+        && count(worlds[1], kinds::REQUEST.name) > 2;
+    let side = |run: &Reading<'_>, verdict| {
+        let sizes = run.world.scenario().votes();
+        let title = t!(
+            "{n} replicas, quorums of {quorum}",
+            n = sizes.n,
+            quorum = sizes.quorum
+        );
+        Side::new(title, run.has_new_value(), say(verdict, &run.fields()).text)
+    };
+    let sides = [
+        side(&few, text!("The client reads the old value {old}")),
+        side(&enough, text!("The client reads {new}")),
+    ];
+    let lead = vec![overwriting, answering, few.step(few.accepted_at, counting)];
+    has_asked_again.then(|| Twins::new(lead, few.step(enough.accepted_at, point), sides))
+}
