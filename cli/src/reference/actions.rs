@@ -51,9 +51,11 @@ const NOTES: &[(&str, &str)] = &[
     ),
     (
         "dictate",
-        "The sender must have the behaviour `puppet`, which holds its messages back. If no held \
-         message has this number, the first that matches `from`, `kinds`, `view` and `sequence` is \
-         taken, provided that one of them is given.",
+        "With `from` and without `message`, that node is Byzantine from now on, and lies in its next \
+         matching message to `to`. Its other messages go out unchanged. A second action that matches \
+         the false message changes it further. A node with the behaviour `puppet` holds its messages \
+         back instead, and the action takes the held one with this number, or else the first that \
+         matches `from`, `kinds`, `view` and `sequence`.",
     ),
     ("event", "`to` and `recipients` exclude each other."),
 ];

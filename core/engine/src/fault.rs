@@ -235,6 +235,14 @@ impl FaultInjection {
         (self.args.node("node") == Some(node) && self.is_resolved()).then_some(behaviour)
     }
 
+    /// The node that it makes lie in one message. A `dictate` with a number is about a message that
+    /// a puppet holds already.
+    #[must_use]
+    pub fn liar(&self) -> Option<NodeId> {
+        let is_lie = self.fault.name == names::DICTATE && self.args.number("message").is_none();
+        self.args.fixed_node("from").filter(|_| is_lie)
+    }
+
     /// The nodes that it is done to. Of a partition, they are those of its smallest group.
     #[must_use]
     pub fn subjects(&self) -> Vec<NodeId> {

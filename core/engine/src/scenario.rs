@@ -35,7 +35,7 @@ use crate::base::time::{Span, Time};
 use crate::check::property::Property;
 use crate::fault::FaultInjection;
 use crate::model::membership::Membership;
-use crate::model::parameter::{Args, defaults};
+use crate::model::parameter::{Args, NodeFilter, defaults};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
 use crate::network::latency::{self, Latency};
@@ -182,12 +182,17 @@ impl Scenario {
 
     /// A node's Byzantine behaviour, if the script has given it one by an instant.
     ///
-    /// Of several behaviours, one other than `silent` is preferred.
+    /// Of several behaviours, one other than `silent` is preferred. A node that only lies in single
+    /// messages has the behaviour `dictate`.
     #[must_use]
     pub fn behaviour_of(&self, node: NodeId, by: Time) -> Option<&'static str> {
-        let actions = self.script.iter().filter(|action| action.at <= by);
-        let mut behaviours = actions.filter_map(|action| action.corrupts(node));
-        let first = behaviours.next()?;
+        let mut actions = self.script.iter().filter(|action| action.at <= by);
+        let mut behaviours = actions.clone().filter_map(|action| action.corrupts(node));
+        let Some(first) = behaviours.next() else {
+            let lie = actions.find(|action| action.liar() == Some(node))?;
+            let can_lie = self.membership.allows(node, NodeFilter::Corruptible);
+            return can_lie.then_some(lie.fault.name);
+        };
         Some(behaviours.find(|name| *name != "silent").unwrap_or(first))
     }
 

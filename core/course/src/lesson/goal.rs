@@ -2,6 +2,8 @@
 
 use super::query::Query;
 use super::run::Run;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::behaviours::PUPPET;
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::scenario::resize::resized;
 use quorumscope_engine::scenario::{Scenario, action_from_value, top_level};
@@ -160,10 +162,10 @@ impl Goal {
         let Some(mut added) = added_actions(given, attempt) else {
             return Some(t!("The faults that this step begins with must stay as they are.").into());
         };
-        // Always allowed: choosing a Byzantine node's messages, and `heal` if the given script is
-        // empty.
+        // Always allowed: choosing a puppet's messages, and `heal` if the given script is empty.
+        let is_puppet = |node| attempt.behaviour_of(node, Time::NEVER) == Some(PUPPET.name);
         added.retain(|action| match action.fault.name {
-            names::DICTATE => false,
+            names::DICTATE => action.liar().is_some_and(|liar| !is_puppet(liar)),
             names::HEAL => !given.script.is_empty(),
             _ => true,
         });

@@ -452,6 +452,17 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// Whether a message proposes a value on which the nodes then vote.
+    fn is_proposal(_msg: &Self::Msg) -> bool {
+        false
+    }
+
+    /// A vote like `vote`, but for `proposal`; `None` if `vote` is no vote. It is the choice
+    /// [`RIVAL_VOTE`](crate::model::spec::Choice::RIVAL_VOTE).
+    fn vote_for(_vote: &Self::Msg, _proposal: &Self::Msg) -> Option<Self::Msg> {
+        None
+    }
+
     /// A message that a correct node does not send after this step, although recipients would count
     /// it. Only a Byzantine node's [`Self::false_messages`] or [`Self::alternative`] for it is ever sent.
     fn unsent(&self, _input: Input<'_, Self>) -> Option<(To, Self::Msg)> {

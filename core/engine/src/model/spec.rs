@@ -163,6 +163,8 @@ pub struct Spec {
     pub has_votings: bool,
     /// Whether its requests are numbered across all clients, as `m3`.
     pub numbers_requests: bool,
+    /// Whether its service becomes a key-value store in a run whose script names a key or a value.
+    pub optional_values: bool,
     /// Whether a search also draws its faults view by view. Node 0 must lead the first view, and a
     /// server must report each later one with `Claim::Entered`.
     pub view_schedules: bool,
@@ -326,6 +328,12 @@ pub struct Choice {
 }
 
 impl Choice {
+    /// A traitor votes for what a traitor has proposed to other nodes.
+    pub const RIVAL_VOTE: Self = Self::new("rival-vote", "a vote for the rival proposal");
+
+    /// A traitor sends its message, and with it the vote for which it would have to await a quorum.
+    pub const EXTRA_VOTE: Self = Self::new("extra-vote", "its next vote without a quorum");
+
     /// An option with its name in scenarios and its label in menus.
     #[must_use]
     pub const fn new(name: &'static str, title: &'static str) -> Self {

@@ -6,6 +6,7 @@
 pub(super) mod effect_sink;
 pub(super) mod effects;
 pub(super) mod machines;
+mod rivals;
 pub(super) mod state;
 pub(super) mod timers;
 pub(super) mod typed;
@@ -141,6 +142,9 @@ pub(super) trait Nodes: std::any::Any {
         body: u32,
         colluders: &[NodeId],
     ) -> Option<Body>;
+
+    /// Lets all Byzantine nodes know a message that one of them sends, if it is a proposal.
+    fn share_proposal(&mut self, body: u32);
 
     /// Whether a Byzantine node can replace this message with the alternative named `choice`.
     fn offers(&self, node: NodeId, choice: &str, body: u32, colluders: &[NodeId]) -> bool;

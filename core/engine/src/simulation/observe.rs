@@ -388,7 +388,8 @@ impl Simulation {
         }
         let run = self.run.fork(actions);
         let settings = run.scenario.spec.node_settings;
-        if settings(&run.scenario) != settings(&self.run.scenario) {
+        let start = |scenario| (settings(scenario), Scenario::stores_keys(scenario));
+        if start(&run.scenario) != start(&self.run.scenario) {
             return None;
         }
         Some(Box::new(Self {
@@ -422,6 +423,7 @@ impl Run {
             }
         }
         self.warn_of_idle_traitors();
+        self.warn_of_untold_lies();
         self.warn_of_waiting_actions();
         self.evaluate_properties(nodes);
     }

@@ -17,6 +17,7 @@ use super::nodes::machines::Machines;
 use super::nodes::state::{HotState, NodeState};
 use super::nodes::timers::Timers;
 use super::script::deviations::Deviations;
+use super::script::lies::Lie;
 use super::script::puppets::Intercepted;
 use super::script::random_crashes::CrashProcess;
 use crate::audit::{Recorder, Servers};
@@ -102,6 +103,8 @@ pub(super) struct State {
     pub(super) paused_requests: Vec<(NodeId, Span)>,
     /// The messages that user-controlled Byzantine nodes hold until the user decides.
     pub(super) awaited: Vec<Intercepted>,
+    /// The lies that wait for their messages.
+    pub(super) lies: Vec<Lie>,
     pub(super) deviations: Deviations,
     /// The position in [`Run::agenda`] of the next action to begin.
     pub(super) next_action: usize,
@@ -232,6 +235,7 @@ impl Run {
         // The warning that these had no effect depends on the future, which the fork changes.
         let mut undecided = self.state.network.unused.all().to_vec();
         undecided.extend(self.state.deviations.actions());
+        undecided.extend(self.state.lies.iter().map(|lie| lie.action));
         let mut event_log = self.event_log.as_of(
             (*now, counters.events),
             &counters.executed,
@@ -415,6 +419,7 @@ impl State {
             deferred: Vec::new(),
             paused_requests: Vec::new(),
             awaited: Vec::new(),
+            lies: Vec::new(),
             deviations: Deviations::default(),
             next_action: 0,
             waiting: Vec::new(),

@@ -10,6 +10,7 @@ pub(super) mod deviations;
 mod drifts;
 mod environment;
 pub(super) mod events;
+pub(super) mod lies;
 mod pauses;
 pub(super) mod puppets;
 pub(super) mod random_crashes;
@@ -32,6 +33,7 @@ use crate::trace::annotation::Annotation;
 use crate::trace::event_log::{ActionWarning, NoEffectReason};
 use crate::trace::{EventId, EventKind, MessageId, NO_CAUSE};
 use crate::world::BegunAction;
+use lies::Lie;
 use litemap::LiteMap;
 use std::rc::Rc;
 
@@ -192,6 +194,7 @@ impl Run {
                 || log.no_effect.get(&index).is_some()
                 || log.warnings.contains_key(&index)
                 || state.network.unused.all().binary_search(&index).is_ok()
+                || state.lies.iter().any(|lie| lie.action == index)
                 || state.deviations.idle().any(|(action, _)| action == index);
             let awaits_deviation = state.deviations.actions().any(|action| action == index);
             let begun = BegunAction {
@@ -338,7 +341,15 @@ impl Run {
                     let warnings = &mut self.event_log.warnings;
                     warnings.insert(index, ActionWarning::NoAlternative);
                 }
-                obeyed.is_none().then_some(NoEffectReason::NotIntercepted)
+                let lie = Lie {
+                    action: index,
+                    to,
+                    pattern,
+                    choice,
+                };
+                let liar = injection.liar().filter(|_| obeyed.is_none());
+                let is_planned = liar.is_some_and(|liar| self.plan_lie(nodes, liar, lie));
+                (obeyed.is_none() && !is_planned).then_some(NoEffectReason::NotIntercepted)
             }
             NodeAction::Tamper {
                 message,

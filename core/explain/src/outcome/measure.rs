@@ -238,7 +238,10 @@ pub(crate) fn faults(world: &dyn World) -> Vec<Fault> {
                 let is_same = fault.action.args.node("node") == action.args.node("node");
                 is_same && fault.has_acted && fault.action.until.is_none()
             }
-            pair => pair == (names::CORRUPT, names::DICTATE),
+            (names::CORRUPT, names::DICTATE) => {
+                (action.liar()).is_none_or(|liar| fault.action.corrupts(liar).is_some())
+            }
+            _ => false,
         };
         if matches!(name, names::RESTART | names::DICTATE)
             && let Some(earlier) = faults.iter_mut().rfind(is_continued)

@@ -6,6 +6,10 @@ use crate::spec::SPEC;
 use crate::spec::settings::{self, Settings};
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
+use quorumscope_bft::service::Service;
+use quorumscope_bft::session::Session;
+use quorumscope_bft::spec::OLD_VALUE;
+use quorumscope_bft::stage::stored::{self, Holder};
 use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
@@ -67,13 +71,29 @@ impl Replicated for Node {
     }
 }
 
+impl Holder for Node {
+    fn service(&self) -> Option<&Service> {
+        match self {
+            Self::Replica(replica) => Some(&replica.service),
+            Self::Client(_) => None,
+        }
+    }
+
+    fn session(&self) -> Option<&Session> {
+        match self {
+            Self::Replica(_) => None,
+            Self::Client(client) => Some(client.oldest().session()),
+        }
+    }
+}
+
 impl Protocol for Node {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+        |run, node| stored::principal(run, node).or_else(|| Some(stage::principal(run, node)));
     const STAGING: Staging<Self> = stage::STAGING;
 
     fn settings(args: &Args, _: &Membership) -> Settings {
@@ -149,7 +169,22 @@ impl Protocol for Node {
     }
 
     fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
-        attacks::lie(lie, msg, bits)
+        let old = (lie == OLD_VALUE).then(|| self.alternative(lie, msg, &[]));
+        old.flatten()
+            .map_or_else(|| attacks::lie(lie, msg, bits), |reply| vec![reply])
+    }
+
+    fn is_proposal(msg: &Msg) -> bool {
+        matches!(msg, Msg::Propose(..))
+    }
+
+    fn vote_for(vote: &Msg, proposal: &Msg) -> Option<Msg> {
+        match (vote, proposal) {
+            (Msg::Vote(phase, ..), Msg::Propose(_, block)) => {
+                Some(Msg::Vote(*phase, block.clone(), block.label().digest))
+            }
+            _ => None,
+        }
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {

@@ -8,7 +8,9 @@ pub(crate) mod stages;
 
 use crate::{Node, kinds, rules, stage};
 pub(crate) use closed_forms::ALL as CLOSED_FORMS;
-use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
+use quorumscope_bft::spec::{
+    CORRUPT_REPLY, INVALID_BLOCK, OLD_VALUE_CHOICE, OUT_OF_TURN, double_vote, equivocate, phrases,
+};
 use quorumscope_engine::fault::Behaviour;
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
@@ -68,6 +70,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("hotstuff")
     .with_garbled_messages()
     .with_votings()
     .numbers_requests(true)
+    .optional_values(true)
     .value_hue(quorumscope_bft::stage::message_hue)
     .view_schedules(true)
     .assumptions(properties::note_leaders)
@@ -113,7 +116,12 @@ const BEHAVIOURS: &[&Behaviour] = &[
 ];
 
 /// How sentences word the arguments of its Byzantine behaviours.
-pub(crate) const PHRASES: &[(&str, &str)] = &[(DEPTH, text!("to a depth of {value}"))];
+pub(crate) const PHRASES: &[(&str, &str)] = &[
+    (DEPTH, text!("to a depth of {value}")),
+    phrases::RESULT,
+    phrases::INVENTED,
+    phrases::OLD_VALUE,
+];
 
 /// A run that measures the cost of one request: four views of 2(n - 1) messages, and 2n more.
 const DECISION: Decision = Decision {
@@ -149,8 +157,11 @@ const CHOICES: &[Choice] = &[
     Choice::new("null-proposal", "an empty block"),
     Choice::new("other-request", "another request"),
     Choice::new("older-parent", "a block that abandons its parent"),
-    Choice::new("other-digest", "a vote for another digest"),
+    Choice::RIVAL_VOTE,
+    Choice::new("other-digest", "a vote for something that nobody proposed"),
+    Choice::EXTRA_VOTE,
     Choice::new("false-result", "a false result"),
+    OLD_VALUE_CHOICE,
 ];
 
 /// The standard terms for the identifiers of timers, kinds of work and facts.

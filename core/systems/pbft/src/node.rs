@@ -5,6 +5,9 @@ use crate::message::Msg;
 use crate::replica::{self, Replica};
 use crate::spec::{self, SPEC, Settings};
 use crate::{node_view, stage};
+use quorumscope_bft::service::Service;
+use quorumscope_bft::session::Session;
+use quorumscope_bft::stage::stored::{self, Holder};
 use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
@@ -57,13 +60,29 @@ fn absorb(node: &mut Pbft, from: AuthenticatedSender, msg: &Msg) -> bool {
     false
 }
 
+impl Holder for Pbft {
+    fn service(&self) -> Option<&Service> {
+        match self {
+            Self::Replica(replica) => Some(&replica.service),
+            Self::Client(_) => None,
+        }
+    }
+
+    fn session(&self) -> Option<&Session> {
+        match self {
+            Self::Replica(_) => None,
+            Self::Client(client) => Some(client.oldest().session()),
+        }
+    }
+}
+
 impl Protocol for Pbft {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+        |run, node| stored::principal(run, node).or_else(|| Some(stage::principal(run, node)));
     const STAGING: Staging<Self> = stage::STAGING;
     const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
 
@@ -151,6 +170,18 @@ impl Protocol for Pbft {
         match self {
             Self::Replica(replica) => replica::lies::lie(replica, lie, msg, bits),
             Self::Client(client) => replica::lies::client_lie(client.oldest(), lie, msg, bits),
+        }
+    }
+
+    fn is_proposal(msg: &Msg) -> bool {
+        matches!(msg, Msg::PrePrepare(..))
+    }
+
+    fn vote_for(vote: &Msg, proposal: &Msg) -> Option<Msg> {
+        match (vote, proposal) {
+            (Msg::Prepare(_), Msg::PrePrepare(label, _)) => Some(Msg::Prepare(*label)),
+            (Msg::Commit(_), Msg::PrePrepare(label, _)) => Some(Msg::Commit(*label)),
+            _ => None,
         }
     }
 

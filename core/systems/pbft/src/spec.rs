@@ -10,6 +10,7 @@ use super::{Pbft, kinds, rules};
 use crate::stage;
 pub(super) use metrics::ALL as METRICS;
 pub(crate) use metrics::CLOSED_FORMS;
+use quorumscope_bft::spec::{OLD_VALUE_CHOICE, phrases};
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::Role;
@@ -74,6 +75,7 @@ pub const SPEC: &Spec = &Spec::bare::<Pbft>("pbft")
     .with_garbled_messages()
     .with_votings()
     .numbers_requests(true)
+    .optional_values(true)
     .value_hue(quorumscope_bft::stage::message_hue)
     .phrases(crate::spec::PHRASES)
     .values(&stage::VALUES)
@@ -117,8 +119,11 @@ const CHOICES: &[Choice] = &[
     Choice::new("null-proposal", "a null request"),
     Choice::new("other-request", "another request"),
     Choice::new("unverifiable", "a request that half of them cannot verify"),
-    Choice::new("other-digest", "a vote for another digest"),
+    Choice::RIVAL_VOTE,
+    Choice::new("other-digest", "a vote for something that nobody proposed"),
+    Choice::EXTRA_VOTE,
     Choice::new("false-result", "a false result"),
+    OLD_VALUE_CHOICE,
     Choice::new("empty-view", "an empty NEW-VIEW"),
     Choice::new(
         "hidden-prepared",
@@ -145,6 +150,9 @@ pub(crate) const PHRASES: &[(&str, &str)] = &[
     ("unverified_by", text!("unverified by {value}")),
     ("wrong-state", text!("wrong state")),
     ("old-state", text!("old state")),
+    phrases::RESULT,
+    phrases::INVENTED,
+    phrases::OLD_VALUE,
 ];
 
 /// The standard terms for the identifiers of timers, kinds of work and facts.

@@ -6,6 +6,9 @@ use crate::spec::settings::{self, Settings};
 use crate::validator::Validator;
 use crate::{node_view, rules, stage};
 use quorumscope_bft::client::{Client, Replicated};
+use quorumscope_bft::service::Service;
+use quorumscope_bft::session::Session;
+use quorumscope_bft::stage::stored::{self, Holder};
 use quorumscope_engine::base::copy_on_write::make_mut;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
@@ -85,13 +88,29 @@ impl Replicated for Node {
     }
 }
 
+impl Holder for Node {
+    fn service(&self) -> Option<&Service> {
+        match self {
+            Self::Validator(validator) => Some(&validator.service),
+            Self::Client(_) => None,
+        }
+    }
+
+    fn session(&self) -> Option<&Session> {
+        match self {
+            Self::Validator(_) => None,
+            Self::Client(client) => Some(client.oldest().session()),
+        }
+    }
+}
+
 impl Protocol for Node {
     type Msg = Msg;
     type Timer = Timer;
     type Settings = Settings;
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+        |run, node| stored::principal(run, node).or_else(|| Some(stage::principal(run, node)));
     const STAGING: Staging<Self> = stage::STAGING;
     const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
 
@@ -168,6 +187,19 @@ impl Protocol for Node {
     fn false_messages(&self, lie: &str, msg: &Msg, _: NodeId, bits: u64, _: &[&Self]) -> Vec<Msg> {
         self.validator()
             .map_or_else(|| vec![msg.clone()], |it| it.lie(lie, msg, bits))
+    }
+
+    fn is_proposal(msg: &Msg) -> bool {
+        matches!(msg, Msg::Proposal(_))
+    }
+
+    fn vote_for(vote: &Msg, proposal: &Msg) -> Option<Msg> {
+        match (vote, proposal) {
+            (Msg::Vote(kind, _), Msg::Proposal(rival)) => {
+                Some(Msg::Vote(*kind, rival.body().label()))
+            }
+            _ => None,
+        }
     }
 
     fn alternative(&self, choice: &str, msg: &Msg, _: &[&Self]) -> Option<Msg> {

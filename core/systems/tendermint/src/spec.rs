@@ -7,7 +7,9 @@ pub(crate) mod stages;
 
 use crate::message::NIL;
 use crate::{Node, kinds, rules, stage};
-use quorumscope_bft::spec::{CORRUPT_REPLY, INVALID_BLOCK, OUT_OF_TURN, double_vote, equivocate};
+use quorumscope_bft::spec::{
+    CORRUPT_REPLY, INVALID_BLOCK, OLD_VALUE_CHOICE, OUT_OF_TURN, double_vote, equivocate, phrases,
+};
 use quorumscope_engine::fault::Behaviour;
 pub(crate) use quorumscope_engine::fault::behaviours::SPLIT_CLIENTS;
 use quorumscope_engine::fault::behaviours::{DELAY, PUPPET, REPLAY, SILENT, TWO_FACED, WITHHOLD};
@@ -69,10 +71,12 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("tendermint")
     .decision(Some(&DECISION))
     .with_votings()
     .numbers_requests(true)
+    .optional_values(true)
     .value_hue(quorumscope_bft::stage::message_hue)
     .view_schedules(true)
     .value_name(|digest| (digest == NIL).then(|| "nil".into()))
     .node_panel(NodePanel::Votes(stage::vote_table))
+    .phrases(&[phrases::RESULT, phrases::INVENTED, phrases::OLD_VALUE])
     .values(&stage::VALUES)
     .labels(LABELS);
 
@@ -135,9 +139,12 @@ const CHOICES: &[Choice] = &[
     Choice::new("withhold", text!("nothing")),
     Choice::new("null-proposal", "a no-op"),
     Choice::new("other-request", "another request"),
-    Choice::new("other-digest", "a vote for another digest"),
+    Choice::RIVAL_VOTE,
+    Choice::new("other-digest", "a vote for something that nobody proposed"),
+    Choice::EXTRA_VOTE,
     Choice::new("nil-vote", "a vote for nil"),
     Choice::new("false-result", "a false result"),
+    OLD_VALUE_CHOICE,
 ];
 
 /// A run that measures the cost of one request: n requests, n - 1 proposals, n(n - 1) of each vote

@@ -1,6 +1,7 @@
 //! The protocol-specific implementation of [`Nodes`], with the message delivery loops.
 
 use super::effect_sink::Pending;
+use super::rivals::Rivals;
 use super::{Bodies, Body, Nodes, StepInput, TwinId};
 use crate::base::copy_on_write::make_mut;
 use crate::base::time::{Span, Time};
@@ -10,6 +11,7 @@ use crate::model::protocol::{
     AuthenticatedSender, DiskState, Effect, Facts, Input, Message, NodeContext, NodeDetails,
     NodeId, NodeSummary, Out, Protocol, To,
 };
+use crate::model::spec::Choice;
 use crate::model::stage::{Observer, Visuals};
 use crate::scenario::Scenario;
 use crate::simulation::item::Multicast;
@@ -29,6 +31,7 @@ pub(crate) struct TypedNodes<P: Protocol> {
     /// The additional twins of equivocating nodes, one per additional group; sorted.
     twins: Vec<(TwinId, P)>,
     pending: Pending<P>,
+    rivals: Rivals<P>,
     /// The largest recorded error of each clock; empty where nodes synchronize none.
     clock_errors: Vec<Span>,
 }
@@ -82,6 +85,7 @@ impl<P: Protocol> TypedNodes<P> {
             states: (0..total).map(state).collect(),
             twins: Vec::new(),
             pending: Pending::new(total.into()),
+            rivals: Rivals::new(),
             clock_errors: Vec::new(),
         })
     }
@@ -125,6 +129,15 @@ impl<P: Protocol> TypedNodes<P> {
             .iter()
             .map(|node| &self.states[node.index()])
             .collect()
+    }
+
+    /// The message that a Byzantine node could send in place of a body, by the name of the choice.
+    fn chosen(&self, who: TwinId, choice: &str, body: u32, colluders: &[NodeId]) -> Option<P::Msg> {
+        let msg = self.body(body)?;
+        if choice == Choice::RIVAL_VOTE.name {
+            return self.rivals.vote_in_place_of(msg);
+        }
+        (self.twin_state(who)).alternative(choice, msg, &self.states_of(colluders))
     }
 
     /// The body with this number, which must not have been discarded.
@@ -403,23 +416,21 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
         body: u32,
         colluders: &[NodeId],
     ) -> Option<Body> {
-        let colluders = self.states_of(colluders);
-        let other = self
-            .twin_state(who)
-            .alternative(choice, self.body(body)?, &colluders)?;
+        let other = self.chosen(who, choice, body, colluders)?;
         Some(Body {
             forged: true,
             ..self.pending.store(other)
         })
     }
 
+    fn share_proposal(&mut self, body: u32) {
+        if let Some(msg) = self.pending.bodies.get(body as usize) {
+            self.rivals.add(msg);
+        }
+    }
+
     fn offers(&self, node: NodeId, choice: &str, body: u32, colluders: &[NodeId]) -> bool {
-        let state = &self.states[node.index()];
-        self.body(body).is_some_and(|msg| {
-            state
-                .alternative(choice, msg, &self.states_of(colluders))
-                .is_some()
-        })
+        self.chosen((node, 0), choice, body, colluders).is_some()
     }
 
     fn early_timer(&self) -> Option<&'static str> {

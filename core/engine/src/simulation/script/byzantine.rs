@@ -75,7 +75,7 @@ impl Run {
         let rule = rules.find(|rule| self.applies(rule, (who.0, to), body));
         let mut post = |run: &mut Self, extra| {
             let copy = nodes.copy(body);
-            run.send_delayed(nodes.bodies(), (who, to), copy, extra, cause);
+            run.send_or_lie(nodes, (who, to), copy, extra, cause);
         };
         let act = rule.map(|rule| rule.act);
         let invents = matches!(
@@ -110,7 +110,7 @@ impl Run {
                 for mut forged in forgeries {
                     forged.forged = (forged.kind, nodes.contents(forged.number)) != genuine;
                     deviates |= forged.forged || forged.label != body.label;
-                    self.send_delayed(nodes.bodies(), (who, to), forged, Span::ZERO, cause);
+                    self.send_or_lie(nodes, (who, to), forged, Span::ZERO, cause);
                 }
             }
         }

@@ -65,9 +65,9 @@ impl Run {
             all.position(|held| !pattern.is_blank() && suits(held, false))
         });
         let held = self.state.awaited.remove(place?);
-        let mut body = held.body;
+        let (body, link) = (held.body, (held.who, to));
         // A choice may name the kind of message that the node would send anyway.
-        let mut obeyed =
+        let obeyed =
             choice == "genuine" || self.state.spec.kinds[usize::from(body.kind)].name == choice;
         if choice == "withhold" {
             self.suppress(held.who, to, &body, cause, DropReason::Withheld);
@@ -77,14 +77,15 @@ impl Run {
         if let Some(other) =
             nodes.alternative(held.who, choice, body.number, &self.byzantine_nodes())
         {
-            nodes.bodies().discard(body.number);
-            (body, obeyed) = (other, true);
-        } else if body.forged {
+            self.send_in_place(nodes, link, choice, [body, other], Span::ZERO, held.cause);
+            return Some(true);
+        }
+        if body.forged {
             // A correct node sends nothing here.
             nodes.bodies().discard(body.number);
             return Some(choice == "genuine");
         }
-        self.send_delayed(nodes.bodies(), (held.who, to), body, Span::ZERO, held.cause);
+        self.send_or_lie(nodes, link, body, Span::ZERO, held.cause);
         Some(obeyed)
     }
 

@@ -2,11 +2,12 @@
 
 use super::Replica;
 use crate::Node;
-use crate::block::{Block, Qc};
+use crate::block::{Block, Phase, Qc};
 use crate::message::Msg;
 use crate::spec::{DEPTH, FORK, SPLIT_CLIENTS};
 use quorumscope_bft::request::{Batch, altered, false_result};
-use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
+use quorumscope_bft::service::wrong_result;
+use quorumscope_bft::spec::{INVALID_BLOCK, OLD_VALUE, OUT_OF_TURN};
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::Out;
 use std::rc::Rc;
@@ -136,8 +137,19 @@ pub(crate) fn alternative(replica: &Replica, choice: &str, msg: &Msg) -> Option<
             let older = Block::leaf(justify, block.view, block.proposer, block.batch.clone());
             Some(Msg::Propose(*phase, older))
         }
+        ("extra-vote", Msg::Vote(phase, block, digest)) => {
+            let next = match phase {
+                Phase::Prepare => Phase::PreCommit,
+                Phase::PreCommit => Phase::Commit,
+                Phase::Commit | Phase::Generic => return None,
+            };
+            Some(Msg::Vote(next, block.clone(), *digest))
+        }
         ("other-digest", _) => with_other_digest(msg, 0),
-        ("false-result", Msg::Reply(op, _)) => Some(Msg::Reply(*op, false_result(*op))),
+        ("false-result" | OLD_VALUE, Msg::Reply(op, result)) => Some(Msg::Reply(
+            *op,
+            wrong_result(&replica.service, choice, *op, *result)?,
+        )),
         _ => None,
     }
 }

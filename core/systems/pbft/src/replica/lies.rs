@@ -6,6 +6,8 @@ use crate::certificate::{CheckpointProof, Prepared};
 use crate::client::Client;
 use crate::message::{Batch, Msg, NULL, NewView, Proposal, StateReply, ViewChange};
 use crate::{Pbft, message};
+use quorumscope_bft::service::wrong_result;
+use quorumscope_bft::spec::OLD_VALUE;
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::protocol::{Input, Label, Op, Out, Voters};
 use std::rc::Rc;
@@ -18,7 +20,7 @@ pub(crate) fn lie(liar: &Replica, name: &str, msg: &Msg, bits: u64) -> Vec<Msg> 
         "lying-checkpoint" => return deny_checkpoint(liar, msg).into_iter().collect(),
         "far-view" => far_view(liar, msg, bits),
         "far-number" => far_number(msg, bits),
-        "wrong-state" | "old-state" | "hidden-prepared" => alternative(liar, name, msg),
+        "wrong-state" | "old-state" | "hidden-prepared" | OLD_VALUE => alternative(liar, name, msg),
         "double-vote" => return with_conflicting(msg, vote_for_other(msg, bits), false),
         "equivocate" => {
             return with_conflicting(msg, alternative(liar, "null-proposal", msg), bits & 1 == 1);
@@ -88,19 +90,24 @@ pub(crate) fn alternative(liar: &Replica, choice: &str, msg: &Msg) -> Option<Msg
             };
             Some(Msg::PrePrepare(label, batch))
         }
+        ("extra-vote", Msg::PrePrepare(label, _) | Msg::Prepare(label))
+            if !liar.context.settings.without_commit =>
+        {
+            Some(Msg::Commit(*label))
+        }
         ("other-digest", _) => vote_for_other(msg, 0),
         (
-            "false-result",
+            "false-result" | OLD_VALUE,
             Msg::Reply {
                 view,
                 op,
+                result,
                 tentative,
-                ..
             },
         ) => Some(Msg::Reply {
             view: *view,
             op: *op,
-            result: quorumscope_bft::request::false_result(*op),
+            result: wrong_result(&liar.service, choice, *op, *result)?,
             tentative: *tentative,
         }),
         ("empty-view", Msg::NewView(new)) => Some(Msg::NewView(

@@ -40,6 +40,7 @@ fn a_puppet_holds_messages_until_the_user_chooses() {
             "genuine",
             "withhold",
             "null-proposal",
+            "extra-vote",
             "next-number",
             "far-number"
         ]

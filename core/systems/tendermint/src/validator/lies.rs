@@ -4,8 +4,9 @@ use super::Validator;
 use crate::message::{Msg, NIL, Proposal, Value, VoteKind};
 use crate::node::Node;
 use crate::spec::{AMNESIA, FALSE_POLKA, REJECT_BLOCKS, SPLIT_CLIENTS};
-use quorumscope_bft::request::{Batch, false_result};
-use quorumscope_bft::spec::{INVALID_BLOCK, OUT_OF_TURN};
+use quorumscope_bft::request::Batch;
+use quorumscope_bft::service::wrong_result;
+use quorumscope_bft::spec::{INVALID_BLOCK, OLD_VALUE, OUT_OF_TURN};
 use quorumscope_engine::base::rng::mix;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{Label, Out, Voters};
@@ -105,6 +106,7 @@ impl Validator {
             "corrupt-reply" if matches!(msg, Msg::Reply(..)) => {
                 return Vec::from_iter(self.alternative("false-result", msg));
             }
+            OLD_VALUE => return vec![self.alternative(name, msg).unwrap_or_else(|| msg.clone())],
             "equivocate" => self.alternative("null-proposal", msg),
             "double-vote" => self.alternative("other-digest", msg),
             _ => None,
@@ -132,7 +134,13 @@ impl Validator {
                 let digest = mix(!vote.digest);
                 Some(Msg::Vote(*kind, Label { digest, ..*vote }))
             }
-            ("false-result", Msg::Reply(op, _)) => Some(Msg::Reply(*op, false_result(*op))),
+            ("false-result" | OLD_VALUE, Msg::Reply(op, result)) => Some(Msg::Reply(
+                *op,
+                wrong_result(&self.service, choice, *op, *result)?,
+            )),
+            ("extra-vote", Msg::Vote(VoteKind::Prevote, vote)) if vote.digest != NIL => {
+                Some(Msg::Vote(VoteKind::Precommit, *vote))
+            }
             ("nil-vote", Msg::Vote(kind, vote)) if vote.digest != NIL => Some(Msg::Vote(
                 *kind,
                 Label {

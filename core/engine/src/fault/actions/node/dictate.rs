@@ -1,4 +1,4 @@
-//! The `dictate` action: what a user-controlled Byzantine node sends in place of a held message.
+//! The `dictate` action: what a Byzantine node sends in place of one message.
 
 use crate::base::json::MAX_WHOLE;
 use crate::fault::actions::{
@@ -6,19 +6,23 @@ use crate::fault::actions::{
 };
 use crate::fault::{Family, Fault, names};
 use crate::model::parameter::{NodeFilter, Parameter, ParameterType};
+use crate::model::spec::Choice;
 use crate::network::NodeAction;
 
 pub(crate) const DICTATE: Fault = Fault {
     name: names::DICTATE,
     title: "Choose a message",
-    noun: "your choice",
-    description: "A Byzantine node that you control sends this to one recipient.",
+    noun: "the lie",
+    description: "A node lies in one message, to one recipient. It counts as Byzantine.",
     start_template: |args| match args.name("choice") {
         Some("genuine") => {
             "{From|The Byzantine node} sends {to} {kind|message}[ {message}][ ({about})] unchanged."
         }
         Some("withhold") => {
             "{From|The Byzantine node} withholds {kind|message}[ {message}][ ({about})] from {to}."
+        }
+        Some(choice) if choice == Choice::EXTRA_VOTE.name => {
+            "{From|The Byzantine node} sends {to} {kind|message}[ {message}][ ({about})], and {choice}."
         }
         _ => {
             "{From|The Byzantine node} sends {to} {choice} in place of {kind|message}[ {message}][ ({about})]."
@@ -33,7 +37,7 @@ pub(crate) const DICTATE: Fault = Fault {
                 min: 0,
                 max: MAX_WHOLE,
             },
-            "The message that it holds back: in a script, its number. Default: the first that matches.",
+            "The number of a message that a puppet holds back. Default: the first that matches.",
         ),
         Parameter::required("to", ParameterType::Node(NodeFilter::Any), "The recipient."),
         Parameter::required(

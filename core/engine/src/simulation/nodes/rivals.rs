@@ -1,0 +1,34 @@
+//! What Byzantine leaders have proposed, so that their accomplices can vote for it.
+
+use crate::model::protocol::{Message, Protocol};
+
+/// How many proposals are kept. A vote follows its proposal closely.
+const REMEMBERED: usize = 32;
+
+/// The latest proposals of Byzantine nodes, oldest first.
+#[derive(Clone)]
+pub(super) struct Rivals<P: Protocol>(Vec<P::Msg>);
+
+impl<P: Protocol> Rivals<P> {
+    pub(super) const fn new() -> Self {
+        Self(Vec::new())
+    }
+
+    /// Keeps a message, if it is a new proposal.
+    pub(super) fn add(&mut self, msg: &P::Msg) {
+        if P::is_proposal(msg) && self.0.iter().all(|known| known.label() != msg.label()) {
+            self.0.drain(..self.0.len().saturating_sub(REMEMBERED - 1));
+            self.0.push(msg.clone());
+        }
+    }
+
+    /// The same vote, for the latest other proposal of its view and sequence number.
+    pub(super) fn vote_in_place_of(&self, vote: &P::Msg) -> Option<P::Msg> {
+        let own = vote.label();
+        let rival = self.0.iter().rfind(|proposal| {
+            let other = proposal.label();
+            (other.view, other.sequence) == (own.view, own.sequence) && other.digest != own.digest
+        })?;
+        P::vote_for(vote, rival)
+    }
+}

@@ -1,0 +1,121 @@
+//! Lies in single messages: a `dictate` action waits for its message, and replaces only that one.
+
+use crate::base::time::Span;
+use crate::check::property::ByzantineEvent;
+use crate::model::parameter::{Args, NodeFilter};
+use crate::model::protocol::NodeId;
+use crate::model::spec::Choice;
+use crate::network::{ByzantineAct, ByzantinePlan, MessagePattern};
+use crate::simulation::nodes::{Body, Nodes, TwinId};
+use crate::simulation::run::Run;
+use crate::trace::event_log::ActionWarning;
+use crate::trace::{DropReason, EventId};
+
+/// A lie whose message has not been sent yet.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Lie {
+    /// The index of its action in the script.
+    pub(crate) action: u32,
+    pub(super) to: NodeId,
+    pub(super) pattern: MessagePattern,
+    pub(super) choice: &'static str,
+}
+
+impl Run {
+    /// Makes a node Byzantine, if it is not, and lets it tell the lie in its next matching message.
+    /// False if it cannot be Byzantine, or holds its messages for the user.
+    pub(super) fn plan_lie(&mut self, nodes: &mut dyn Nodes, liar: NodeId, lie: Lie) -> bool {
+        let membership = &self.scenario.membership;
+        let plan = self.state.nodes[liar.index()].byzantine.as_deref();
+        let mut rules = plan.into_iter().flat_map(|plan| &plan.rules);
+        if rules.any(|rule| rule.act == ByzantineAct::Await)
+            || !membership.allows(liar, NodeFilter::Corruptible)
+        {
+            return false;
+        }
+        if plan.is_none() {
+            self.corrupt(nodes, liar, ByzantinePlan::default(), &Args::default());
+        }
+        self.state.lies.push(lie);
+        true
+    }
+
+    /// Sends a Byzantine node's message, or the lie that waits for it. That may be the subject of a
+    /// further lie.
+    pub(super) fn send_or_lie(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        (who, to): (TwinId, NodeId),
+        body: Body,
+        extra: Span,
+        cause: EventId,
+    ) {
+        let waits = |lie: &Lie| lie.to == to && lie.pattern.matches(who.0, body.kind, body.label);
+        let Some(index) = self.state.lies.iter().position(waits) else {
+            nodes.share_proposal(body.number);
+            return self.send_delayed(nodes.bodies(), (who, to), body, extra, cause);
+        };
+        let lie = self.state.lies.remove(index);
+        if lie.choice == "withhold" {
+            self.note_lie(who.0);
+            self.suppress(who, to, &body, cause, DropReason::Withheld);
+            return nodes.bodies().discard(body.number);
+        }
+        let Some(other) = self.falsified(nodes, who, lie.choice, &body) else {
+            let warnings = &mut self.event_log.warnings;
+            warnings.insert(lie.action, ActionWarning::NoAlternative);
+            return self.send_or_lie(nodes, (who, to), body, extra, cause);
+        };
+        self.note_lie(who.0);
+        self.send_in_place(nodes, (who, to), lie.choice, [body, other], extra, cause);
+    }
+
+    /// Sends the chosen message in place of the genuine one; an extra vote goes after it.
+    pub(super) fn send_in_place(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        link: (TwinId, NodeId),
+        choice: &str,
+        [genuine, chosen]: [Body; 2],
+        extra: Span,
+        cause: EventId,
+    ) {
+        if choice == Choice::EXTRA_VOTE.name {
+            self.send_or_lie(nodes, link, genuine, extra, cause);
+        } else {
+            nodes.bodies().discard(genuine.number);
+        }
+        self.send_or_lie(nodes, link, chosen, extra, cause);
+    }
+
+    /// The alternative of this name, unless it says what the message says anyway.
+    fn falsified(
+        &self,
+        nodes: &mut dyn Nodes,
+        who: TwinId,
+        choice: &str,
+        body: &Body,
+    ) -> Option<Body> {
+        let other = nodes.alternative(who, choice, body.number, &self.byzantine_nodes())?;
+        let says = |body: &Body| (body.kind, body.label, nodes.contents(body.number));
+        if says(&other) != says(body) {
+            return Some(other);
+        }
+        nodes.bodies().discard(other.number);
+        None
+    }
+
+    fn note_lie(&mut self, liar: NodeId) {
+        self.state.monitor.overhear(liar, ByzantineEvent::Tampering);
+        self.state.deviations.record(liar);
+    }
+
+    /// At the end of the run, warns of each lie whose message was never sent.
+    pub(crate) fn warn_of_untold_lies(&mut self) {
+        if !self.state.lies.is_empty() && self.is_over() {
+            for lie in &self.state.lies {
+                (self.event_log.warnings).insert(lie.action, ActionWarning::NoMessage);
+            }
+        }
+    }
+}
