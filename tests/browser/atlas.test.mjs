@@ -51,7 +51,7 @@ test('one choice leads to the world map, where a drag moves a node and a region 
   await page.keyboard.press('Escape');
   await drag(page, await middle(node(page, 'Replica 0,')), await middle(node(page, 'Replica 3,')));
   await node(page, 'Replica 0,.*Sydney').click({ button: 'right' });
-  await item(page, 'Crash all its servers').click();
+  await item(page, 'Crash its region').click();
   const { script } = await scenarioOf(page, (it) => it.script?.length > 0);
   assert.deepEqual(script.map((it) => [it.do, it.node]), [['crash', 0], ['crash', 3]]);
   await page.keyboard.press('ControlOrMeta+z');

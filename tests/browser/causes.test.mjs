@@ -18,8 +18,8 @@ async function actions(page, count) {
   return script.map((action) => [action.do, action.node].join(' ').trim());
 }
 
-/** A button beside the selected node. */
-const offered = (page, name) => page.locator('.node-faults').getByRole('button', { name, exact: true });
+/** An item in the menu of the selected node. */
+const offered = (page, name) => page.getByRole('menuitem', { name, exact: true });
 
 /** A point of the page at which only the partition's line lies. */
 function pointOnLine(page) {
@@ -58,13 +58,13 @@ test('a card or a dot crashes and restarts with two clicks each', async () => {
   for (const [nodes, options] of [[4, {}], [64, {}], [4, phone]]) {
     const page = await openPage({ path: `?n=${nodes}&autoplay=0&t=0.1`, ...options });
     const press = (target) => (options.touch ? target.tap() : target.click());
-    assert.equal(await page.locator('.on-stage').count(), 0);
+    assert.equal(await page.getByRole('menu').count(), 0);
     await press(node(page, 2));
     const selected = await page.locator('.stage .actor[aria-pressed="true"]').getAttribute('data-node');
     // A second tap this soon would be a double tap, which presses no button that has just appeared.
     await offered(page, 'Crash').click();
     await page.getByRole('button', { name: new RegExp(`^Replica ${selected}, crashed`) }).waitFor();
-    assert.equal(await page.locator('.on-stage').count(), 0);
+    assert.equal(await page.getByRole('menu').count(), 0);
     await press(node(page, selected));
     await offered(page, 'Restart').click();
     assert.deepEqual(await actions(page, 2), [`crash ${selected}`, `restart ${selected}`]);
@@ -72,16 +72,15 @@ test('a card or a dot crashes and restarts with two clicks each', async () => {
   }
 });
 
-test('the faults follow their node in the order of the focus, and one key crashes it', async () => {
+test('the faults of a node take the focus and give it back, and one key crashes it', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.1' });
-  const focused = () => page.evaluate(() => document.activeElement.textContent);
+  const focused = () => page.evaluate(() => document.activeElement.innerText.trim());
   await node(page, 1).press('Enter');
   await offered(page, 'Crash').waitFor();
   await accessible(page, '.stage');
-  await page.keyboard.press('Tab');
   assert.equal(await focused(), 'Crash');
   await page.keyboard.press('Enter');
-  await becomes(focused, 'Restart');
+  await page.locator('.actor[data-node="1"]:focus').waitFor();
   await node(page, 3).press('c');
   assert.deepEqual(await actions(page, 2), ['crash 1', 'crash 3']);
 });
@@ -104,7 +103,7 @@ test('a read-only page names the sides, and has no buttons on the stage', async 
   const page = await openPage({ path: partitioned('&editable=0') });
   await page.getByRole('button', { name: /^Server 1, side A/ }).click();
   await page.locator('.stage .actor[aria-pressed="true"]').waitFor();
-  assert.equal(await page.locator('.on-stage, .stage .partition').count(), 0);
+  assert.equal(await page.locator('.deeds, .on-stage, .stage .partition').count(), 0);
 });
 
 test('a violation is read out as its facts, each with its node', async () => {

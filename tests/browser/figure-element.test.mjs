@@ -359,7 +359,7 @@ test('Reset leaves the focus on Play, and Escape closes the menu of a node befor
   await frame.getByRole('button', { name: 'Reset' }).press('Enter');
   await frame.locator('.play:focus').waitFor();
   await frame.locator('.actor').first().click();
-  const crash = frame.getByRole('button', { name: 'Crash', exact: true });
+  const crash = frame.getByRole('menuitem', { name: 'Crash', exact: true });
   await crash.waitFor();
   await host.keyboard.press('Escape');
   await crash.waitFor({ state: 'hidden' });

@@ -53,7 +53,7 @@ test('Play tells the steps, a node can be broken, and Reset restores the figure'
   await becomes(() => sentence(page), first);
   assert.equal(await page.locator('main').getAttribute('data-events'), events);
   await page.getByRole('button', { name: /^Replica 0/ }).click();
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   await becomes(async () => /primary.* crash/.test(await sentence(page)), true);
   await page.getByRole('button', { name: 'Reset' }).click();
   await becomes(() => sentence(page), first);

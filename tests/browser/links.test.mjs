@@ -65,7 +65,6 @@ test('the menu opens and closes by keyboard, and gives the focus back', async ()
   const page = await openPage(still);
   await replica(page, 3).focus();
   await page.keyboard.press('Enter');
-  await page.keyboard.press('m');
   await menu(page).waitFor();
   const focused = () => page.evaluate(() => document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent);
   assert.match(await focused(), /^Crash/);
@@ -107,15 +106,15 @@ test('a message under way is found by keyboard, and dropped while time waits', a
   await openPanel(page, 'Inspect');
   await page.getByRole('button', { name: /^COMMIT 1, R3 → R0/ }).press('Enter');
   await page.getByRole('heading', { name: /^COMMIT 1, R3 → R0/ }).waitFor();
-  await page.getByRole('button', { name: 'Drop, delay or duplicate it' }).press('Enter');
+  await page.getByRole('button', { name: 'Actions', exact: true }).press('Enter');
   await menu(page).getByRole('menuitem', { name: 'Drop it' }).press('Enter');
-  await page.getByText(/, and lost\./).waitFor();
+  await becomes(async () => /^A COMMIT .*from replica 3 to replica 0 is dropped/.test(await told(page)), true);
 });
 
 test('seen through one node, the page shows what that node has heard, and nothing else', async () => {
   const page = await openPage({ path: '?preset=two-of-four&autoplay=0&t=0.19' });
   await replica(page, 3).click();
-  await page.locator('.stage').getByRole('button', { name: 'Inspect', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await page.getByRole('button', { name: 'Show only what it knows' }).click();
   await page.getByText('Local knowledge of replica 3').waitFor();
   assert.equal(await page.locator('.main').getByRole('button', { name: /Byzantine|traitor|two-faced/ }).count(), 0);

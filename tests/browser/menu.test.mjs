@@ -18,13 +18,11 @@ async function openMenu(page, node) {
   await page.getByRole('menu').waitFor();
 }
 
-test('the common faults come first, a line each with an explanation, and follow the state of the node', async () => {
+test('the common faults come first, each with an explanation, and follow the state of the node', async () => {
   const page = await openPage({ path: PAUSED });
   await openMenu(page, 2);
   assert.deepEqual((await titles(page)).slice(0, 4), ['Crash', 'Cut off', 'Slow down', 'Lose messages']);
-  assert.equal(await page.getByRole('group', { name: 'Common faults' }).locator('small:visible').count(), 6);
-  const edges = await page.getByRole('menuitem').evaluateAll((all) => all.map((one) => `${one.offsetLeft} ${one.offsetWidth}`));
-  assert.equal(new Set(edges).size, 1);
+  assert.equal(await page.locator('[role=menuitem][title]').count(), 6);
   await accessible(page, '.deeds');
   await item(page, 'Cut off').click();
   assert.equal((await lastFault(page, 'isolate')).node, 2);
@@ -35,6 +33,19 @@ test('the common faults come first, a line each with an explanation, and follow 
   assert.equal(await focused(page), 'Restart');
   await item(page, 'Restart with an empty disk').click();
   assert.equal((await lastFault(page, 'restart')).keeps, 'nothing');
+});
+
+test('a click, a right click and a key open one and the same menu of a node', async () => {
+  const page = await openPage({ path: PAUSED });
+  const node = page.locator('.stage [data-node="2"]');
+  await openMenu(page, 2);
+  const first = await titles(page);
+  for (const button of ['left', 'right']) {
+    await page.keyboard.press('Escape');
+    await page.getByRole('menu').waitFor({ state: 'hidden' });
+    await node.click({ button });
+    await becomes(async () => (await titles(page)).join(), first.join(), button);
+  }
 });
 
 test('keys move through the menu and its submenus, and a press elsewhere closes it and keeps its focus', async () => {

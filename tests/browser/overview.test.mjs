@@ -150,7 +150,7 @@ test('the inspector leads back to the experiments that it has replaced', async (
   const page = await open('?autoplay=0');
   for (const leave of [() => button(page, 'Back to the overview').click(), () => button(page, 'Clear selection').click()]) {
     await page.locator('.actor').first().press('Enter');
-    await page.locator('.stage').getByRole('button', { name: /^Inspect/ }).click();
+    await page.getByRole('menuitem', { name: 'Inspect' }).click();
     await page.getByRole('heading', { name: 'Replica 0' }).waitFor();
     await leave();
     await inView(button(page, 'Crash the primary'));

@@ -145,7 +145,7 @@ test('the log finds words in any order, filters, and keeps what is known to come
 test('a replica is crashed by hand, and undo brings it back', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.124' });
   await page.getByRole('button', { name: /^Replica 2/ }).click();
-  await page.locator('.stage').getByRole('button', { name: 'Inspect', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Inspect' }).click();
   await page.getByRole('button', { name: 'Actions', exact: true }).click();
   await accessible(page, '.deeds, .chip');
   await page.getByRole('menu', { name: 'Actions: ' }).getByRole('menuitem', { name: /^Crash/ }).click();

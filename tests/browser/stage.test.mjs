@@ -226,7 +226,7 @@ test('for a wall everything is large, and clicks still meet the nodes', async ()
   await fitsSideways(page);
   const button = await page.getByRole('button', { name: /^Replica 1/ }).boundingBox();
   await page.mouse.click(button.x + button.width / 2, button.y + button.height / 2);
-  await page.getByRole('group', { name: 'Faults of replica 1' }).waitFor();
+  await page.getByRole('menu', { name: 'Actions: Replica 1' }).waitFor();
   await command(page, 'Projector mode');
   assert.equal(await size(), 16);
 });

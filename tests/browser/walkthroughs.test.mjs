@@ -132,7 +132,7 @@ test('the first ten minutes: a crash is tolerated, and two traitors need seven r
   await page.getByRole('button', { name: /^Replica 1, primary/ }).waitFor();
   await control('Undo').click();
   await page.getByRole('button', { name: /^Replica 2,/ }).click();
-  await page.locator('.stage').getByRole('button', { name: named('Crash') }).click();
+  await page.getByRole('menuitem', { name: named('Crash') }).click();
   await page.getByRole('button', { name: /^Replica 2, crashed/ }).waitFor();
   await page.getByRole('button', { name: /Undo/ }).first().click();
   await experiment('Add too many traitors');

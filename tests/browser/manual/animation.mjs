@@ -74,9 +74,9 @@ async function filmFaults(page) {
   const { take, playUntil, finish } = await camera(page);
   await take(800);
   await page.locator('.actor[data-node="0"]').dispatchEvent('click');
-  await page.locator('.node-faults').waitFor();
+  await page.locator('.deeds').waitFor();
   await take(1200);
-  await page.getByRole('button', { name: 'Crash', exact: true }).dispatchEvent('click', { detail: 1 });
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).dispatchEvent('click', { detail: 1 });
   await playUntil('.caption:has-text("is answered")');
   await page.locator('.reset').dispatchEvent('click');
   // Of the tolerated traitor only the result is shown, which keeps the file small.

@@ -15,6 +15,7 @@ pub mod ignored;
 pub(crate) mod lasting;
 pub mod lesson_draft;
 pub mod lesson_text;
+pub mod message_faults;
 pub mod next_step;
 pub mod number;
 pub mod placement;

@@ -42,8 +42,6 @@ pub(crate) enum Slot {
     Banner,
     /// Over the stage.
     Overlay,
-    /// Over the stage, and after the selected node in the order of the focus.
-    SelectedNode,
     /// Beside the stage.
     SecondStage,
     /// Above the caption.

@@ -56,7 +56,7 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
             <main class="main" tabindex="-1" data-keys={view.ui.selection.current.map(|_| "Escape")} inert={is_screen} aria-label={about.then(|| view.title())} aria-describedby={about.then_some("scenario-description")}
                 data-trace-hash={hash} data-events={view.present.events.to_string()} data-ended={view.present.ended.to_string()} data-end-hash={end}>
                 <div class="top">{ fill(Slot::Banner) }{ commentary::banner(context) }{ side_panel::topic(view) }{ headline::headline(context) }{ phase_bar::phase_bar(context) }{ legend::beside(context) }</div>
-                <div class="stages">{ ring::ring(context, canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }{ fill(Slot::SecondStage) }</div>
+                <div class="stages">{ ring::ring(context, canvas, fill(Slot::Overlay)) }{ fill(Slot::SecondStage) }</div>
                 <div class="notes">{ fill(Slot::Notes) }{ note::or_caption(context, caption::caption(context)) }</div>
                 <div class="controls">{ fill(Slot::Prompt) }{ transport::transport(context, fill(Slot::Timeline)) }{ view.ui.mode.has_sliders.then(|| fill(Slot::MainSettings)) }</div>
                 { toolbar::toolbar(context) }

@@ -91,7 +91,7 @@ pub fn fits(fault: &Fault, target: Option<Target>, scenario: &Scenario) -> bool 
             })
     };
     match target {
-        // The user chooses a Byzantine node's messages in `ByzantinePrompt` instead.
+        // A lie has no form: the menu lists those that the sender can tell.
         Some(Target::Message(..)) => message && fault.family != Family::Byzantine,
         Some(Target::Link(..)) => ends,
         Some(Target::Node(id) | Target::Cell(id, _)) => !message && (ends || node(id)),

@@ -16,7 +16,7 @@ use quorumscope_engine::model::workload::{
 };
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
-use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::{World, issued_requests};
 use quorumscope_explain::outcome;
 use quorumscope_explain::outcome::slices::finish;
@@ -43,6 +43,8 @@ pub enum Intervention {
     Inject(Vec<Value>),
     /// Adds this script action now, and keeps the rest of the script.
     Insert(Value),
+    /// Adds this action on one message at an instant, which may lie in the past.
+    OfMessage(Value, Transit, Time),
     /// Ends the script actions with these indices now.
     End(Vec<usize>),
     /// Makes a server one of the traitors of the main setting, or correct again.

@@ -1,4 +1,4 @@
-//! The places of buttons on the stage: at the selected node, and on the links of a traitor.
+//! The places of controls on the stage: the menu of a node, and the buttons on the links of a traitor.
 //! Also that of the hint that nodes can be broken.
 
 use super::card::{height_steps, open_place};

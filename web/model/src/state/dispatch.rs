@@ -16,6 +16,7 @@ use crate::scene::spacetime::Window;
 use crate::study::Shared;
 use crate::ui::{BottomPanel, Dialog, Panel, Target, Theme};
 use crate::view::ReasonMode;
+use crate::view::interface::MenuCause;
 use std::rc::Rc;
 
 impl State {
@@ -49,7 +50,7 @@ impl State {
                 return false;
             }
             Pointer::Over(picture, position) => return pointer::hover(self, picture, position),
-            Pointer::Press(node) => pointer::click(self, &[Target::Node(node)]),
+            Pointer::Press(node) => pointer::press(self, node),
             Pointer::ContextMenu(picture, x, y) => pointer::open_context_menu(self, picture, x, y),
             Pointer::Hover(hovered) => {
                 self.ui.timeline.hovered = hovered;
@@ -160,9 +161,12 @@ impl State {
     fn select(&mut self, target: Option<Target>) {
         self.ui.tools.partitioning &= target.is_some();
         (self.ui.tools.stroke, self.ui.selection.sign) = (None, None);
-        if target.is_none() && self.ui.tools.menu.is_some() {
+        // A menu that came with a selection goes with it.
+        let is_asked = self.ui.tools.menu.is_some() && self.ui.tools.menu_cause == MenuCause::Asked;
+        if target.is_none() || !is_asked {
             pointer::set_menu(self, None);
-        } else {
+        }
+        if target.is_some() || !is_asked {
             self.ui.selection.select(target);
         }
         panels::leave_empty_inspector(self);

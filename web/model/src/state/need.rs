@@ -2,7 +2,7 @@
 
 use super::State;
 use crate::action::Action;
-use crate::ui::{Dialog, Panel, Target};
+use crate::ui::{Dialog, Panel};
 use crate::visibility::Fact;
 use std::mem::discriminant;
 
@@ -76,16 +76,15 @@ impl State {
         self.view.has_room_for_suggestion() && !self.awaits_lesson()
     }
 
-    /// Whether the page shows the context menu, handles of script actions, the buttons of a node or
-    /// a partition, or the comparison with the run before the last change.
+    /// Whether the page shows the context menu, handles of script actions, the button of a
+    /// partition, or the comparison with the run before the last change.
     #[must_use]
     pub fn shows_editing_tools(&self) -> bool {
         let (view, mode) = (&self.view, &self.ui.mode);
         let has_handles = !view.scenario.script.is_empty() && self.ui.allows(Fact::Future)
             || self.ui.side.panel == Panel::Faults;
-        let has_button = matches!(self.ui.selection.current, Some(Target::Node(_)))
-            || view.present.is_partitioned();
-        let has_tools = has_handles || has_button || view.can_undo || self.ui.tools.menu.is_some();
+        let has_button = view.present.is_partitioned() || self.ui.tools.menu.is_some();
+        let has_tools = has_handles || has_button || view.can_undo;
         if !mode.abilities().has_editors {
             has_button && self.ui.can_break()
         } else {

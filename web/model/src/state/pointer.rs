@@ -11,11 +11,15 @@ use crate::playback::{Command, Pause};
 use crate::scene::cut;
 use crate::scene::spacetime::Window;
 use crate::ui::{Panel, Picture, PointerPhase, Target};
+use crate::view::interface::MenuCause;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;
+
+/// How far a message's menu stays from the pointer, so that the message is still seen.
+const MENU_GAP: f32 = 12.0;
 
 /// Handles a pointer event on a picture; returns whether to render at once.
 pub(crate) fn on_pointer(state: &mut State, contact: Contact) -> bool {
@@ -40,7 +44,9 @@ pub(crate) fn on_pointer(state: &mut State, contact: Contact) -> bool {
     };
     match (picture, gesture) {
         (Picture::Stage, Gesture::Tap(x, y)) => {
-            click(state, &state.pictures.hits(picture, x, y));
+            if click(state, &state.pictures.hits(picture, x, y)) {
+                offer_faults(state, at(x, y), MenuCause::Click);
+            }
             state.ui.selection.sign = state.pictures.stage.sign_at(at(x, y));
         }
         (Picture::Diagram, Gesture::Tap(x, y)) => click_diagram(state, x, y),
@@ -137,14 +143,45 @@ fn select_link(state: &mut State, stroke: Stroke) {
 
 /// Opens or closes the context menu; playback pauses while it is open.
 pub(crate) fn set_menu(state: &mut State, position: Option<Point>) {
-    if position.is_some() && !state.ui.mode.offers_editors() {
+    // A frame has the menus of nodes and of messages only.
+    let is_in_frame = state.ui.can_break()
+        && matches!(
+            state.ui.selection.current,
+            Some(Target::Node(_) | Target::Message(..))
+        );
+    if position.is_some() && !state.ui.mode.offers_editors() && !is_in_frame {
         return;
     }
-    state.ui.tools.menu = position;
+    (state.ui.tools.menu, state.ui.tools.menu_cause) = (position, MenuCause::Asked);
     state.playback.apply(match position {
         Some(_) => Command::Pause(Pause::Menu),
         None => Command::Resume(Pause::Menu),
     });
+}
+
+/// Opens the menu of a node or a message that has just been selected at a point.
+fn offer_faults(state: &mut State, point: Point, cause: MenuCause) {
+    let total = state.track.scenario.total_nodes();
+    match state.ui.selection.current {
+        _ if !state.ui.can_break() || state.ui.tools.partitioning => {}
+        Some(Target::Node(node)) if node.0 < total => {
+            (state.ui.tools.menu, state.ui.tools.menu_cause) = (Some(point), cause);
+        }
+        // In a lesson, a message may be the answer to a question.
+        Some(Target::Message(_, to)) if to.0 < total && state.ui.is_own_run() => {
+            set_menu(state, Some(at(point.x + MENU_GAP, point.y + MENU_GAP)));
+        }
+        _ => {}
+    }
+}
+
+/// Selects the node whose button a key has pressed.
+pub(crate) fn press(state: &mut State, node: NodeId) {
+    if click(state, &[Target::Node(node)])
+        && let Some(shape) = state.view.layout().nodes.get(node.index())
+    {
+        offer_faults(state, shape.at, MenuCause::Key);
+    }
 }
 
 /// Opens the context menu at `node`, or else at the selected node, or else in a corner of the
@@ -152,8 +189,8 @@ pub(crate) fn set_menu(state: &mut State, position: Option<Point>) {
 pub(crate) fn open_menu_at_node(state: &mut State, node: Option<NodeId>) {
     if let Some(node) = node {
         state.ui.selection.select(Some(Target::Node(node)));
-        state.update_focus();
     }
+    state.update_focus();
     let layout = state.view.layout();
     let node = state.ui.selection.current.and(state.track.focus.node);
     let position = node.and_then(|node| layout.nodes.get(node.index()));
@@ -273,16 +310,18 @@ pub(crate) fn on_resize(state: &mut State, (w, h): (f32, f32), text: f32, narrow
 }
 
 /// Selects a clicked target or, if a fault's form is open, applies that fault to the target.
-pub(crate) fn click(state: &mut State, hits: &[Target]) {
+/// Returns whether the click was a selection.
+fn click(state: &mut State, hits: &[Target]) -> bool {
     set_menu(state, None);
     if try_apply_fault(state, hits) || try_toggle_witness(state, hits) {
-        return;
+        return false;
     }
     state
         .ui
         .selection
         .select(next_target(hits, state.ui.selection.current));
     inspect_selection(state);
+    true
 }
 
 /// If the audit is open, adds a clicked server's log to the pool or removes it, and returns true.
@@ -354,6 +393,11 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
     state.ui.selection.select(Some(target));
     state.update_focus();
     inspect_selection(state);
+    // Without a timeline, the click has no other job.
+    if matches!(target, Target::Message(..)) && !state.ui.mode.abilities().has_timeline {
+        let zoom = state.ui.viewport.scale_of(Picture::Diagram) / state.ui.viewport.scale;
+        return offer_faults(state, at(x * zoom, y * zoom), MenuCause::Click);
+    }
     if let Some((event, _)) = state.track.focus.event {
         state.navigate(&Navigation::GoTo(event));
     }

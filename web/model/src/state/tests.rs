@@ -32,6 +32,7 @@ mod kept;
 mod lasting;
 mod laws;
 mod lesson;
+mod lies;
 mod links;
 mod loading;
 mod names;

@@ -75,6 +75,13 @@ impl Ui {
         self.mode.offers_faults() && self.allows(Fact::GlobalState)
     }
 
+    /// Whether the page may write more into the script than the visitor asks for, or into its past.
+    /// A lesson's run is its author's, and an exercise would give away its faults.
+    #[must_use]
+    pub fn is_own_run(&self) -> bool {
+        self.place.study.is_none() && self.allows(Fact::Faults)
+    }
+
     /// The open step's screen, which replaces the rest of the page.
     #[must_use]
     pub fn screen(&self) -> Option<&Screen> {
@@ -482,6 +489,18 @@ impl Timeline {
     }
 }
 
+/// What has opened the menu.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum MenuCause {
+    /// It was asked for. It takes the focus, and playback waits.
+    #[default]
+    Asked,
+    /// A pointer has selected a node, perhaps only to watch it. The keys stay with playback.
+    Click,
+    /// A key has selected a node. It takes the focus.
+    Key,
+}
+
 /// The fault that is being entered, by form, menu or gesture.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FaultTools {
@@ -493,6 +512,8 @@ pub struct FaultTools {
     pub picking: Option<&'static str>,
     /// The position of the open context menu.
     pub menu: Option<Point>,
+    /// What has opened it.
+    pub menu_cause: MenuCause,
     /// The fault that is being dragged, and its position.
     pub dragged: Option<(&'static str, Point)>,
     /// Whether the partition tool is active.

@@ -96,7 +96,9 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     let chosen = chosen.filter(|it| Some(*it) != named);
     let shown = hovered.or(chosen);
     let selected = chosen.is_some() && shown == chosen;
-    let read_only = !view.ui.mode.offers_editors();
+    // A node's menu opens with a click on it.
+    let has_actions = view.ui.mode.offers_editors()
+        && !matches!(view.fault_target(), None | Some(Target::Node(_)));
     let busy = view.ui.tools.partitioning || view.ui.tools.stroke.is_some();
     // An open inspector needs no button, unless a narrow layout puts it far below.
     let is_visible = view.ui.side.panel == Panel::Inspect && !view.ui.viewport.narrow;
@@ -111,7 +113,7 @@ pub(crate) fn chip(context: &PageContext) -> Html {
     html! {
         <div class={classes!("chip", chosen.map(|_| "selected"))} hidden={shown.is_none() || busy}>
             <span class="what">{ shown.map(|target| view.target_label(target)).unwrap_or_default() }</span>
-            <button type="button" class="button" hidden={!selected || read_only || view.fault_target().is_none()} aria-haspopup="menu"
+            <button type="button" class="button" hidden={!selected || !has_actions} aria-haspopup="menu"
                 aria-expanded={view.ui.tools.menu.is_some().to_string()} onclick={context.on(UiAction::MenuHere(None))}>{ t!("Actions…") }</button>
             <button type="button" class="button" hidden={!can_inspect} onclick={inspect(context)}>{ label }</button>
             <span hidden={!selected}>{ icon_button("cross", t!("Clear selection"), false, context.on(UiAction::Select(None))) }</span>

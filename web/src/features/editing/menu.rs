@@ -1,20 +1,29 @@
-//! The context menu of the selection.
+//! The menu of the selection, with all its faults.
 
 mod focus;
-
+mod messages;
 mod pages;
 
 use crate::browser::window::document;
 use crate::widgets::{PageContext, icon_button};
 use gloo_events::EventListener;
 use pages::{FIRST, Pages};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
-use quorumscope_model::geometry::Point;
+use quorumscope_model::geometry::{Point, at};
+use quorumscope_model::scene::node_button;
+use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
+use quorumscope_model::view::interface::MenuCause;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
+
+/// The width of a node's first page and the height of one of its rows, in CSS pixels at the default
+/// text size.
+const COMPACT_WIDTH: f32 = 228.0;
+const COMPACT_ROW: f32 = 36.0;
 
 /// The menu, while it is open.
 #[component]
@@ -28,9 +37,10 @@ fn OpenMenu(context: &PageContext) -> Html {
     // The page that is shown, and the one before it.
     let pages = use_state(|| (FIRST, FIRST));
     let (page, from) = *pages;
-    use_effect_with((), {
+    // A menu that a click has opened may be asked for from another element.
+    use_effect_with(view.ui.tools.menu_cause == MenuCause::Click, {
         let close = context.on(UiAction::Menu(None));
-        move |()| {
+        move |_| {
             let (before, outside) = (focus::focused(), press_outside(close));
             move || {
                 drop(outside);
@@ -38,17 +48,29 @@ fn OpenMenu(context: &PageContext) -> Html {
             }
         }
     });
-    use_effect_with(view.ui.tools.menu, {
+    let opening = (
+        view.ui.tools.menu,
+        view.fault_target(),
+        view.ui.tools.menu_cause,
+    );
+    use_effect_with(opening, {
         let pages = pages.clone();
         move |_| pages.set((FIRST, FIRST))
     });
-    use_effect_with((view.ui.tools.menu, page, from), {
+    let takes_focus = view.ui.tools.menu_cause != MenuCause::Click || page != from;
+    use_effect_with((opening, page, from), {
         let menu = menu.clone();
         move |_| {
             focus::fit_to_viewport(&menu);
-            focus::enter(&menu, from);
+            if takes_focus {
+                focus::enter(&menu, from);
+            }
         }
     });
+    let lies = use_memo(
+        (messages::selected(view), view.scenario.clone()),
+        |(transit, _)| messages::offered_lies(view, *transit),
+    );
     let onkeydown = {
         let (menu, close) = (menu.clone(), context.on(UiAction::Menu(None)));
         Callback::from(move |event: KeyboardEvent| {
@@ -61,14 +83,33 @@ fn OpenMenu(context: &PageContext) -> Html {
         })
     };
     let turn = Callback::from(move |next| pages.set((next, page)));
-    let (style, subject) = (
-        view.ui.tools.menu.map(|point| anchored(view, point)),
-        subject(view),
+    let pages = Pages {
+        context,
+        turn,
+        lies: &lies,
+    };
+    // The first page of a node is small, and leaves the node and its card to be seen.
+    let (items, beside) = match view.fault_target() {
+        Some(Target::Node(node)) if page == FIRST => {
+            let items = pages.of_node(node);
+            let corner = beside(view, node, items.len());
+            (Html::from_iter(items), corner)
+        }
+        _ => (pages.page(page), None),
+    };
+    let class = classes!(
+        "deeds",
+        beside.map(|_| "compact"),
+        (!view.ui.mode.offers_editors()).then_some("brief")
     );
+    let style = beside
+        .or(view.ui.tools.menu)
+        .map(|point| anchored(view, point));
+    let subject = subject(view);
     html! {
-        <div ref={menu} class="deeds" {style} tabindex="-1" {onkeydown}>
+        <div ref={menu} {class} {style} tabindex="-1" {onkeydown}>
             <p class="title"><b>{ &subject }</b>{ icon_button("cross", t!("Close"), false, context.on(UiAction::Menu(None))) }</p>
-            <div role="menu" aria-label={t!("Actions: {subject}", subject)}>{ Pages { context, turn }.page(page) }</div>
+            <div role="menu" aria-label={t!("Actions: {subject}", subject)}>{ items }</div>
         </div>
     }
 }
@@ -87,6 +128,16 @@ fn press_outside(close: Callback<()>) -> Option<EventListener> {
             close.emit(());
         }
     }))
+}
+
+/// The corner of a node's first page with this many items.
+fn beside(view: &View, node: NodeId, count: usize) -> Option<Point> {
+    // The items grow with the text, and their place is found in scene units.
+    let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
+    let height = count.div_ceil(2) as f32 * COMPACT_ROW + 4.0;
+    let size = (COMPACT_WIDTH / zoom, height / zoom);
+    let place = node_button::place(node, size, &view.present, &view.layout())?;
+    Some(at(place.x, place.y))
 }
 
 /// Where the menu opens, in CSS pixels of the stage.

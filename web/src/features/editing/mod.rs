@@ -26,7 +26,6 @@ impl Feature for Entry {
                 // Yew 0.23.0 lacks the fix, https://github.com/yewstack/yew/pull/4093.
                 html! { <>{ stage_controls::heal(context) }<div><menu::Menu ..context.clone() /></div></> }
             }
-            Slot::SelectedNode => stage_controls::node_faults(context)?,
             Slot::Timeline => html! { <script_actions::ScriptActions ..context.clone() /> },
             Slot::Toolbar => last_change::comparison_toggle(context),
             _ => return None,

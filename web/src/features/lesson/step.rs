@@ -109,8 +109,7 @@ fn goal_task(page: &Page<'_>, goal: &Goal, fixed_runs: usize) -> Html {
         _ if goal.is_tested() => "",
         (true, true) => t!("Inject faults in \"Faults\". Then play, or go to the end."),
         (true, false) => t!(
-            "Select a node, link or message and press \"Actions…\", or open \"Faults\". Undo removes a \
-                fault. Then play, or go to the end."
+            "Click a node, or open \"Faults\". Undo removes a fault. Then play, or go to the end."
         ),
         (false, true) => t!("After a change, play, or go to the end."),
         // The caption under the stage already says to press play.

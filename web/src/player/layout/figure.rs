@@ -29,10 +29,10 @@ pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let picture = match is_stage_hidden {
         _ if is_twin => html! { <div class="twins">{ fill(Slot::SecondStage) }</div> },
         true => {
-            html! { <section class="deck"><div class="body" id="deck">{ fill(Slot::Bottom) }</div></section> }
+            html! { <section class="deck"><div class="body" id="deck">{ fill(Slot::Bottom) }</div>{ view.ui.tools.menu.map(|_| fill(Slot::Overlay)) }</section> }
         }
         false => {
-            html! { <div class="stages">{ ring::ring(context, &app.canvas, [Slot::SelectedNode, Slot::Overlay].map(fill)) }</div> }
+            html! { <div class="stages">{ ring::ring(context, &app.canvas, fill(Slot::Overlay)) }</div> }
         }
     };
     html! {

@@ -18,31 +18,26 @@ const MAX_BUTTONS: usize = 128;
 /// The least side of a button in CSS pixels: the target size of WCAG AA.
 const MIN_SIDE: f32 = 24.0;
 
-/// The stage, with the controls of the selected node and what lies over it.
-pub(crate) fn ring(
-    context: &PageContext,
-    canvas: &NodeRef,
-    [controls, overlay]: [Html; 2],
-) -> Html {
+/// The stage, with what lies over it.
+pub(crate) fn ring(context: &PageContext, canvas: &NodeRef, overlay: Html) -> Html {
     let view = &context.view;
     let cutting = view.ui.tools.partitioning;
     html! {
         <section class={classes!("stage", cutting.then_some("cutting"), view.ui.tools.menu.map(|_| "asks"))} aria-label={t!("Stage")}>
             <canvas ref={canvas.clone()} data-picture="ring" role="img" aria-label={view.stage_description()}></canvas>
-            { buttons(context, controls) }
+            { buttons(context) }
             <p class="visually-hidden figures">{ headline(&view.present, view.ui.visibility().viewpoint()) }</p>
             { overlay }
         </section>
     }
 }
 
-/// A canvas has no focus and no labels, so an invisible button lies over each node. The controls
-/// follow the selected node's button, where the Tab key reaches them next.
-fn buttons(context: &PageContext, mut controls: Html) -> Html {
+/// A canvas has no focus and no labels, so an invisible button lies over each node.
+fn buttons(context: &PageContext) -> Html {
     let view = &context.view;
     let present = &view.present;
     if present.actors.len() > MAX_BUTTONS {
-        return html! { <div>{ controls }</div> };
+        return html! { <div /> };
     }
     let layout = view.layout();
     let scale = view.ui.viewport.scale;
@@ -78,12 +73,10 @@ fn buttons(context: &PageContext, mut controls: Html) -> Html {
         let hover = |target| context.on::<FocusEvent>(UiAction::Hover(target));
         let label = shared.map_or_else(|| node_label(view, actor, lag), |(_, card)| card.spoken());
         let is_selected = view.ui.selection.current == Some(target);
-        let controls = is_selected.then(|| std::mem::take(&mut controls));
-        // With keys, the button keeps the focus when the controls come and go.
         Some(html! {
-            <key={actor.id.0.to_string()}><button key="node" type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
+            <button key={actor.id.0.to_string()} type="button" class={classes!("actor", actor.client.then_some("client"), shape.card.map(|_| "boxed"))} {style}
                 data-node={node.to_string()} aria-label={label} aria-expanded={shared.map(|_| "false")} aria-pressed={is_selected.to_string()}
-                {onclick} onfocus={hover(Some(target))} onblur={hover(None)}></button><key="controls">{ controls }</></>
+                {onclick} onfocus={hover(Some(target))} onblur={hover(None)}></button>
         })
     };
     html! { <div class="actors" role="group" aria-label={t!("Nodes")}>{ for present.actors.iter().filter_map(button) }</div> }

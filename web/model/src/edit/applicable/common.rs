@@ -1,4 +1,4 @@
-//! The faults that people usually want for a node, a link, a message or the whole run, ready to apply.
+//! The faults that people usually want for a node, a link or the whole run, ready to apply.
 
 use crate::edit::faults::{LOSS_PERCENT, NodeFault, delays, slowdown};
 use crate::edit::forms::Draft;
@@ -28,7 +28,7 @@ pub struct CommonFault {
 /// A builder of the list of common faults.
 struct List<'a> {
     scenario: &'a Scenario,
-    /// The delay of one message, or of the whole network, which a timeout should outlast.
+    /// The delay of the whole network, which a timeout should outlast.
     delay: Span,
     all: Vec<CommonFault>,
 }
@@ -46,8 +46,7 @@ pub fn common(target: Option<Target>, scenario: &Scenario, actors: &[Actor]) -> 
         _ if super::is_service(target, scenario) => {}
         Some(Target::Node(node) | Target::Cell(node, _)) => list.node(node, actors),
         Some(Target::Link(from, to)) => list.link(from, to),
-        Some(Target::Message(message, to)) => list.message(message.0, to),
-        Some(Target::Event(_)) => {}
+        Some(Target::Message(..) | Target::Event(_)) => {}
         None => list.run(),
     }
     list.all
@@ -156,25 +155,6 @@ impl List<'_> {
         self.add(title("omit"), &description, "omit", &values);
     }
 
-    fn message(&mut self, message: u64, to: NodeId) {
-        let (message, to) = (message.to_string(), to.to_string());
-        let ms = self.delay.ms().to_string();
-        let later = t!("It arrives {delay} later.", delay = duration(self.delay));
-        for (how, title, description) in [
-            ("drop", t!("Drop it"), t!("It never arrives.")),
-            ("delay", t!("Delay it"), &later),
-            ("duplicate", t!("Duplicate it"), t!("It arrives twice.")),
-        ] {
-            let values = [
-                ("message", &*message),
-                ("to", &to),
-                ("how", how),
-                ("extra_ms", &ms),
-            ];
-            self.add(title, description, "tamper", &values);
-        }
-    }
-
     fn run(&mut self) {
         let servers = self.scenario.membership.servers();
         if servers > 1 {
@@ -208,7 +188,6 @@ mod tests {
     use crate::edit::setup::parse_actions;
     use quorumscope_engine::base::time::Time;
     use quorumscope_engine::fault::FaultInjection;
-    use quorumscope_engine::trace::MessageId;
     use quorumscope_systems as systems;
 
     fn parsed(common: &CommonFault, scenario: &Scenario) -> Vec<FaultInjection> {
@@ -222,11 +201,7 @@ mod tests {
         for spec in systems::known() {
             let scenario = Scenario::of(spec);
             let last = NodeId(scenario.membership.total() - 1);
-            for (target, count) in [
-                (None, 4),
-                (Some(Target::Link(NodeId(0), last)), 4),
-                (Some(Target::Message(MessageId(3), last)), 3),
-            ] {
+            for (target, count) in [(None, 4), (Some(Target::Link(NodeId(0), last)), 4)] {
                 let all = common(target, &scenario, &[]);
                 assert_eq!(all.len(), count, "{}: {target:?}", spec.name);
                 assert!(all.iter().all(|one| parsed(one, &scenario).len() == 1));

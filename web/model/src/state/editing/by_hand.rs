@@ -5,17 +5,17 @@ use crate::action::Navigation;
 use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
 use crate::edit::experiments::moment::trial;
 use crate::edit::lasting::insisting;
-use crate::edit::setup::{check, parse_actions, with_traitor_toggled};
+use crate::edit::setup::{add_message_signature, check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
 use crate::state::{State, editing, panels, speed};
 use crate::ui::{Notice, Target};
-use crate::visibility::Fact;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::{Scenario, action_to_value};
 use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
 use quorumscope_explain::narrator::ms;
 use serde_json::{Value, json};
 use std::rc::Rc;
@@ -33,6 +33,7 @@ pub(crate) fn apply(state: &mut State, intervention: Intervention) {
     match intervention {
         Intervention::Inject(entries) => inject(state, &entries, Future::Dropped),
         Intervention::Insert(entry) => inject(state, &[entry], Future::Kept),
+        Intervention::OfMessage(entry, transit, at) => change_message(state, entry, transit, at),
         // A lesson's goal counts the actions that were added.
         Intervention::End(_) if state.ui.place.study.is_some() => {
             editing::inject(state, &[json!({ "do": "heal" })]);
@@ -43,15 +44,9 @@ pub(crate) fn apply(state: &mut State, intervention: Intervention) {
     }
 }
 
-/// Whether the page may write more into the script than the visitor asks for. A lesson's run is its
-/// author's, and an exercise would give away its faults.
-pub(super) fn is_own_run(state: &State) -> bool {
-    state.ui.place.study.is_none() && state.ui.allows(Fact::Faults)
-}
-
 /// Whether the page may add work to the run. Runs side by side are compared by their totals.
 pub(super) fn may_add_work(state: &State) -> bool {
-    is_own_run(state) && !state.has_comparison()
+    state.ui.is_own_run() && !state.has_comparison()
 }
 
 /// The faults that are [`by_hand::yet_to_act`] at an instant of the run.
@@ -84,7 +79,7 @@ pub(super) fn may_drop_future(state: &State) -> bool {
 /// Appends actions to the script, with enough work after them to show their effect.
 fn inject(state: &mut State, entries: &[Value], future: Future) {
     let actions = match parse_actions(entries, &state.track.scenario) {
-        Ok(actions) if is_own_run(state) && actions.iter().all(has_story) => actions,
+        Ok(actions) if state.ui.is_own_run() && actions.iter().all(has_story) => actions,
         // These are added as they are, or their error is shown.
         _ => return editing::inject(state, entries),
     };
@@ -126,6 +121,29 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     }
     injection::confirm_injection(state, &without_actions, entries);
     follow_story(state, index, has_dropped);
+}
+
+/// Adds an action on one message, and plays on from its instant. The rest of the script stays.
+fn change_message(state: &mut State, mut entry: Value, transit: Transit, at: Time) {
+    add_message_signature(&mut entry, [transit], state.track.present.kinds);
+    let (entries, before) = ([entry], Rc::clone(&state.track.scenario));
+    let actions = match parse_actions(&entries, &before) {
+        Ok(actions) if state.ui.is_own_run() => actions,
+        _ => return editing::inject(state, &entries),
+    };
+    let mut scenario = (*before).clone();
+    let timed = |action| FaultInjection { at, ..action };
+    scenario.script.extend(actions.into_iter().map(timed));
+    if may_add_work(state) {
+        scenario.until = by_hand::needed_limit(&scenario);
+    }
+    if continue_with(state, &scenario, at) {
+        // The messages are numbered anew.
+        state.ui.selection.select(None);
+        panels::leave_empty_inspector(state);
+        injection::confirm_injection(state, &before, &entries);
+        follow_story(state, before.script.len(), false);
+    }
 }
 
 /// When faults must begin to matter, if a system that runs once is past that instant.

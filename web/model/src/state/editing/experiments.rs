@@ -118,7 +118,7 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
         experiment,
         action,
         may_add_work: by_hand::may_add_work(state),
-        must_act: by_hand::is_own_run(state),
+        must_act: state.ui.is_own_run(),
         earliest: end_of_awaited_fault(state, experiment).unwrap_or(Time::ZERO),
     };
     let Some(scenario) = addition.to(shortened.as_ref().unwrap_or(&state.track.session)) else {

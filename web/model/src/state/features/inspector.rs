@@ -42,8 +42,11 @@ fn look_up(track: &mut Track, target: Target) -> Option<MessageDetails> {
         && (known.transit, known.sent) == (fresh.transit, fresh.sent)
         && known.contents.is_some()
     {
-        let contents = known.contents.clone();
-        return Some(MessageDetails { contents, ..fresh });
+        return Some(MessageDetails {
+            contents: known.contents.clone(),
+            readable: known.readable.clone(),
+            ..fresh
+        });
     }
     track.session.details(&focus)
 }

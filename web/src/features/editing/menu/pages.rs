@@ -1,6 +1,7 @@
 //! The context menu's pages: common faults, all other faults by family, and the variants of one
 //! fault.
 
+use super::messages::{self, MESSAGES};
 use crate::browser::icons::icon;
 use crate::widgets::{PageContext, inspect};
 use quorumscope_engine::fault::{Family, Fault, names};
@@ -15,9 +16,9 @@ use quorumscope_model::edit::faults::grouped;
 use quorumscope_model::edit::forms::{Draft, entry, labels};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::edit::setup::regions::{moved, neighbours, to_each};
-use quorumscope_model::run::regions::{title, title_of};
+use quorumscope_model::run::regions::title;
 use quorumscope_model::text::capital;
-use quorumscope_model::ui::{PageRegion, Target};
+use quorumscope_model::ui::{PageRegion, Panel, Target};
 use quorumscope_model::visibility::Fact;
 use yew::prelude::*;
 
@@ -33,19 +34,21 @@ pub(super) struct Pages<'a> {
     pub(super) context: &'a PageContext,
     /// Turns to a page.
     pub(super) turn: Callback<&'static str>,
+    /// The lies that the selected message could be.
+    pub(super) lies: &'a [Offer],
 }
 
 /// One menu item, with an optional second line that describes it.
-fn item(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn item(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button key={title.to_string()} type="button" role="menuitem" tabindex="-1" {onclick}>
+        <button key={title.to_string()} type="button" role="menuitem" tabindex="-1" title={(!description.is_empty()).then(|| description.to_owned())} {onclick}>
             <span>{ title }</span><small hidden={description.is_empty()}>{ description }</small>
         </button>
     }
 }
 
 /// Items under a heading, or under a line if there is none; nothing without items.
-fn group(heading: &str, description: &str, items: Vec<Html>) -> Html {
+pub(super) fn group(heading: &str, description: &str, items: Vec<Html>) -> Html {
     if items.is_empty() {
         return Html::default();
     }
@@ -63,33 +66,62 @@ impl Pages<'_> {
     /// The items of a page.
     pub(super) fn page(&self, page: &str) -> Html {
         let view = &self.context.view;
+        if let Some(transit) = messages::selected(view) {
+            return self.message(transit);
+        }
         let all = applicable(view.fault_target(), &view.scenario);
-        match all.iter().find(|offer| offer.fault.name == page) {
-            Some(offer) => self.variants(offer),
-            None if page == MORE => self.more(&all),
-            None if page == REGIONS => self.destinations().unwrap_or_default(),
-            None => self.first(&all),
+        match (
+            all.iter().find(|offer| offer.fault.name == page),
+            view.fault_target(),
+        ) {
+            (Some(offer), _) => self.variants(offer),
+            (_, Some(Target::Node(node))) if page == MESSAGES => self.messages(node),
+            _ if page == MORE => self.more(&all),
+            _ if page == REGIONS => self.destinations().unwrap_or_default(),
+            _ => {
+                let own = self.offers();
+                html! { <>{ group(t!("Common faults"), "", self.frequent(&own)) }{ group("", "", self.others(&own)) }</> }
+            }
         }
     }
 
-    fn first(&self, all: &[ApplicableFault]) -> Html {
+    /// The items of a node's first page.
+    pub(super) fn of_node(&self, node: NodeId) -> Vec<Html> {
+        let own = self.offers();
+        let mut items = self.frequent(&own);
+        items.extend(self.to_messages(node));
+        if self.context.view.ui.mode.offers_editors() {
+            items.extend(self.region());
+            items.extend(self.others(&own));
+        }
+        items
+    }
+
+    /// The faults and repairs that need no further choice.
+    fn frequent(&self, own: &[Offer]) -> Vec<Html> {
         let view = &self.context.view;
+        let line = |offer: &Offer| item(offer.title, &offer.description, self.choose(offer));
+        let mut items = Vec::from_iter(own.iter().map(line));
+        if !view.ui.mode.offers_editors() {
+            return items;
+        }
         // Node states are hidden outside the global view.
         let actors = if view.ui.allows(Fact::GlobalState) {
             view.present.actors.as_slice()
         } else {
             &[]
         };
-        let own = self.offers();
-        let on = |offer: &Offer| self.context.on(Change::ByHand(offer.intervention.clone()));
-        let mut frequent = Vec::from_iter(
-            own.iter()
-                .map(|offer| item(offer.title, &offer.description, on(offer))),
-        );
         for one in common(view.fault_target(), &view.scenario, actors) {
             let onclick = self.apply(one.fault, &one.draft);
-            frequent.push(item(&one.title, &one.description, onclick));
+            items.push(item(&one.title, &one.description, onclick));
         }
+        items
+    }
+
+    /// The system's typical actions, and the ways to all others and to the inspector.
+    fn others(&self, own: &[Offer]) -> Vec<Html> {
+        let view = &self.context.view;
+        let all = applicable(view.fault_target(), &view.scenario);
         let byzantine = Field::first(view.scenario.spec).contains(&Field::Byzantine);
         let typical = |offer: &&ApplicableFault| match offer.fault.name {
             names::CORRUPT => byzantine && own.iter().all(|other| other.fault != names::CORRUPT),
@@ -97,14 +129,19 @@ impl Pages<'_> {
             _ => view.scenario.spec.owns(offer.fault),
         };
         let mut others: Vec<Html> = all.iter().filter(typical).map(|it| self.line(it)).collect();
-        others.push(match all {
+        others.push(match &all[..] {
             [only] => self.options(only),
             _ => self.opens(MORE, t!("More actions")),
         });
-        if view.fault_target().is_some() {
+        if view.fault_target().is_some() && view.ui.offers(Panel::Inspect) {
             others.push(item(t!("Inspect"), "", inspect(self.context)));
         }
-        html! { <>{ group(t!("Common faults"), "", frequent) }{ self.region() }{ group("", "", others) }</> }
+        others
+    }
+
+    /// Applies an offer.
+    pub(super) fn choose(&self, offer: &Offer) -> Callback<MouseEvent> {
+        self.context.on(Change::ByHand(offer.intervention.clone()))
     }
 
     /// The common faults of the selected node.
@@ -116,7 +153,10 @@ impl Pages<'_> {
         let known = view.world_for(Fact::GlobalState, |it| {
             offers(node, &view.scenario, Some(it))
         });
-        let all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
+        let mut all = known.unwrap_or_else(|| offers(node, &view.scenario, None));
+        if let Some(figure) = &view.figure {
+            all.retain(|offer| !figure.is_moved_by(offer, &view.scenario));
+        }
         match view.ui.place.study {
             Some(_) => in_lesson(all),
             None => all,
@@ -135,8 +175,11 @@ impl Pages<'_> {
     }
 
     /// Moves the selected node, or lets its whole region fail or return.
-    fn region(&self) -> Option<Html> {
-        let (view, (node, regions)) = (&self.context.view, self.placed()?);
+    fn region(&self) -> Vec<Html> {
+        let view = &self.context.view;
+        let Some((node, regions)) = self.placed() else {
+            return Vec::new();
+        };
         let mut items = Vec::from_iter(
             (regions.names.len() > 1).then(|| self.opens(REGIONS, t!("Move to another region"))),
         );
@@ -144,8 +187,8 @@ impl Pages<'_> {
         let (up, down): (Vec<_>, Vec<_>) =
             servers.partition(|server| view.present.actors[server.index()].status.up);
         for (title, action, nodes) in [
-            (t!("Crash all its servers"), "crash", up),
-            (t!("Restart all its servers"), "restart", down),
+            (t!("Crash its region"), "crash", up),
+            (t!("Restart its region"), "restart", down),
         ] {
             if !nodes.is_empty() && view.ui.allows(Fact::GlobalState) {
                 let onclick = self.context.on(Change::ByHand(Intervention::Inject(to_each(
@@ -154,8 +197,7 @@ impl Pages<'_> {
                 items.push(item(title, "", onclick));
             }
         }
-        let heading = t!("Region: {name}", name = title_of(regions, node)?);
-        Some(group(&heading, "", items))
+        items
     }
 
     fn destinations(&self) -> Option<Html> {
@@ -229,7 +271,7 @@ impl Pages<'_> {
         item(t!("With options…"), "", self.form(offer))
     }
 
-    fn opens(&self, page: &'static str, title: &str) -> Html {
+    pub(super) fn opens(&self, page: &'static str, title: &str) -> Html {
         html! {
             <button key={page} type="button" role="menuitem" tabindex="-1" aria-haspopup="menu" data-opens={page} onclick={self.turn.reform(move |_| page)}>
                 <span>{ title }</span>{ icon("right") }
@@ -237,7 +279,7 @@ impl Pages<'_> {
         }
     }
 
-    fn back(&self, page: &'static str) -> Html {
+    pub(super) fn back(&self, page: &'static str) -> Html {
         html! {
             <button type="button" role="menuitem" tabindex="-1" data-back="" onclick={self.turn.reform(move |_| page)}>
                 { icon("left") }<span>{ t!("Back") }</span>

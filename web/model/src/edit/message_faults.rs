@@ -1,0 +1,132 @@
+//! The faults of one message: it is dropped, delayed or duplicated, or its sender lies in it.
+
+use super::by_hand::{Intervention, Offer};
+use super::faults::delays;
+use super::setup::{add_message_signature, parse_actions};
+use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Choice;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::{EventKind, Transit};
+use quorumscope_engine::world::{World, open};
+use serde_json::{Value, json};
+
+/// How many of a node's messages its menu lists.
+const LISTED: usize = 24;
+/// How many events back they are looked for.
+const SCANNED: usize = 40_000;
+
+/// What the network can do to a message. `in_flight` is the present, unless it has arrived: the run
+/// then goes back to just after its sending.
+#[must_use]
+pub fn of_network(transit: Transit, in_flight: Option<Time>, scenario: &Scenario) -> Vec<Offer> {
+    if scenario.membership.services().contains(&transit.to.0) {
+        return Vec::new();
+    }
+    let at = in_flight.unwrap_or(transit.sent) + Span(1);
+    let delay = delays(scenario, 5);
+    let later = t!("It arrives {delay} later.", delay = duration(delay));
+    let offer = |(how, title, description): (&str, &'static str, &str)| {
+        let mut entry = json!({ "do": names::TAMPER, "message": transit.message, "to": transit.to, "how": how });
+        if how == "delay" {
+            entry["extra_ms"] = delay.ms().into();
+        }
+        Offer {
+            fault: names::TAMPER,
+            title,
+            description: description.into(),
+            is_repair: false,
+            intervention: Intervention::OfMessage(entry, transit, at),
+        }
+    };
+    let ways = [
+        ("drop", t!("Drop it"), t!("It never arrives.")),
+        ("delay", t!("Delay it"), &later),
+        ("duplicate", t!("Duplicate it"), t!("It arrives twice.")),
+    ];
+    ways.map(offer).into()
+}
+
+/// The lies that the sender could have told in a message, each with its own result.
+///
+/// What a node can sign depends on its state at the sending, so each is tried in a replay.
+#[must_use]
+pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
+    let is_lie = |choice: &&Choice| !matches!(choice.name, "genuine" | "withhold");
+    let choices = Vec::from_iter(scenario.spec.choices.iter().filter(is_lie));
+    if choices.is_empty() {
+        return Vec::new();
+    }
+    let mut before = open(scenario);
+    if transit.sent > Time::ZERO {
+        before.run_until(Time(transit.sent.0 - 1), u64::MAX);
+    }
+    let mut told = Vec::new();
+    let offer = |choice: &Choice| {
+        let mut entry = json!({ "do": names::DICTATE, "message": transit.message,
+            "to": transit.to, "choice": choice.name });
+        add_message_signature(&mut entry, [transit], before.kinds());
+        // The message has no number before it is sent.
+        entry.as_object_mut()?.remove("message");
+        let says = tried(&*before, &entry, transit)?;
+        // A message without latency has arrived already, so that its contents are gone.
+        if !says.is_empty() && told.contains(&says) {
+            return None;
+        }
+        told.push(says);
+        Some(Offer {
+            fault: names::DICTATE,
+            title: t(choice.title),
+            description: String::new(),
+            is_repair: false,
+            intervention: Intervention::OfMessage(entry, transit, transit.sent),
+        })
+    };
+    choices.into_iter().filter_map(offer).collect()
+}
+
+/// The false messages to the recipient once a lie is told; `None` if it changes nothing.
+fn tried(before: &dyn World, entry: &Value, transit: Transit) -> Option<Vec<(u8, Option<Value>)>> {
+    let scenario = before.scenario();
+    let action = FaultInjection {
+        at: transit.sent,
+        ..(parse_actions(std::slice::from_ref(entry), scenario).ok()?).pop()?
+    };
+    let mut world = before.fork(vec![action.clone()]).unwrap_or_else(|| {
+        let mut changed = scenario.clone();
+        changed.script.push(action);
+        open(&changed)
+    });
+    world.run_until(transit.sent, u64::MAX);
+    let mut begun = world.begun_actions().into_iter();
+    begun.find(|begun| begun.index == scenario.script.len() && begun.has_acted)?;
+    let mut says = Vec::new();
+    world.in_flight(&mut |flight| {
+        let own = flight.transit;
+        if own.forged && (own.from, own.to, own.sent) == (transit.from, transit.to, transit.sent) {
+            says.push((own.kind, world.contents(own.message)));
+        }
+    });
+    Some(says)
+}
+
+/// The latest messages that a node has sent, newest first.
+#[must_use]
+pub fn sent_by(node: NodeId, world: &dyn World) -> Vec<Transit> {
+    let events = &world.event_log().events;
+    let past = &events[..events.partition_point(|event| event.id < world.events())];
+    let arrived = past.iter().rev().take(SCANNED);
+    let mut all = Vec::from_iter(arrived.filter_map(|event| match event.kind {
+        EventKind::Delivered(transit) if transit.from == node => Some(transit),
+        _ => None,
+    }));
+    world.in_flight(&mut |flight| all.push(flight.transit));
+    all.retain(|transit| transit.from == node);
+    all.sort_by_key(|transit| (u64::MAX - transit.sent.0, transit.message.0, transit.to));
+    all.dedup();
+    all.truncate(LISTED);
+    all
+}
