@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessible, becomes, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
+import { accessible, closePage, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 import { button, linkTo } from './scenarios.mjs';
 
 const phone = { width: 390, height: 844, touch: true };

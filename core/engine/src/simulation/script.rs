@@ -336,20 +336,8 @@ impl Run {
                 pattern,
                 choice,
             } => {
-                let obeyed = self.dictate(nodes, (MessageId(message), pattern), to, choice, event);
-                if obeyed == Some(false) {
-                    let warnings = &mut self.event_log.warnings;
-                    warnings.insert(index, ActionWarning::NoAlternative);
-                }
-                let lie = Lie {
-                    action: index,
-                    to,
-                    pattern,
-                    choice,
-                };
-                let liar = injection.liar().filter(|_| obeyed.is_none());
-                let is_planned = liar.is_some_and(|liar| self.plan_lie(nodes, liar, lie));
-                (obeyed.is_none() && !is_planned).then_some(NoEffectReason::NotIntercepted)
+                let lie = Lie::new(index, to, pattern, choice);
+                self.tell(nodes, lie, (MessageId(message), injection.liar()), event)
             }
             NodeAction::Tamper {
                 message,

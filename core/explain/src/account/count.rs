@@ -26,13 +26,13 @@ use quorumscope_engine::world::{World, open};
 use struck::{Fate, Struck};
 
 const STILL: &str = text!(
-    "{Who} still has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?own}]."
+    "{Who} still has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?itself}]."
 );
 const ONCE: &str = text!(
-    "The copy adds no vote. {Who} has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?own}]."
+    "The copy adds no vote. {Who} has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?itself}]."
 );
 const AT_LAST: &str = text!(
-    "{Who} had to wait for {sender}. Now it has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?own}]."
+    "{Who} had to wait for {sender}. Now it has {count} votes[ for {value}]: {others:that|those} of {others}[, and its own{?itself}]."
 );
 const SHORT: &str = text!(
     "{Who} has only {count} of {quorum} votes[ for {value}]: {missing:that|those} of {missing} {missing:is|are} missing."
@@ -166,7 +166,7 @@ impl<'a> Count<'a> {
             return None;
         }
         if has_voted(&transit.to) {
-            fields = fields.node("own", transit.to);
+            fields = fields.node("itself", transit.to);
         }
         others.retain(|node| *node != transit.to);
         let template = match self.struck.fate {

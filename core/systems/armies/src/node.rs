@@ -64,7 +64,7 @@ impl Protocol for General {
             _ if self.attacks.is_some() => {}
             Input::Start => self.begin(moment, out),
             Input::Message { msg, .. } if msg.number == self.awaited && !is_late => {
-                self.receive(*msg, out)
+                self.receive(*msg, out);
             }
             Input::Timer(()) => self.decide(is_late, out),
             _ => {}

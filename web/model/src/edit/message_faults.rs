@@ -3,16 +3,17 @@
 use super::by_hand::{Intervention, Offer};
 use super::faults::delays;
 use super::setup::{add_message_signature, parse_actions};
+use crate::run::session::sending::Sending;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Choice;
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::{EventKind, Transit};
-use quorumscope_engine::world::{World, open};
-use serde_json::{Value, json};
+use quorumscope_engine::world::World;
+use serde_json::json;
 
 /// How many of a node's messages its menu lists.
 const LISTED: usize = 24;
@@ -60,18 +61,16 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
     if choices.is_empty() {
         return Vec::new();
     }
-    let mut before = open(scenario);
-    if transit.sent > Time::ZERO {
-        before.run_until(Time(transit.sent.0 - 1), u64::MAX);
-    }
+    let sending = Sending::of(transit, scenario);
     let mut told = Vec::new();
     let offer = |choice: &Choice| {
         let mut entry = json!({ "do": names::DICTATE, "message": transit.message,
             "to": transit.to, "choice": choice.name });
-        add_message_signature(&mut entry, [transit], before.kinds());
+        add_message_signature(&mut entry, [transit], scenario.spec.kinds);
         // The message has no number before it is sent.
         entry.as_object_mut()?.remove("message");
-        let says = tried(&*before, &entry, transit)?;
+        let mut actions = parse_actions(std::slice::from_ref(&entry), scenario).ok()?;
+        let says = sending.lie(actions.pop()?)?;
         // A message without latency has arrived already, so that its contents are gone.
         if !says.is_empty() && told.contains(&says) {
             return None;
@@ -86,31 +85,6 @@ pub fn lies(transit: Transit, scenario: &Scenario) -> Vec<Offer> {
         })
     };
     choices.into_iter().filter_map(offer).collect()
-}
-
-/// The false messages to the recipient once a lie is told; `None` if it changes nothing.
-fn tried(before: &dyn World, entry: &Value, transit: Transit) -> Option<Vec<(u8, Option<Value>)>> {
-    let scenario = before.scenario();
-    let action = FaultInjection {
-        at: transit.sent,
-        ..(parse_actions(std::slice::from_ref(entry), scenario).ok()?).pop()?
-    };
-    let mut world = before.fork(vec![action.clone()]).unwrap_or_else(|| {
-        let mut changed = scenario.clone();
-        changed.script.push(action);
-        open(&changed)
-    });
-    world.run_until(transit.sent, u64::MAX);
-    let mut begun = world.begun_actions().into_iter();
-    begun.find(|begun| begun.index == scenario.script.len() && begun.has_acted)?;
-    let mut says = Vec::new();
-    world.in_flight(&mut |flight| {
-        let own = flight.transit;
-        if own.forged && (own.from, own.to, own.sent) == (transit.from, transit.to, transit.sent) {
-            says.push((own.kind, world.contents(own.message)));
-        }
-    });
-    Some(says)
 }
 
 /// The latest messages that a node has sent, newest first.

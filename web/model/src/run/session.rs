@@ -9,6 +9,7 @@ mod branch;
 pub(crate) mod hops;
 pub(crate) mod point;
 mod present;
+pub(crate) mod sending;
 mod steps;
 mod undo;
 

@@ -37,6 +37,21 @@ pub(crate) struct Row {
 }
 
 impl Row {
+    fn of(
+        (name, hue): (String, Hue),
+        mut voters: Vec<NodeId>,
+        is_traitor: impl Fn(&&NodeId) -> bool,
+    ) -> Self {
+        insertion_sort_by_key(&mut voters, |voter| *voter);
+        Self {
+            name,
+            hue,
+            votes: voters.len(),
+            traitors: voters.iter().filter(is_traitor).count(),
+            voters,
+        }
+    }
+
     /// Its count against the quorum.
     pub(crate) fn against(&self, quorum: usize) -> String {
         let count = self.votes;
@@ -165,16 +180,7 @@ pub(crate) fn build(
         .find(|it| holder.is_some_and(|node| it.1.contains(&node)))
         .map(|it| it.1.len());
     let rows = values(world, present, (voting, slot), count).into_iter();
-    let mut rows = Vec::from_iter(rows.map(|((name, hue), mut voters)| {
-        insertion_sort_by_key(&mut voters, |voter| *voter);
-        Row {
-            name,
-            hue,
-            votes: voters.len(),
-            traitors: voters.iter().filter(is_traitor).count(),
-            voters,
-        }
-    }));
+    let mut rows = Vec::from_iter(rows.map(|(value, voters)| Row::of(value, voters, is_traitor)));
     if let Some(node) = holder {
         add_implied(world, present, voting, (node, own), &mut rows);
     } else if let Some(conflict) = conflict {

@@ -8,23 +8,61 @@ use crate::model::spec::Choice;
 use crate::network::{ByzantineAct, ByzantinePlan, MessagePattern};
 use crate::simulation::nodes::{Body, Nodes, TwinId};
 use crate::simulation::run::Run;
-use crate::trace::event_log::ActionWarning;
-use crate::trace::{DropReason, EventId};
+use crate::trace::event_log::{ActionWarning, NoEffectReason};
+use crate::trace::{DropReason, EventId, MessageId};
 
 /// A lie whose message has not been sent yet.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Lie {
     /// The index of its action in the script.
     pub(crate) action: u32,
-    pub(super) to: NodeId,
-    pub(super) pattern: MessagePattern,
-    pub(super) choice: &'static str,
+    to: NodeId,
+    pattern: MessagePattern,
+    choice: &'static str,
+}
+
+impl Lie {
+    pub(super) const fn new(
+        action: u32,
+        to: NodeId,
+        pattern: MessagePattern,
+        choice: &'static str,
+    ) -> Self {
+        Self {
+            action,
+            to,
+            pattern,
+            choice,
+        }
+    }
 }
 
 impl Run {
+    /// Performs a `dictate` action: on a message that a puppet holds, or else on the next one of the
+    /// `liar`. Returns the reason if there is neither.
+    pub(super) fn tell(
+        &mut self,
+        nodes: &mut dyn Nodes,
+        lie: Lie,
+        (held, liar): (MessageId, Option<NodeId>),
+        cause: EventId,
+    ) -> Option<NoEffectReason> {
+        match self.dictate(nodes, (held, lie.pattern), lie.to, lie.choice, cause) {
+            Some(true) => {}
+            Some(false) => self.warn_of_no_alternative(lie),
+            None if liar.is_some_and(|liar| self.plan_lie(nodes, liar, lie)) => {}
+            None => return Some(NoEffectReason::NotIntercepted),
+        }
+        None
+    }
+
+    fn warn_of_no_alternative(&mut self, lie: Lie) {
+        (self.event_log.warnings).insert(lie.action, ActionWarning::NoAlternative);
+    }
+
     /// Makes a node Byzantine, if it is not, and lets it tell the lie in its next matching message.
     /// False if it cannot be Byzantine, or holds its messages for the user.
-    pub(super) fn plan_lie(&mut self, nodes: &mut dyn Nodes, liar: NodeId, lie: Lie) -> bool {
+    fn plan_lie(&mut self, nodes: &mut dyn Nodes, liar: NodeId, lie: Lie) -> bool {
         let membership = &self.scenario.membership;
         let plan = self.state.nodes[liar.index()].byzantine.as_deref();
         let mut rules = plan.into_iter().flat_map(|plan| &plan.rules);
@@ -62,8 +100,7 @@ impl Run {
             return nodes.bodies().discard(body.number);
         }
         let Some(other) = self.falsified(nodes, who, lie.choice, &body) else {
-            let warnings = &mut self.event_log.warnings;
-            warnings.insert(lie.action, ActionWarning::NoAlternative);
+            self.warn_of_no_alternative(lie);
             return self.send_or_lie(nodes, (who, to), body, extra, cause);
         };
         self.note_lie(who.0);

@@ -61,7 +61,7 @@ pub(super) fn opening(world: &dyn World) -> Option<Sent> {
 
 /// When a backup first accepts that NEW-VIEW.
 pub(super) fn accepted(world: &dyn World) -> Option<Time> {
-    Some(applied(world, &rules::ENTER, 1).first()?.0.at)
+    Some(applied(world, rules::ENTER, 1).first()?.0.at)
 }
 
 /// The VIEW-CHANGEs that the second primary has received when it opens its view.
@@ -93,7 +93,7 @@ struct Stake {
 impl Stake {
     /// `None` if a checkpoint covers it, since no report then mentions it, or if its primary runs.
     fn of(world: &dyn World) -> Option<Self> {
-        let mut all = applied(world, &rules::PREPARED, 0);
+        let mut all = applied(world, rules::PREPARED, 0);
         let label = all.iter().max_by_key(|(_, label)| label.sequence)?.1;
         all.retain(|(_, own)| *own == label);
         let holders = servers(world, &|node| {
@@ -193,7 +193,7 @@ fn bound(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
 
 /// Every honest backup that runs has rejected the NEW-VIEW.
 pub(super) fn rejected(world: &dyn World) -> Option<Step> {
-    let (rejections, mut backups) = (applied(world, &rules::REJECT_VIEW, 1), honest(world));
+    let (rejections, mut backups) = (applied(world, rules::REJECT_VIEW, 1), honest(world));
     backups.retain(|backup| world.node_status(*backup).up);
     let mut at = Time::ZERO;
     for backup in &backups {

@@ -1,0 +1,47 @@
+//! Replays a run up to the sending of one message, to try what its sender could say instead.
+
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::FaultInjection;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::trace::Transit;
+use quorumscope_engine::world::{World, open};
+use serde_json::Value;
+
+/// A run just before the instant at which a message is sent.
+pub(crate) struct Sending {
+    before: Box<dyn World>,
+    transit: Transit,
+}
+
+impl Sending {
+    pub(crate) fn of(transit: Transit, scenario: &Scenario) -> Self {
+        let mut before = open(scenario);
+        if transit.sent > Time::ZERO {
+            before.run_until(Time(transit.sent.0 - 1), u64::MAX);
+        }
+        Self { before, transit }
+    }
+
+    /// The kinds and contents of the false messages that the recipient gets by this action; `None`
+    /// if it changes nothing.
+    pub(crate) fn lie(&self, mut action: FaultInjection) -> Option<Vec<(u8, Option<Value>)>> {
+        let (scenario, Transit { from, to, sent, .. }) = (self.before.scenario(), self.transit);
+        action.at = sent;
+        let mut world = self.before.fork(vec![action.clone()]).unwrap_or_else(|| {
+            let mut changed = scenario.clone();
+            changed.script.push(action);
+            open(&changed)
+        });
+        world.run_until(sent, u64::MAX);
+        let mut begun = world.begun_actions().into_iter();
+        begun.find(|begun| begun.index == scenario.script.len() && begun.has_acted)?;
+        let mut says = Vec::new();
+        world.in_flight(&mut |flight| {
+            let own = flight.transit;
+            if own.forged && (own.from, own.to, own.sent) == (from, to, sent) {
+                says.push((own.kind, world.contents(own.message)));
+            }
+        });
+        Some(says)
+    }
+}
