@@ -71,17 +71,7 @@ fn OpenMenu(context: &PageContext) -> Html {
         (messages::selected(view), view.scenario.clone()),
         |(transit, _)| messages::offered_lies(view, *transit),
     );
-    let onkeydown = {
-        let (menu, close) = (menu.clone(), context.on(UiAction::Menu(None)));
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Tab" {
-                close.emit(());
-            } else if !focus::key(&menu, &event) {
-                return;
-            }
-            event.prevent_default();
-        })
-    };
+    let onkeydown = on_key(context, menu.clone());
     let turn = Callback::from(move |next| pages.set((next, page)));
     let pages = Pages {
         context,
@@ -112,6 +102,19 @@ fn OpenMenu(context: &PageContext) -> Html {
             <div role="menu" aria-label={t!("Actions: {subject}", subject)}>{ items }</div>
         </div>
     }
+}
+
+/// Moves through the items, and closes the menu on Tab.
+fn on_key(context: &PageContext, menu: NodeRef) -> Callback<KeyboardEvent> {
+    let close = context.on(UiAction::Menu(None));
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Tab" {
+            close.emit(());
+        } else if !focus::key(&menu, &event) {
+            return;
+        }
+        event.prevent_default();
+    })
 }
 
 /// Closes the menu on a pointer press outside it, except on the stage or a canvas, which have their

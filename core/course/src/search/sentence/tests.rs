@@ -296,7 +296,7 @@ fn a_section_is_found_by_its_prose_but_not_by_its_addresses() {
 #[test]
 fn the_terms_of_each_section_are_defined_first_and_have_that_section_in_sight() {
     /// The primer defines these, but its figures do not show them.
-    const UNSHOWN: [&str; 3] = ["site", "heterogeneous-computing", "liveness"];
+    const UNSHOWN: [&str; 4] = ["site", "heterogeneous-computing", "idempotence", "liveness"];
     let course = library::course();
     let mut misses = Vec::new();
     for section in primer::sections() {

@@ -58,6 +58,7 @@ const FIELDS: &[&str] = &[
     text!("Received as"),
     text!("Recipients"),
     text!("Requests per client"),
+    text!("Result"),
     text!("Retreat"),
     text!("Sequence number"),
     text!("Service time"),
@@ -131,6 +132,7 @@ pub fn title<'a>(choice: &'a str, spec: &Spec) -> &'a str {
         "nothing" => t!("Nothing"),
         "messages" => t!("Waiting messages"),
         "timers" => t!("Overdue timers"),
+        "invented-result" => t!("An invented result"),
         "drop" => t!("Drop it"),
         "delay" => t!("Delay it"),
         "duplicate" => t!("Duplicate it"),
@@ -158,6 +160,7 @@ fn default_choice(parameter: &Parameter, spec: &Spec) -> &'static str {
         "first" => "messages",
         "keeps" => "everything",
         "direction" => "send",
+        "result" => "invented-result",
         "tail" => "even",
         _ => match parameter.value_type {
             // A behaviour that offers several of the system's lies tells the first.
