@@ -115,10 +115,11 @@ fn a_hidden_request_keeps_its_number() {
 
 #[test]
 fn a_client_waits_for_one_reply_more_than_there_may_be_traitors() {
-    for (figure, replies) in Figure::at_ends("pbft-replies").iter().zip([2, 3]) {
-        assert!(broken(&*figure.finished()).is_empty());
-        assert_says(figure, &format!("f + 1 = {replies} equal replies"));
-    }
+    let [three, four] = Figure::at_ends("pbft-replies");
+    assert!(broken(&*three.finished()).contains(&"answer"));
+    assert_says(&three, "believes a single reply");
+    assert!(broken(&*four.finished()).is_empty());
+    assert_says(&four, "f + 1 = 2 equal replies");
 }
 
 #[test]
