@@ -44,7 +44,7 @@ test('in a figure, the keyboard makes a lie, and the sentence says what its reci
   const sentence = async () => (await page.locator('.sentence p').innerText()).trim();
   const first = await sentence();
   await page.locator('.actor[data-node="1"]').press('Enter');
-  await item(page, 'Messages').press('Enter');
+  await item(page, /^Messages/).press('Enter');
   await item(page, 'PREPARE 1, R1 → R3').press('Enter');
   await item(page, FALSE_VOTE).waitFor();
   await accessible(page, '.deeds');

@@ -108,7 +108,7 @@ test('a message under way is found by keyboard, and dropped while time waits', a
   await page.getByRole('heading', { name: /^COMMIT 1, R3 → R0/ }).waitFor();
   await page.getByRole('button', { name: 'Actions', exact: true }).press('Enter');
   await menu(page).getByRole('menuitem', { name: 'Drop it' }).press('Enter');
-  await becomes(async () => /^A COMMIT .*from replica 3 to replica 0 is dropped/.test(await told(page)), true);
+  await becomes(async () => /A COMMIT .*from replica 3 to replica 0 is dropped/.test(await told(page)), true);
 });
 
 test('seen through one node, the page shows what that node has heard, and nothing else', async () => {

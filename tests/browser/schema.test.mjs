@@ -88,7 +88,7 @@ const INVALID = {
   'a negative node': script('raft', { do: 'crash', node: -1 }),
   'a field of another action': script('raft', { do: 'crash', node: 0, ppm: 5 }),
   'an end for an action without duration': script('raft', { do: 'heal', until_ms: 5 }),
-  'a key in a system without keys': script('pbft', { do: 'read', key: 'x' }),
+  'a value in a system without values': script('own', { do: 'write', value: 'x' }),
   'an empty group': script('raft', { do: 'partition', groups: [[]] }),
   'a message kind of another system': script('raft', { do: 'cut', kinds: ['pre-prepare'] }),
   'a disk state of another system': script('pbft', { do: 'restart', node: 0, keeps: 'no-vote' }),
