@@ -12,7 +12,7 @@ declare!(
 
     pub(crate) const ORDER: Kind =
         Kind::new(text!("attack"), 'O', Number, "says to attack at dawn")
-            .titled(text!("order"))
+            .titled(text!("attack order"))
             .with_article("an order")
             .caption("Order: {who} {who:says|say} to attack at dawn.");
 

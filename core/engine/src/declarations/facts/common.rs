@@ -58,20 +58,32 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
         _ => return None,
     };
     let has = |it: &Op| (it.client, it.number) == (op.client, op.number);
-    let earlier = violation.claims().map(|(event, claim)| (event.node, claim));
-    let mut all = earlier.chain(violation.cause());
-    let executed = all.find(|it| matches!(it.1, Claim::Applied { ops, .. } if ops.iter().any(has)));
-    Some(match executed {
-        Some((node, _)) => {
-            let text = t!("has a result for {op}", op = violation.op_name(*op));
-            let other = fact(client, t!("accepted another result")).or(t!("wrong result"));
-            fact(node, text).or(t!("result")).but(other)
-        }
-        None => {
-            let text = t!("accepted an invented result");
-            fact(client, text).or(t!("wrong result")).alone()
-        }
-    })
+    let all = || {
+        let earlier = violation.claims().map(|(event, claim)| (event.node, claim));
+        earlier.chain(violation.cause())
+    };
+    let executed = all().find_map(|(node, claim)| match claim {
+        Claim::Applied { ops, results, .. } => Some((node, results.get(ops.iter().position(has)?))),
+        _ => None,
+    });
+    let Some((node, computed)) = executed else {
+        let text = t!("accepted an invented result");
+        return Some(fact(client, text).or(t!("wrong result")).alone());
+    };
+    let value = |result: &u64| violation.operations().result(*op, *result);
+    let accepted = all().find_map(|(_, claim)| match claim {
+        Claim::Answered { op, result, .. } if has(op) => value(result),
+        _ => None,
+    });
+    // Only the result of a read of a key has a name.
+    if let Some((computed, accepted)) = computed.and_then(value).zip(accepted) {
+        let held = fact(node, t!("has {value}", value = computed)).or(computed);
+        let other = fact(client, t!("accepted {value}", value = accepted)).or(accepted);
+        return Some(held.but(other));
+    }
+    let text = t!("has a result for {op}", op = violation.op_name(*op));
+    let other = fact(client, t!("accepted another result")).or(t!("wrong result"));
+    Some(fact(node, text).or(t!("result")).but(other))
 }
 
 /// A client has no response to the operation in the witness.

@@ -9,10 +9,10 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{
     Moment, Side, Step, Trigger, Twins, Written, WrittenStep,
 };
-use quorumscope_engine::fault::{Family, names};
+use quorumscope_engine::fault::{self, Family, FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 
@@ -39,14 +39,17 @@ const EXCHANGE: Written = Written::new(
 .concluding();
 
 const STEPS: &[WrittenStep] = &[
-    // A cut that holds from the start is told with the order.
-    WrittenStep::at(Trigger::Action(names::CUT), |Moment { at, .. }| {
-        (at > Time::ZERO).then(|| t!("The enemy lies in wait for a messenger. Neither general is told.").into())
+    WrittenStep::at(Trigger::Where(|event, world| added_fault(event, world).is_some()), |Moment { world, event, .. }| {
+        let action = added_fault(event, world)?;
+        Some(match action.fault.name {
+            names::CUT => t!("The enemy lies in wait for a messenger. Neither general is told.").into(),
+            _ => fault::brief(action, world.scenario(), false, None),
+        })
     })
     .optional(),
     WrittenStep::at(Trigger::Send(kinds::ORDER.name), |Moment { world, .. }| {
         let mut script = world.scenario().script.iter();
-        let template = match script.any(|action| action.at == Time::ZERO) {
+        let template = match script.any(is_ambush) {
             true => text!("The enemy lies in wait for a messenger. {Who} sends the order to attack at dawn."),
             false => text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives."),
         };
@@ -72,9 +75,26 @@ const STEPS: &[WrittenStep] = &[
     .optional(),
 ];
 
+/// A cut that holds from the start, which is told with the order.
+fn is_ambush(action: &FaultInjection) -> bool {
+    action.fault.name == names::CUT && action.at == Time::ZERO
+}
+
+/// The fault that begins with this event, if it needs a step of its own.
+fn added_fault<'a>(event: &Event, world: &'a dyn World) -> Option<&'a FaultInjection> {
+    let EventKind::ActionStarted(index) = event.kind else {
+        return None;
+    };
+    let action = world.scenario().script.get(index as usize)?;
+    (!is_ambush(action)).then_some(action)
+}
+
+/// The steps have room for one fault besides an ambush, and none may go untold.
 fn loses_only_messages(world: &dyn World) -> bool {
-    let mut faults = world.scenario().script.iter().map(|action| action.fault);
+    let script = &world.scenario().script;
+    let mut faults = script.iter().map(|action| action.fault);
     faults.all(|fault| fault.family == Family::Omission || fault.name == names::CUT)
+        && script.iter().filter(|action| !is_ambush(action)).count() <= 1
 }
 
 fn at_dawn(world: &dyn World) -> Option<Step> {
