@@ -73,3 +73,26 @@ fn every_button_gives_a_story_that_rests_in_time() {
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
+
+#[test]
+fn the_two_generals_tell_each_loss_that_the_visitor_causes() {
+    let lose = |page: &mut Page, node| {
+        let mut offers = page.offers(node).into_iter();
+        let offer = offers.find(|offer| offer.title == "Lose messages");
+        page.act(Change::ByHand(offer.unwrap().intervention));
+    };
+    for percent in [0, 20, 100] {
+        for nodes in [&[0][..], &[1], &[0, 1]] {
+            let mut page = Page::chosen("armies", percent);
+            for node in nodes {
+                lose(&mut page, *node);
+            }
+            let told = Vec::from_iter(page.story().into_iter().map(|shown| shown.text));
+            let is_fault = |text: &String| text.starts_with("Fault") && text.contains("50 %");
+            assert!(
+                told.iter().any(is_fault),
+                "{percent} %, {nodes:?}: {told:?}"
+            );
+        }
+    }
+}

@@ -193,3 +193,17 @@ fn a_violation_is_shown_while_it_is_news_and_the_first_one_afterwards() {
     }
     assert!(seen > 0);
 }
+
+#[test]
+fn a_wrong_reply_names_both_values_if_the_run_has_any() {
+    let link = crate::address::read("?preset=wrong-answers&broken=believes-one").unwrap();
+    let mut session = Session::open(&link.scenario);
+    let end = at_end(&mut session);
+    let mut names = end.properties.iter().map(|status| status.promise.name);
+    let conflict = only(
+        &session,
+        &end,
+        names.position(|name| name == "answer").unwrap(),
+    );
+    assert_eq!(line(&conflict, &end), "R3: has x = B ≠ C4: accepted x = A");
+}
