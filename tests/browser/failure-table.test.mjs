@@ -92,6 +92,39 @@ test('a frame names the faults that it leaves out, a read-only one plays nothing
   await exercise.locator('.failure-table.concealed').waitFor();
 });
 
+test('as a figure, a key adds one row, a switch measures again, and Open leads to the table', async () => {
+  const page = await openPage({ path: '?preset=normal-case&figure=n:3..4&view=failures', width: 360, height: 400, dark: true });
+  await page.locator('main[data-drawn="true"]').waitFor();
+  const picture = page.getByRole('img', { name: /^Failure models/ });
+  const says = (words) => page.locator('.sentence p', { hasText: words }).waitFor();
+  const pixels = () => picture.evaluate((canvas) => canvas.toDataURL());
+  await says('survives 9 of 9 failures');
+  await fitsSideways(page);
+  await accessible(page);
+
+  await page.getByRole('slider', { name: 'Step' }).press('Home');
+  await says('does not fail');
+  const first = await pixels();
+  await page.keyboard.press('PageDown');
+  await says(/^Fail-stop.*New primary/);
+  await becomes(async () => await pixels() !== first, true, 'the row is drawn');
+  assert.match(await picture.getAttribute('aria-label'), /Crash \(fail-stop\): [^:]*survived: New primary; [\d.]+.s late\.$/);
+
+  await page.getByRole('switch').click();
+  await says('every failure but one: Byzantine failure');
+  const full = await openPage({ url: await page.getByRole('link').getAttribute('href') });
+  await complete(full);
+  assert.match((await results(full, 'byzantine'))[0], /^✕ Violates/);
+});
+
+test('Share draws the still of that figure, in a page that has not opened the table', async () => {
+  const page = await openPage({ path: '?protocol=raft&autoplay=0' });
+  for (const name of ['Share', 'Web page']) await button(page, name).click();
+  await page.getByLabel('Shows').selectOption({ label: 'Failure models' });
+  const snippet = () => page.locator('#share-text[aria-busy=false]').inputValue();
+  await becomes(async () => /view="failures".*alt="Failure models: Raft.*but one: Byzantine failure/s.test(await snippet()), true);
+});
+
 test('the last step of a chapter has the table, and plays its rows', async () => {
   const page = await openPage({ path: '?chapter=it-stops&step=7' });
   await complete(page);

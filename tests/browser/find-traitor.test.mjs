@@ -104,6 +104,8 @@ test('the experiments and Search lead to the game, which a keyboard plays and wh
   await shown(page, 1);
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
+  await page.locator('.search input').fill('who is the traitor');
+  await page.locator('.search').getByRole('button', { name: /^Audit this run/ }).waitFor();
   await page.locator('.search input').fill('which node is the traitor');
   await page.locator('.search').getByRole('button', { name: /^Find the traitor/ }).click();
   await button(page, 'Hard').press('Enter');
@@ -146,7 +148,7 @@ test('the reason for a fork leads to its proof, which needs the logs of both sid
 test('on a phone, a node suspects a silent primary, and only knows of a double vote with MACs', async () => {
   for (const [query, mark] of [['preset=silent-primary', 'Replica 0: suspected'], ['preset=double-vote&macs=true', 'Replica 2: known to be faulty']]) {
     const page = await openPage({ path: `?${query}&autoplay=0`, calm: true, ...PHONE });
-    await command(page, 'Who is the traitor?');
+    await command(page, 'Audit this run');
     await button(page.locator('.audit'), 'R1').tap();
     await button(page.locator('.audit'), 'To the end').tap();
     await becomes(() => marks(page), mark);

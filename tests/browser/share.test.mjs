@@ -9,6 +9,7 @@ import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 const attribute = (page, name) => page.locator('main').getAttribute(name);
 const shownBelow = (page) => page.locator('#bottom-panel :checked').innerText();
 const dialogOf = (page) => page.getByRole('dialog', { name: 'Share this run' });
+const more = (dialog) => dialog.getByRole('button', { name: 'More', exact: true }).click();
 
 /** Opens the share dialog. */
 async function share(page) {
@@ -56,6 +57,26 @@ test('a link brings back the moment, what is open and what is selected', async (
   await plain.locator('.side.overview').waitFor();
 });
 
+test('a remark reaches the recipient as text at the shared moment, and leaves the sender’s run alone', async () => {
+  const remark = '<b>Why</b> {n} & *now*?';
+  for (const moment of ['t=0.6', 'autoplay=0']) {
+    const page = await openPage({ path: `?preset=crashed-primary&${moment}` });
+    const dialog = await share(page);
+    const [address, plain] = [page.url(), await handed(dialog, 'Link')];
+    const field = dialog.getByLabel('Remark (up to 200 characters)');
+    await field.fill(remark);
+    await dialog.getByRole('checkbox', { name: 'This moment', checked: true, disabled: true }).waitFor();
+    await accessible(page, 'dialog[open]');
+
+    const recipient = await openPage({ url: await handed(dialog, 'Link') });
+    await becomes(() => recipient.getByRole('note', { name: 'Author\'s note' }).innerText(), remark);
+    await recipient.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    assert.deepEqual([page.url(), await page.locator('.authors-note').count()], [address, 0]);
+    await field.fill('');
+    await becomes(() => handed(dialog, 'Link'), plain);
+  }
+});
+
 test('a frame is handed out of a size, without controls, paused at its moment, as an exercise', async () => {
   const page = await openPage({ path: '?preset=two-of-four&t=1.4' });
   const dialog = await share(page);
@@ -87,6 +108,8 @@ test('the clipboard has the link, and each form is what its place wants', async 
   const link = await handed(dialog, 'Link');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
 
+  assert.deepEqual(await dialog.getByRole('group', { name: 'Format' }).getByRole('button').allInnerTexts(), ['Link', 'Web page', 'Picture', 'Markdown', 'More']);
+  await more(dialog);
   assert.ok((await handed(dialog, 'Description')).endsWith(link));
   assert.equal(await dialog.getByText('copied.').count(), 0, 'the clipboard does not have this text');
   await dialog.getByRole('button', { name: 'Web page' }).click();
@@ -218,8 +241,10 @@ test('a link to localhost has a warning, and its description counts only faults'
   const dialog = await share(await openPage({ path: '?preset=chord-exam&autoplay=0' }));
   assert.match(await dialog.innerText(), /works only on this computer/);
   assert.equal(await dialog.getByLabel('Current selection').isChecked(), false);
+  await more(dialog);
   assert.match(await handed(dialog, 'Description'), /9 nodes, seed 1/);
   const crashed = await share(await openPage({ path: '?preset=crashed-primary&autoplay=0' }));
+  await more(crashed);
   assert.match(await handed(crashed, 'Description'), /1 scripted fault,/);
 });
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { command, openMenu, openPanel } from './controls.mjs';
-import { accessible, fitsSideways, idle, openPage } from './harness.mjs';
+import { accessible, becomes, fitsSideways, idle, openPage } from './harness.mjs';
 
 const still = { path: '?autoplay=0&t=0.1' };
 const phone = { width: 390, height: 844, touch: true, ...still };
@@ -229,6 +229,18 @@ test('for a wall everything is large, and clicks still meet the nodes', async ()
   await page.getByRole('menu', { name: 'Actions: Replica 1' }).waitFor();
   await command(page, 'Projector mode');
   assert.equal(await size(), 16);
+});
+
+test('a clicker tells the steps of the account, also while a slider has the focus', async () => {
+  const page = await openPage({ path: '?preset=crashed-primary&autoplay=0&projector=1' });
+  const caption = page.locator('.notes');
+  await page.locator('.side input[type=range]').first().focus();
+  for (const words of [/No other node is told/, /has no reply/, /to all replicas/, /VIEW-CHANGE/, /NEW-VIEW/, /enough for a quorum/, /only costs time/]) {
+    await page.keyboard.press('PageDown');
+    await becomes(async () => words.test(await caption.innerText()), true);
+  }
+  await page.keyboard.press('PageUp');
+  await becomes(async () => /enough for a quorum/.test(await caption.innerText()), true);
 });
 
 test('the page is accessible and fits in colours of the visitor', async () => {

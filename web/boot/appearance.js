@@ -18,6 +18,7 @@ export function applyAppearance() {
   root.classList.toggle('framed', isFramed);
   root.classList.toggle('embed', isEmbedded);
   root.classList.toggle('as-figure', isFigure);
+  root.classList.toggle('presenting', isFigure && parameter('present') !== undefined);
   root.classList.toggle('otherwise', !beginsWithStill());
   root.classList.toggle('no-run', isFrontPage);
   root.classList.toggle('plain', isPlain && !isFramed);

@@ -53,6 +53,8 @@ function systemFiles(part) {
  * @param {string[]} systemParts
  */
 function stepFiles(systemParts) {
+  // The table of failure models brings its own.
+  if (list('view').includes('failures')) return [];
   if (!parameter('preset') || !build.needs.replays) return filesOf(['replays']);
   return systemParts.map((part) => `${root.dataset.language}-${part.replace('whole_', '')}.figures.json`);
 }

@@ -289,6 +289,8 @@ pub enum UiAction {
     PickInto(&'static str),
     /// Shows a step of a figure.
     ShowStep(StepChoice),
+    /// Presses a button of a presenter's clicker, which sends Page Down or Page Up.
+    Clicker(StepDirection),
     /// Chooses what each recipient of a Byzantine node's held message is to get.
     Tell((MessageId, Vec<&'static str>)),
 }
@@ -399,6 +401,12 @@ impl Action {
     #[must_use]
     pub fn opens_tour(&self) -> bool {
         matches!(self, Self::Change(Change::Study(it)) if tour_step(it).is_some())
+    }
+
+    /// Whether it is a press of the clicker.
+    #[must_use]
+    pub const fn is_of_clicker(&self) -> bool {
+        matches!(self, Self::Ui(UiAction::Clicker(_)))
     }
 
     /// Whether it opens the audit.

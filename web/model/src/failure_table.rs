@@ -8,7 +8,9 @@
 mod class;
 mod files;
 mod hearing;
+mod picture;
 mod plan;
+mod steps;
 mod verdict;
 mod words;
 

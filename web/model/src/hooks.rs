@@ -10,13 +10,14 @@
 //! renewed after every download. A hook is never removed or changed, so once its parts have arrived
 //! a scene depends only on its arguments.
 //!
-//! Like the engine's registry, the module is in no layer: it holds types of `run` and `scene`, and
-//! both read it.
+//! Like the engine's registry, the module is in no layer: it holds types of `run`, `scene` and
+//! `view`, and they read it.
 
 use crate::run::conflict::{Conflict, Finder};
 use crate::run::{node_panel as panel_data, tally};
 use crate::scene::picture::Picture;
 use crate::scene::{atlas, conflict, illustration, node_panel, quiet, schematic};
+use crate::view::table_figure::{FailureModels, TableFigure};
 use quorumscope_engine::model::schematic::Schematic;
 use std::cell::Cell;
 
@@ -39,6 +40,7 @@ pub(crate) struct Hooks {
     pub(crate) quiet_nodes: Option<quiet::Painter>,
     pub(crate) map: Option<&'static dyn Picture>,
     pub(crate) illustration: Option<&'static dyn Picture>,
+    pub(crate) table_figure: Option<&'static dyn TableFigure>,
     schematics: [Option<&'static schematic::Kind>; schematic::KINDS.len()],
 }
 
@@ -57,6 +59,7 @@ impl Hooks {
         quiet_nodes: None,
         map: None,
         illustration: None,
+        table_figure: None,
         schematics: [None; schematic::KINDS.len()],
     };
 
@@ -70,6 +73,7 @@ impl Hooks {
             .with_votes()
             .with_chain()
             .with_figures()
+            .with_table_figure()
             .with_atlas()
             .with_illustrations()
     };
@@ -102,6 +106,11 @@ impl Hooks {
     const fn with_figures(mut self) -> Self {
         self.vote_table = Some(node_panel::VOTE_TABLE);
         self.quiet_nodes = Some(quiet::unnamed_nodes);
+        self
+    }
+
+    const fn with_table_figure(mut self) -> Self {
+        self.table_figure = Some(&FailureModels);
         self
     }
 
@@ -148,6 +157,11 @@ pub fn install_chain() {
 /// Lets the stage draw what only figures have: quiet nodes, and the table of votes.
 pub(crate) fn install_figures() {
     HOOKS.set(installed().with_figures());
+}
+
+/// Lets a figure and its still show the table of failure models.
+pub(crate) fn install_table_figure() {
+    HOOKS.set(installed().with_table_figure());
 }
 
 /// Lets the stage show regions.

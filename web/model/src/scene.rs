@@ -414,7 +414,7 @@ impl Scene {
 }
 
 impl Mark {
-    fn faded(&mut self, to: f32) -> &mut Self {
+    pub(crate) fn faded(&mut self, to: f32) -> &mut Self {
         if let Self::Path { alpha, .. } = self {
             *alpha = to;
         }

@@ -94,7 +94,7 @@ impl Panel {
             Self::Presets => text!("Scenarios"),
             Self::Lesson => text!("Lesson"),
             Self::Comparison => text!("Side by side"),
-            Self::Audit => text!("Who is the traitor?"),
+            Self::Audit => text!("Audit this run"),
         }
     }
 }
@@ -205,6 +205,8 @@ pub enum Dialog {
     Search,
     /// The parameter sweep, which is loaded on demand.
     Sweep,
+    /// The run as a figure that fills the window.
+    Presentation,
     /// The map of the bound on traitors, which is loaded on demand.
     BoundMap,
     /// The game "Find the traitor", which is loaded on demand.

@@ -14,6 +14,7 @@ mod picture;
 mod reading;
 mod restricted;
 pub mod slider;
+pub mod table_figure;
 pub mod telling;
 pub mod totals;
 

@@ -193,7 +193,7 @@ pub fn tools(view: &View) -> Vec<Command> {
 pub fn audit(view: &View) -> Command {
     Command::new(Panel::Audit.title(), Change::Audit(false))
         .keywords(text!(
-            "which node is the traitor, audit, accountability, culprit, evidence, proof"
+            "who is the traitor, which node is the traitor, accountability, culprit, evidence, proof"
         ))
         .enabled(view.ui.offers(Panel::Audit) && !view.ui.mode.locked)
         .enabled(is_offered(view.scenario.spec))
@@ -264,6 +264,9 @@ fn sweep(view: &View) -> Command {
 /// Tools for instructors.
 pub fn teaching(view: &View) -> Vec<Command> {
     available(vec![
+        Command::dialog(view, text!("Present"), Dialog::Presentation)
+            .keywords(text!("presentation, lecture, slides"))
+            .enabled(view.ui.place.study.is_none()),
         Command::new(
             text!("Write a lesson"),
             Change::Study(CourseAction::Edit(None)),

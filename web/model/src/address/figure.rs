@@ -28,6 +28,8 @@ pub struct Figure {
     pub twin: Option<String>,
     /// Whether the table of votes takes the place of its stage.
     pub shows_votes: bool,
+    /// Whether the table of failure models does. Each row has its own fault, so no control sets one.
+    pub shows_failures: bool,
 }
 
 /// A setting that a figure offers.
@@ -75,6 +77,18 @@ impl Figure {
     /// Its buttons in a run.
     #[must_use]
     pub fn buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
+        match self.shows_failures {
+            true => Vec::new(),
+            false => self.named_buttons(scenario),
+        }
+    }
+
+    /// Whether a setting has an effect on its picture.
+    const fn is_moved_by(&self, field: Field) -> bool {
+        !self.shows_failures || !matches!(field, Field::Byzantine | Field::Script(_))
+    }
+
+    fn named_buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
         let entries = self.settings.as_deref().unwrap_or_default();
         // Only a button has a hyphen in its name, and finding the buttons takes time.
         if !entries.iter().any(|entry| entry.contains('-')) {
@@ -116,12 +130,13 @@ impl Figure {
         let all = choices(scenario);
         let Some(entries) = &self.settings else {
             let first = all
-                .first()
+                .iter()
+                .find(|(_, field)| self.is_moved_by(*field))
                 .map(|&(_, field)| Offered { field, range: None });
             return Ok(Vec::from_iter(first));
         };
         let mut fields: Vec<Offered> = Vec::new();
-        let pressed = Vec::from_iter(self.buttons(scenario).into_iter().map(button_name));
+        let pressed = Vec::from_iter(self.named_buttons(scenario).into_iter().map(button_name));
         for entry in entries.iter().filter(|entry| !pressed.contains(entry)) {
             let (name, range) = split_range(entry)?;
             let is_meant = |(own, field): &&(String, Field)| {
@@ -141,7 +156,7 @@ impl Figure {
                     names = known
                 ));
             };
-            if fields.iter().all(|earlier| earlier.field != field) {
+            if self.is_moved_by(field) && fields.iter().all(|earlier| earlier.field != field) {
                 fields.push(Offered { field, range });
             }
         }

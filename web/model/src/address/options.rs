@@ -79,6 +79,15 @@ const EDITORS: [Part; 3] = [Part::Settings, Part::Faults, Part::Scenarios];
 /// The links hidden in an exercise, because they would reveal its answer.
 const EXITS: [Part; 1] = [Part::Home];
 
+/// The step at which a figure that is presented begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FirstStep {
+    /// That with this index, or else the last.
+    Index(usize),
+    /// That of this moment.
+    At(Time),
+}
+
 /// The view options of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Options {
@@ -86,6 +95,8 @@ pub struct Options {
     pub embed: bool,
     /// The page is a figure.
     pub figure: Option<Figure>,
+    /// The figure fills the window, and one key gives its steps from this one on.
+    pub present: Option<FirstStep>,
     /// Whether playback starts automatically; `None` lets the page decide.
     pub autoplay: Option<bool>,
     /// The view, without what is packed with the run.
@@ -245,6 +256,12 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
         {
             errors.push(t!("{name} has an effect only with figure.", name));
         }
+        if options.present.take().is_some() {
+            errors.push(t!(
+                "{name} has an effect only with figure.",
+                name = "present"
+            ));
+        }
         if options.views.contains(&VOTES) {
             options.views.retain(|view| *view != VOTES);
             errors.push(t!(
@@ -258,6 +275,10 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
     figure.chart = given("chart").map(|name| name.chars().take(40).collect());
     figure.twin = given("twin").map(|value| value.chars().take(100).collect());
     figure.caption = given("caption").map(String::from);
+    figure.shows_failures = options.views == ["failures"] && figure.chart.is_none();
+    if figure.shows_failures && figure.twin.take().is_some() {
+        errors.push(t!("twin has no effect with view=failures.").into());
+    }
     if figure
         .caption
         .take_if(|text| text.chars().count() > MAX_CAPTION)
@@ -268,28 +289,35 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
             count = MAX_CAPTION
         ));
     }
-    let usual = if figure.chart.is_some() {
-        "charts"
-    } else {
-        "stage"
-    };
-    options.views = match options.views[..] {
-        [] => vec![usual],
-        // The table is drawn on the stage.
-        _ if figure.shows_votes => vec!["stage"],
-        ["charts"] => vec!["charts"],
-        [view @ ("stage" | "spacetime")] if figure.chart.is_none() => vec![view],
-        _ => {
-            errors.push(t!("a figure has one view: stage, votes, spacetime or charts.").into());
-            vec![usual]
-        }
-    };
+    options.views = vec![only_view(&options.views, figure, errors)];
     if options.view.comparison.take().is_some() {
         errors.push(t!("beside has no effect in a figure. Use twin.").into());
     }
     options.embed = true;
     // Its sentence takes the place of the captions and the notes.
     options.hidden.push(Part::Caption);
+}
+
+/// The one view of a figure, among those that its address names.
+fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) -> &'static str {
+    let usual = if figure.chart.is_some() {
+        "charts"
+    } else {
+        "stage"
+    };
+    match *views {
+        [] => usual,
+        // The table is drawn on the stage.
+        _ if figure.shows_votes => "stage",
+        ["charts"] => "charts",
+        [view @ ("stage" | "spacetime" | "failures")] if figure.chart.is_none() => view,
+        _ => {
+            errors.push(
+                t!("a figure has one view: stage, votes, spacetime, charts or failures.").into(),
+            );
+            usual
+        }
+    }
 }
 
 /// The tabs to hide because `views` names others of their group.
@@ -308,6 +336,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
     match name {
         "embed" => options.embed = parse_bool(value)?,
         "figure" => options.figure = Figure::read(value),
+        "present" => options.present = Some(first_step(value)?),
         "caption" | "chart" | "twin" => {}
         "autoplay" => options.autoplay = Some(parse_bool(value)?),
         "t" => options.view.moment = Some(from_seconds(number((0.0, MAX_SECONDS), value)?)),
@@ -374,6 +403,15 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         other => options.unknown.push(other.into()),
     }
     Ok(())
+}
+
+/// Parses the number of a step, or a moment such as `2.5s`.
+fn first_step(value: &str) -> Result<FirstStep, String> {
+    Ok(match value.strip_suffix('s') {
+        Some(seconds) => FirstStep::At(from_seconds(number((0.0, MAX_SECONDS), seconds)?)),
+        None if value.is_empty() => FirstStep::Index(0),
+        None => FirstStep::Index(number((1.0, 999.0), value)? as usize - 1),
+    })
 }
 
 /// Converts seconds to simulated time.

@@ -2,17 +2,21 @@
 
 use super::figure::Figure;
 use super::link_view::LinkView;
+use super::options::options;
 use super::with_query;
+use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
 use crate::scene::svg::themed::inert;
-use crate::ui::BottomPanel;
+use crate::ui::{BottomPanel, Theme};
+use crate::view::View;
 use quorumscope_engine::base::problem::Problem;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::point::{Picture, PresetPoint};
 use quorumscope_engine::declarations::preset::Preset;
-use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_engine::{t, text};
 use quorumscope_export::escape;
-use quorumscope_export::link::query_of;
+use quorumscope_export::link::{decode, find_in, fragment, query_of};
 use quorumscope_systems::{charts_of, point_of};
 use serde_json::Value;
 
@@ -75,6 +79,20 @@ pub fn link(
     Ok(with_query(base, &|_| true, &parameters) + &view.fragment(run)?)
 }
 
+/// The fragment `run` with a remark, as a note at an instant.
+///
+/// # Errors
+/// Fails as [`link`] does.
+pub fn with_remark(run: &str, at: Time, remark: &str) -> Result<String, Problem> {
+    let (mut scenario, extras) = decode(find_in(run).unwrap_or_default())?;
+    // A pasted text may have characters that a note must not have.
+    let text = remark.replace(char::is_control, " ");
+    if !text.trim().is_empty() {
+        (scenario.commentary).add_note(Note::new(at, text.trim(), false));
+    }
+    fragment(&scenario, &extras)
+}
+
 /// The picture of a figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Shown {
@@ -87,6 +105,8 @@ pub enum Shown {
     SpaceTime,
     /// The chart of this name.
     Chart(&'static str),
+    /// The table of failure models.
+    Failures,
 }
 
 /// What an author has chosen for a figure.
@@ -149,6 +169,7 @@ impl FigureOptions {
             setting: if is_valid { settings } else { "" }.into(),
             shown: match (picture, chart) {
                 ("spacetime", _) => Shown::SpaceTime,
+                ("failures", _) => Shown::Failures,
                 ("votes", _) if scenario.spec.has_votings => Shown::Votes,
                 (_, Some(chart)) => Shown::Chart(chart.name),
                 _ => Shown::Stage,
@@ -167,7 +188,7 @@ impl FigureOptions {
     /// Its twin.
     #[must_use]
     pub fn twin<'a>(&self, view: &'a LinkView) -> Option<&'a Variation> {
-        Self::possible_twin(view).filter(|_| !self.is_alone)
+        Self::possible_twin(view).filter(|_| !self.is_alone && self.shown != Shown::Failures)
     }
 }
 
@@ -194,8 +215,11 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
     });
     (picture.is_some() || settings.is_some()).then(|| {
         let picture = encoded(picture.as_deref().unwrap_or("stage"));
+        // The run alone has none of the table's failures, so the page opens the table too.
+        let view = (picture == "failures").then_some("view=failures&");
         format!(
-            "{HANDOVER}={system}/{picture}/{}",
+            "{}{HANDOVER}={system}/{picture}/{}",
+            view.unwrap_or_default(),
             settings.unwrap_or_default()
         )
     })
@@ -229,6 +253,7 @@ pub fn figure_link(
         Shown::Stage => None,
         Shown::Votes => Some("view=votes".into()),
         Shown::SpaceTime => Some("view=spacetime".into()),
+        Shown::Failures => Some("view=failures".into()),
         Shown::Chart(name) => Some(format!("view=charts&chart={name}")),
     });
     let twin = figure.twin(view).map(Variation::to_string);
@@ -242,6 +267,47 @@ pub fn figure_link(
     };
     parameters.extend(view.parameters());
     Ok(with_query(base, &|_| true, &parameters) + &view.fragment(run)?)
+}
+
+/// A moment as the seconds of a parameter.
+#[must_use]
+pub fn seconds(at: Time) -> String {
+    millionths(at.0)
+}
+
+/// The address that presents the run on the stage, from the step of the present moment on.
+///
+/// # Errors
+///
+/// If the run is too long for a link.
+pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<String, Problem> {
+    let mut figure = FigureOptions::initial(address, &view.scenario, view.preset);
+    if view.ui.bottom.panel == BottomPanel::Failures {
+        (figure.shown, figure.is_alone) = (Shown::Failures, true);
+    }
+    let shown = LinkView {
+        comparison: view.ui.comparison.clone(),
+        language: options(&query_of(address)).view.language,
+        ..LinkView::default()
+    };
+    let own = [
+        format!("present={}s", seconds(view.present.now)),
+        match view.ui.preferences.theme {
+            Theme::Light => "theme=light".into(),
+            Theme::Dark => "theme=dark".into(),
+        },
+    ];
+    let motion = view
+        .ui
+        .preferences
+        .reduced_motion
+        .then(|| "motion=0".into());
+    let base = with_query(
+        base,
+        &|_| true,
+        &Vec::from_iter(own.into_iter().chain(motion)),
+    );
+    figure_link(&base, &view.link, &shown, &figure)
 }
 
 /// Builds a share link to a page of the course, from its query and fragment. A step sets its own
@@ -300,6 +366,12 @@ impl Format {
         Self::Latex,
         Self::Description,
     ];
+
+    /// Whether the dialog keeps it behind *More*.
+    #[must_use]
+    pub const fn is_rare(self) -> bool {
+        matches!(self, Self::Jupyter | Self::Latex | Self::Description)
+    }
 
     /// Its title, in English.
     #[must_use]

@@ -51,6 +51,8 @@ pub enum Call {
     Inject(Value),
     /// Steps forward or backward by a number of units.
     Step(StepUnit, StepDirection, u32),
+    /// Goes to a figure's next or previous step, this many times.
+    Turn(StepDirection, u32),
     /// Rewinds to the start.
     Reset,
     /// Plays or pauses.
@@ -221,23 +223,25 @@ fn parse_inject(params: &Object<'_>) -> Result<Call, Problem> {
 }
 
 fn parse_step(params: &Object<'_>) -> Result<Call, Problem> {
-    let units = ["event", "phase", "decision", "turn"];
+    let units = ["event", "phase", "decision", "turn", "sentence"];
     let unit = params.or("unit", "event", |field| {
         field.name(text!("unit"), units.into_iter())
     })?;
-    let unit = match unit {
-        "phase" => StepUnit::Phase,
-        "decision" => StepUnit::Decision,
-        "turn" => StepUnit::TurningPoint,
-        _ => StepUnit::Event,
-    };
     let count = params.or("count", 1, |field| field.whole(-MAX_STEPS, MAX_STEPS))?;
     let direction = if count < 0 {
         StepDirection::Back
     } else {
         StepDirection::Forward
     };
-    Ok(Call::Step(unit, direction, count.unsigned_abs() as u32))
+    let count = count.unsigned_abs() as u32;
+    let unit = match unit {
+        "sentence" => return Ok(Call::Turn(direction, count)),
+        "phase" => StepUnit::Phase,
+        "decision" => StepUnit::Decision,
+        "turn" => StepUnit::TurningPoint,
+        _ => StepUnit::Event,
+    };
+    Ok(Call::Step(unit, direction, count))
 }
 
 fn parse_time_range(params: &Object<'_>) -> Result<Stretch, Problem> {

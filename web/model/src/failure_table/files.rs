@@ -146,7 +146,10 @@ impl Table {
                             .chain(results),
                         false,
                     );
-                    self.draw_heard(&mut sheet.scene, row, picture);
+                    if let Some(band) = self.band(row, picture) {
+                        sheet.scene.rounded_rect(band, 0.0, Some(Ink::Wash), None);
+                    }
+                    self.draw_heard(&mut sheet.scene, row, picture, self.window.end);
                 }
             }
         }
@@ -164,42 +167,6 @@ impl Table {
             size,
             t!("Failure models"),
         )
-    }
-
-    fn draw_heard(&self, scene: &mut Scene, row: &Row, area: Rect) {
-        let (left, y, strip) = (area.x, area.center().y, area.w);
-        if row.scenario.is_none() {
-            return;
-        }
-        let x = |time| left + strip * self.place(time);
-        if let Some(same) = self.same.as_ref().filter(|_| row.is_like_crash) {
-            let (from, to) = (x(same.start), x(same.end));
-            let band = Rect::from_center(at((from + to) / 2.0, y), (to - from, area.h));
-            scene.rounded_rect(band, 0.0, Some(Ink::Wash), None);
-        }
-        scene.line(at(left, y), at(left + strip, y), Ink::Line, 1.0);
-        scene
-            .line(
-                at(x(self.at), area.y),
-                at(x(self.at), area.bottom()),
-                Ink::Edge,
-                1.0,
-            )
-            .dashed();
-        for heard in &row.heard {
-            // A traitor's mark is taller too, for print without colour.
-            let (ink, reach) = if heard.is_from_traitor {
-                (Ink::Bad, 11.0)
-            } else {
-                (Ink::Accent, 6.0)
-            };
-            scene.line(
-                at(x(heard.at), y - reach),
-                at(x(heard.at), y + reach),
-                ink,
-                1.5,
-            );
-        }
     }
 }
 

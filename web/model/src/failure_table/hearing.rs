@@ -92,7 +92,7 @@ pub(super) async fn read(world: &dyn World, reader: &mut dyn FnMut(&dyn World, &
 }
 
 /// The first instant at which two runs differ for the witness.
-fn parting(ours: &[Heard], theirs: &[Heard]) -> Time {
+pub(super) fn parting(ours: &[Heard], theirs: &[Heard]) -> Time {
     let seen = |all: &[Heard], index: usize| all.get(index).map(|it| (it.at, it.kind, it.label));
     let mut pairs = (0..ours.len().max(theirs.len())).map(|it| [seen(ours, it), seen(theirs, it)]);
     let first = pairs.find(|[ours, theirs]| ours != theirs);

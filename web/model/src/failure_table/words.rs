@@ -42,7 +42,7 @@ pub(super) fn columns(bases: &[Scenario], beside: &[Variation]) -> Vec<String> {
     [system(&bases[0])].into_iter().chain(others).collect()
 }
 
-fn time(at: Time) -> String {
+pub(super) fn time(at: Time) -> String {
     duration(Span(at.0))
 }
 
@@ -135,18 +135,20 @@ impl Table {
         )
     }
 
+    /// That the first row fails, if it does.
+    pub(super) fn fails_anyway(&self) -> Option<&'static str> {
+        let fails = self.rows[0].cells.iter().any(|cell| {
+            cell.grade <= Grade::Failed || cell.kind == Some(OutcomeKind::RequestsFailed)
+        });
+        fails.then(|| {
+            t!("This scenario fails without any fault, so compare each row with the first.")
+        })
+    }
+
     /// Notes: that the first row fails, and why a class has no run.
     #[must_use]
     pub fn reasons(&self) -> Vec<String> {
-        let mut all = Vec::new();
-        if self.rows[0].cells.iter().any(|cell| {
-            cell.grade <= Grade::Failed || cell.kind == Some(OutcomeKind::RequestsFailed)
-        }) {
-            all.push(
-                t!("This scenario fails without any fault, so compare each row with the first.")
-                    .into(),
-            );
-        }
+        let mut all = Vec::from_iter(self.fails_anyway().map(String::from));
         for row in &self.rows {
             let cells = row.cells.iter().zip(&self.columns);
             for (cell, column) in

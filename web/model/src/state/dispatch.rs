@@ -2,6 +2,7 @@
 
 use super::editing::form;
 use super::editing::switch_system;
+use super::features::clicker;
 use super::follow::{Cue, follow};
 use super::narration::notes;
 use super::panels;
@@ -141,10 +142,7 @@ impl State {
             }
             UiAction::PartitionTool(on) => pointer::set_partition_tool(self, on),
             UiAction::Loop(mark) => self.ui.timeline.mark(mark, self.track.session.now()),
-            UiAction::Projector(on) => {
-                self.ui.preferences.projector = on;
-                self.emit(Effect::Projector(on));
-            }
+            UiAction::Projector(on) => self.set_projector(on),
             UiAction::LeaveField => self.edits.field = None,
             UiAction::Menu(position) => pointer::set_menu(self, position.map(|(x, y)| at(x, y))),
             UiAction::MenuHere(node) => pointer::open_menu_at_node(self, node),
@@ -154,6 +152,7 @@ impl State {
             UiAction::SetLanguage(code) => self.emit(Effect::SwitchLanguage(code)),
             UiAction::PickInto(list) => self.ui.tools.picking = Some(list),
             UiAction::ShowStep(choice) => self.signal(Signal::StepChosen(choice)),
+            UiAction::Clicker(direction) => clicker::dispatch(self, direction),
             UiAction::Tell(told) => self.ui.tools.told = Some(told),
         }
     }
@@ -181,6 +180,7 @@ impl State {
             dialog,
             Some(
                 Dialog::Sweep
+                    | Dialog::Presentation
                     | Dialog::BoundMap
                     | Dialog::Game
                     | Dialog::Checker
@@ -196,6 +196,11 @@ impl State {
     pub(super) fn define(&mut self, term: String) {
         self.show_dialog(Some(Dialog::Search));
         self.ui.dialogs.term = Some(Shared::new(term));
+    }
+
+    fn set_projector(&mut self, on: bool) {
+        self.ui.preferences.projector = on;
+        self.emit(Effect::Projector(on));
     }
 
     fn set_theme(&mut self, chosen: Theme) {

@@ -14,6 +14,7 @@ pub mod adversary;
 pub mod audit;
 pub mod captions;
 pub mod charts;
+pub mod clicker;
 mod closing;
 pub mod comparison;
 pub mod conflicts;
@@ -29,7 +30,7 @@ pub mod stories;
 pub mod tally;
 pub mod twin;
 
-pub use figure::Replaying;
+pub use figure::{Replaying, Tabulating};
 
 /// What the features keep of one run.
 #[derive(Default)]
@@ -38,6 +39,7 @@ pub(crate) struct Features {
     pub(super) adversary: adversary::ChoiceSearch,
     pub(super) captions: captions::Captioner,
     pub(super) chart: charts::OpenChart,
+    pub(super) clicker: clicker::Clicker,
     pub(super) figure: figure::Figure,
     pub(super) inspector: inspector::SelectedMessage,
     pub(super) link: links::RunLink,
@@ -54,6 +56,7 @@ impl Features {
         self.adversary = Default::default();
         self.captions = Default::default();
         self.chart.on_run_changed();
+        self.clicker = Default::default();
         self.link.on_run_changed();
         self.outcomes.forget_search();
         self.stories = Default::default();

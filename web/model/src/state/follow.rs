@@ -133,7 +133,7 @@ fn may_rest(state: &State) -> bool {
     let is_paced = state.lesson_limits().is_some()
         || state.playback.is_looping()
         || !ui.mode.abilities().has_timeline
-        || !state.narration.notes.all.is_empty();
+        || state.narration.notes.narrate();
     !is_paced && ui.allows(Fact::GlobalState)
 }
 

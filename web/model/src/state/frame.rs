@@ -219,6 +219,7 @@ impl State {
             || self.track.features.outcomes.is_working()
             || self.track.features.stories.is_working()
             || self.track.features.account.is_working()
+            || self.track.features.clicker.is_working()
             || settings::is_searching(self)
             || self.lesson.is_evaluating()
     }

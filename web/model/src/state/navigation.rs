@@ -30,6 +30,7 @@ impl State {
             _ => self.narration.announcer.unpin(),
         }
         self.ui.selection.sign = None;
+        self.track.features.clicker.leave();
         match navigation {
             Navigation::Toggle | Navigation::DropEventLog => {}
             Navigation::Step(..) => self.narration.notes.cursor.on_move(Move::Step),

@@ -115,7 +115,9 @@ impl Snippet {
             ),
             staging: figure_stage::choose(&figure, scenario)?,
             // A link that plays from before a fault has chosen no instant to look at.
-            moment: shown.moment.filter(|_| !shown.plays),
+            moment: shown
+                .moment
+                .filter(|_| !shown.plays && !figure.shows_failures),
             warnings: figure.warnings(scenario),
             caption: figure.caption,
             theme,
@@ -127,6 +129,13 @@ impl Snippet {
     #[must_use]
     pub fn warnings(&self) -> &[String] {
         &self.warnings
+    }
+
+    /// Whether it shows the table of failure models. In a split build, its still then waits for
+    /// [that code](super::features::Tabulating).
+    #[must_use]
+    pub fn shows_failures(&self) -> bool {
+        self.panel == BottomPanel::Failures
     }
 
     /// What decides its steps.
@@ -195,6 +204,7 @@ impl Snippet {
         let view = match self.panel {
             BottomPanel::Hidden => (self.staging == Staging::Votes).then_some("votes"),
             BottomPanel::Chart(_) => Some("charts"),
+            BottomPanel::Failures => Some("failures"),
             _ => Some("spacetime"),
         };
         let all = [
@@ -331,6 +341,7 @@ fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomP
     }
     Ok(match (views, BottomPanel::of(scenario)) {
         (["spacetime"], _) => BottomPanel::SpaceTime,
+        (["failures"], _) => BottomPanel::Failures,
         (["charts"], chart @ BottomPanel::Chart(_)) => chart,
         (["charts"], _) => BottomPanel::Chart(0),
         _ => BottomPanel::Hidden,

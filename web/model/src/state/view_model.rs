@@ -1,6 +1,6 @@
 //! Builds the `View` that components render. `View::restricted` then blanks what is hidden.
 
-use super::features::accounts;
+use super::features::{accounts, clicker};
 use super::follow;
 use super::narration::notes;
 use super::speed;
@@ -33,6 +33,7 @@ impl State {
             && self.edits.injected_at == features.captions.action_time();
         // The caption of a just-injected fault, with its undo button, takes precedence over a note.
         let note = self.narration.notes.cursor.shown();
+        let note = note.filter(|_| !clicker::is_at_step(self));
         let note = note.filter(|at| !is_edit || self.edits.injected_at < Some(*at));
         let view = View {
             version: self.view.version + 1,

@@ -2,7 +2,10 @@
 
 use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
+use crate::failure_table::Table;
 use crate::run::spotlight::Spotlight;
+use crate::study::Shared;
+use crate::ui::StepDirection;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
 use quorumscope_engine::declarations::experiment::Experiment;
@@ -28,7 +31,7 @@ pub struct LeadStep {
 }
 
 /// The instant that shows the point of a run, and the steps that lead there.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct TellingInstant {
     /// Just before its cause.
@@ -47,6 +50,8 @@ pub struct TellingInstant {
     pub lead: Vec<LeadStep>,
     /// What it says of each run, if the figure has two.
     pub sides: Option<Box<[TwinSide; 2]>>,
+    /// The table whose rows are its steps, if the figure shows [the failure models](super::table_figure).
+    pub(crate) table: Option<Shared<Table>>,
 }
 
 /// One run of a figure with twins.
@@ -118,9 +123,23 @@ pub struct FigureView {
     pub change: Option<Rc<str>>,
     /// The author's run, while another is on the stage.
     pub original: Option<Rc<Scenario>>,
+    /// Whether it is presented.
+    pub is_presented: bool,
+    /// The last press that led past one of its ends, and how many did before.
+    pub exit: Option<(StepDirection, u32)>,
 }
 
 impl FigureView {
+    /// A figure without controls that rests at its point, as a still does.
+    pub(crate) fn at_point(instant: TellingInstant) -> Self {
+        Self {
+            step: instant.lead.len(),
+            instant: Some(instant),
+            is_current: true,
+            ..Self::default()
+        }
+    }
+
     /// The ends of a setting's slider, if the author has chosen them.
     #[must_use]
     pub fn range(&self, field: Field) -> Option<[u32; 2]> {
@@ -132,6 +151,14 @@ impl FigureView {
     #[must_use]
     pub fn current(&self) -> Option<&TellingInstant> {
         self.instant.as_ref().filter(|_| self.is_current)
+    }
+
+    /// The instant of the step on show, if the reader has gone there.
+    #[must_use]
+    pub fn chosen_moment(&self) -> Option<Time> {
+        let instant = self.current().filter(|_| self.was_stepped)?;
+        // The steps of a table are no instants of its run.
+        (instant.table.is_none()).then(|| instant.time_of(self.step))
     }
 
     /// The step on show, unless that is the point.

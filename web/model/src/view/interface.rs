@@ -249,7 +249,7 @@ impl Ui {
         }
         if matches!(
             dialog,
-            Dialog::Counterexample { .. } | Dialog::BoundMap | Dialog::Game
+            Dialog::Counterexample { .. } | Dialog::BoundMap | Dialog::Game | Dialog::Presentation
         ) {
             // Their runs could give away the answer to a lesson's question or an assignment.
             return !self.mode.locked

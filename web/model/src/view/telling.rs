@@ -180,8 +180,14 @@ impl TellingInstant {
             spotlight: Spotlight::of(&account.point),
             lead: paced(&account.lead, at, delay),
             sides: None,
+            table: None,
         }
     }
+}
+
+/// The wall time in which a step's sentence is read, and found in the picture.
+pub(super) fn reading_ms(sentence: &str) -> u32 {
+    GLANCE_MS + WORD_MS * sentence.split_whitespace().count() as u32
 }
 
 /// The steps before an `end`, none of which reaches into the next.
@@ -192,7 +198,6 @@ pub(crate) fn paced(steps: &[Step], end: Time, delay: Span) -> Vec<LeadStep> {
         // At its own instant, the next step's events have happened.
         let last = Time(next.0.saturating_sub(1)).max(from);
         let at = step.clearest.unwrap_or(from).clamp(from, last);
-        let words = step.sentence.split_whitespace().count() as u32;
         let over = match steps {
             [_] => last,
             _ => step.end.unwrap_or(from + delay.times(DELAYS)),
@@ -201,7 +206,7 @@ pub(crate) fn paced(steps: &[Step], end: Time, delay: Span) -> Vec<LeadStep> {
             from,
             at,
             end: over.clamp(at, last),
-            ms: (GLANCE_MS + WORD_MS * words).max(step.speed.map_or(STEP_MS, |_| PASSAGE_MS)),
+            ms: reading_ms(&step.sentence).max(step.speed.map_or(STEP_MS, |_| PASSAGE_MS)),
             sentence: step.sentence.as_str().into(),
             spotlight: Spotlight::of(step),
         }

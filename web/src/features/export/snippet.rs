@@ -1,7 +1,10 @@
 //! Draws a figure for the share dialog, between the page's frames.
 
-use crate::browser::{language, tasks, window};
+use crate::browser::{app, language, tasks, window};
+use crate::features::{Id, loader};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::t;
+use quorumscope_model::action::External;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,6 +19,21 @@ pub(super) struct Props {
     pub(super) on_written: Callback<(String, Result<Drawn, String>)>,
 }
 
+/// A figure, once the code of its picture is here.
+async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
+    let snippet = Snippet::of(scenario, link)?;
+    if snippet.shows_failures() && loader::get(Id::FailureTable).is_none() {
+        if !loader::load(Id::FailureTable).await {
+            return Err(t!(
+                "The figure's picture could not be drawn. Take an iframe, or try again later."
+            )
+            .into());
+        }
+        app::send(External::FeaturesChanged);
+    }
+    Ok(snippet)
+}
+
 /// Shows nothing. Its work ends when the link changes or the dialog closes.
 #[component]
 pub(super) fn SnippetWriter(props: &Props) -> Html {
@@ -26,7 +44,8 @@ pub(super) fn SnippetWriter(props: &Props) -> Html {
         let on_removal = Rc::clone(&is_wanted);
         tasks::spawn(async move {
             let (page, language) = (window::home().unwrap_or_default(), language::current());
-            let work = async { Ok(Snippet::of(&scenario, &link)?.draw(&page, &language).await) };
+            let snippet = prepared(&scenario, &link).await;
+            let work = async { Ok(snippet?.draw(&page, &language).await) };
             let written = tasks::in_slices(Box::pin(work), &|| is_wanted.get()).await;
             if let Some(written) = written {
                 on_written.emit((link, written));

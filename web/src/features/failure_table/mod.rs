@@ -1,9 +1,12 @@
 //! The table of failure models, below the stage. A click on a row plays its run, and the table stays.
+//! In a figure, it is a picture whose rows are the steps.
 
+mod figure;
 mod grid;
 mod measuring;
 
 use crate::browser::download::save_or_explain;
+use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use measuring::use_table;
@@ -12,7 +15,10 @@ use quorumscope_engine::t;
 use quorumscope_engine::text::template::capital;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::failure_table::{Class, Table};
+use quorumscope_model::state::features::Tabulating;
+use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::{BottomPanel, PageRegion};
+use quorumscope_model::view::mode::Appearance;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -20,10 +26,20 @@ use yew::prelude::*;
 pub(super) struct Entry;
 
 impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Tabulating)
+    }
+
+    fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        figure::paint(state, theme);
+    }
+
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         let ui = &context.view.ui;
         (slot == Slot::Bottom && ui.bottom.panel == BottomPanel::Failures).then(|| {
-            if ui.allows_failure_table() {
+            if ui.mode.appearance == Appearance::Figure {
+                figure::canvas(&context.view)
+            } else if ui.allows_failure_table() {
                 html! { <Panel ..context.clone() /> }
             } else {
                 html! { <div class="failure-table concealed"><p>{ t!("The table is not shown while a part of the run is hidden.") }</p></div> }

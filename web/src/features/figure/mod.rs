@@ -2,6 +2,7 @@
 //! full page.
 
 mod dots;
+mod presenting;
 mod printing;
 mod stored;
 mod switch;
@@ -16,7 +17,7 @@ use crate::widgets::fields::parameters::Control;
 use quorumscope_engine::t;
 use quorumscope_export::link::query_of;
 use quorumscope_model::action::{Change, Navigation};
-use quorumscope_model::address::share::handover;
+use quorumscope_model::address::share::{handover, seconds};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::state::features::figure::{Illustrating, prebuilt};
 use quorumscope_model::state::snippet::LONG_SENTENCE;
@@ -49,6 +50,9 @@ impl Feature for Entry {
         match slot {
             Slot::Notes => Some(sentence(&context.view, figure)),
             Slot::MainSettings => Some(controls(context, figure)),
+            Slot::Dialogs if figure.is_presented => {
+                Some(html! { <presenting::Reports figure={context.view.figure.clone()?} /> })
+            }
             Slot::Dialogs => printing::still(context, figure),
             _ => None,
         }
@@ -112,17 +116,21 @@ fn prepare(has_buttons: bool) {
     }
 }
 
-/// The address of the run in the full page, whose *Share* then starts from this figure.
-fn full_page(view: &View) -> String {
+/// The address of the run in the full page, at the reader's step. Its *Share* then starts from this figure.
+fn full_page(view: &View, figure: &FigureView) -> String {
     let link = &*view.place_link;
     let (query, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-    let own = query_of(&window::address());
-    let handed = handover(view.scenario.spec.name, &own).map(|parameter| match query {
-        "" => format!("?{parameter}"),
-        _ => format!("&{parameter}"),
-    });
-    let (base, handed) = (window::base_url(), handed.unwrap_or_default());
-    format!("{base}{query}{handed}{fragment}")
+    let mut address = window::base_url() + query;
+    let handed = handover(view.scenario.spec.name, &query_of(&window::address()));
+    let moment = figure
+        .chosen_moment()
+        .map(|at| format!("t={}", seconds(at)));
+    let projector = figure.is_presented.then(|| "projector=1".into());
+    for parameter in [handed, moment, projector].into_iter().flatten() {
+        address.push(if address.contains('?') { '&' } else { '?' });
+        address += &parameter;
+    }
+    address + fragment
 }
 
 /// *Reset* hides itself, which would lose the focus.
@@ -155,7 +163,7 @@ fn controls(context: &PageContext, figure: &FigureView) -> Html {
             { dots::dots(context, figure) }
             <div class="settings" onpointerover={move |_| prepare(has_buttons)} onfocusin={move |_| prepare(has_buttons)}>{ for all }</div>
             <button type="button" class={classes!("button", "bare", "icon", reset.is_none().then_some("unused"))} aria-label={t!("Reset")} title={t!("Reset")} onclick={reset.map(|reset| reset.reform(leave_for_play))}>{ icon("undo") }</button>
-            <a class="open" href={full_page(view)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗\u{fe0e}" }</a>
+            <a class="open" href={full_page(view, figure)} target="_blank" rel="noopener" title={t!("Open in Quorumscope")}>{ t!("Open") }{ "\u{a0}↗\u{fe0e}" }</a>
         </section>
     }
 }

@@ -10,7 +10,7 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::Stretch;
-use quorumscope_model::action::{Action, Change, Navigation};
+use quorumscope_model::action::{Action, Change, Navigation, StepChoice, UiAction};
 use quorumscope_model::embed::calls::{self, Call, CallError};
 use quorumscope_model::embed::{HostMessage, player, status};
 use quorumscope_model::playback::Command;
@@ -77,6 +77,16 @@ impl Calling<'_> {
             Call::Inject(entry) => Action::Change(Change::Inject(entry)),
             Call::Step(unit, direction, count) => {
                 Action::Navigation(Navigation::Step(unit, direction, count))
+            }
+            Call::Turn(..) if self.page.options.figure.is_none() => {
+                let message = t!("{name} has an effect only with figure.", name = "sentence");
+                return Err(refused(Problem::new("unit", message)));
+            }
+            Call::Turn(direction, count) => {
+                for _ in 0..count {
+                    (self.page).dispatch(UiAction::ShowStep(StepChoice::Beside(direction)).into());
+                }
+                return Ok(self.state());
             }
             Call::Reset => Action::Navigation(Navigation::Restart),
             Call::Play(on) if on == self.page.playback.is_playing() => return Ok(self.state()),

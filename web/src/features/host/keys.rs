@@ -15,15 +15,18 @@ use web_sys::{Element, KeyboardEvent};
 /// areas.
 const KEY_CONSUMERS: &str = "dialog, [role=dialog], [role=menu], .phases:has(.all), textarea";
 
-/// Installs a capturing key listener on the window, which lasts until it is dropped.
-pub(crate) fn listen(channel: Channel) -> Option<EventListener> {
+/// Installs a capturing key listener on the window, which lasts until it is dropped. A figure that
+/// `is_presented` keeps Page Up and Page Down, and passes them on only at its ends.
+pub(crate) fn listen(channel: Channel, is_presented: bool) -> Option<EventListener> {
     let window = web_sys::window()?;
     let options = EventListenerOptions {
         phase: EventListenerPhase::Capture,
         passive: false,
     };
     let on_key = move |event: &web_sys::Event| {
-        if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+        if let Some(event) = event.dyn_ref::<KeyboardEvent>()
+            && (!is_presented || event.key() == "Escape")
+        {
             forward_key(&channel, event);
         }
     };

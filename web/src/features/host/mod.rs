@@ -150,7 +150,9 @@ impl HostPage {
         };
         // A lesson handles the keys of a presenter's remote itself.
         let in_slides = options.embed && options.lesson.is_none();
-        let keys = in_slides.then(|| keys::listen(channel.clone())).flatten();
+        let keys = in_slides
+            .then(|| keys::listen(channel.clone(), options.present.is_some()))
+            .flatten();
         Some(Self {
             channel,
             notifier: Notifier::default(),

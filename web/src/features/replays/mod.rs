@@ -1,4 +1,5 @@
-//! The replays that find a figure's steps, for a run whose steps the build has not stored.
+//! The replays that find a run's steps: for the clicker, and for a figure whose steps the build has
+//! not stored.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

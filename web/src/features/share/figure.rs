@@ -5,12 +5,12 @@ use super::options::{Embedding, InNotes, ShareOptions, change};
 use crate::features::{Id, Inset, loader};
 use crate::widgets::PageContext;
 use quorumscope_engine::{t, text};
-use quorumscope_model::address::figure::{MAX_CAPTION, button_name, buttons, choices};
+use quorumscope_model::address::figure::{button_name, buttons, choices};
 use quorumscope_model::address::share::{Format, Shown};
 use quorumscope_model::edit::setup::Field;
 use quorumscope_model::state::snippet::Drawn;
 use quorumscope_model::view::View;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const KINDS: [(Embedding, &str); 3] = [
@@ -98,7 +98,7 @@ fn list<T: Clone + PartialEq + 'static>(
     }
 }
 
-/// The fields of a figure: its setting, its picture and its sentence.
+/// The fields of a figure: its setting and its picture.
 pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     let (figure, spec) = (&sharing.chosen.figure, view.scenario.spec);
     let settings = choices(&view.scenario).into_iter();
@@ -126,17 +126,11 @@ pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     }
     let charts = view.charts().iter();
     pictures.extend(charts.map(|chart| (Shown::Chart(chart.name), t(chart.title).into())));
-    let oninput = change(sharing, |chosen, event: InputEvent| {
-        chosen.figure.caption = event.target_unchecked_into::<HtmlInputElement>().value();
-    });
+    pictures.push((Shown::Failures, t!("Failure models").into()));
     html! {
         <div class="of-figure">
             { list(sharing, ("figure-setting", t!("Setting")), (settings, &figure.setting), |chosen, name| chosen.figure.setting = name) }
             { list(sharing, ("figure-shows", t!("Shows")), (pictures, &figure.shown), |chosen, shown| chosen.figure.shown = shown) }
-            <div class="field stack">
-                <label for="figure-sentence">{ t!("Sentence") }</label>
-                <input id="figure-sentence" type="text" maxlength={MAX_CAPTION.to_string()} placeholder={t!("Optional: your own words")} value={figure.caption.clone()} {oninput} />
-            </div>
         </div>
     }
 }

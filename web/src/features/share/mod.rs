@@ -6,6 +6,7 @@ mod line;
 mod options;
 mod picture;
 mod preview;
+mod remark;
 
 use crate::browser::icons::icon;
 use crate::browser::{loader, window};
@@ -157,7 +158,9 @@ fn use_link(
                     None if chosen.is_figure() => {
                         share::figure_link(&home, run, &shown, &chosen.figure).map_err(|_| TOO_LONG)
                     }
-                    None => share::link(&home, run, &shown, chosen.frame()).map_err(|_| TOO_LONG),
+                    None => share::with_remark(run, snapshot.now, &chosen.figure.caption)
+                        .and_then(|run| share::link(&home, &run, &shown, chosen.frame()))
+                        .map_err(|_| TOO_LONG),
                 },
                 None if *open => Err(LOCAL_FILE),
                 None => Ok(String::new()),
@@ -291,6 +294,7 @@ fn Share(context: &PageContext) -> Html {
         <dialog ref={dialog} class="share" aria-labelledby="share-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             { heading(view, is_page, refused) }
             { run_alone(view, &sharing) }
+            if !is_page { { remark::field(&sharing, !none) } }
             <button type="button" class="button strong" hidden={!none || is_page} onclick={context.on(UiAction::ShowDialog(Some(Dialog::Files)))}>{ t!("Save as a file…") }</button>
             <div hidden={none}>
                 <div class="menu" role="group" aria-label={t!("Format")}>{ options::forms(&sharing, is_page) }</div>

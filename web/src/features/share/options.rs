@@ -50,10 +50,13 @@ pub(super) struct ShareOptions {
     pub(super) run_alone: bool,
     /// The share format.
     pub(super) form: Format,
+    /// Whether the rare formats are offered too.
+    pub(super) offers_rare: bool,
     /// The embedding options.
     pub(super) frame: Frame,
     pub(super) embedding: Embedding,
     pub(super) in_notes: InNotes,
+    /// Those of a figure. Its sentence is the remark of every other form.
     pub(super) figure: FigureOptions,
 }
 
@@ -67,6 +70,7 @@ impl Default for ShareOptions {
             embed: false,
             run_alone: false,
             form: Format::Link,
+            offers_rare: false,
             frame: Frame::default(),
             embedding: Embedding::Figure,
             in_notes: InNotes::Picture,
@@ -77,7 +81,12 @@ impl Default for ShareOptions {
 
 impl ShareOptions {
     fn has_moment(&self, snapshot: &ViewSnapshot) -> bool {
-        self.moment.unwrap_or(snapshot.is_chosen)
+        self.has_note() || self.moment.unwrap_or(snapshot.is_chosen)
+    }
+
+    /// Whether a remark becomes a note. The link must then open at its moment.
+    fn has_note(&self) -> bool {
+        !self.is_figure() && !self.figure.caption.trim().is_empty()
     }
 
     /// The options for the next time that the dialog opens, when the run may be another.
@@ -135,6 +144,11 @@ impl ShareOptions {
         };
         match self.start(snapshot) {
             Some(start) => kept(true).playing_from(start),
+            // A view omits the start of a run, from which the link would play past the note.
+            None if self.has_note() => LinkView {
+                moment: Some(snapshot.now),
+                ..kept(true)
+            },
             None if self.has_moment(snapshot) => kept(true),
             None if self.is_exercise() => kept(false),
             None => kept(true).playing_to_rest(),
@@ -221,7 +235,7 @@ pub(super) fn boxes(sharing: &ShareState, snapshot: &ViewSnapshot) -> Html {
     let moment = checkbox(
         sharing,
         ("share-moment", at),
-        (moment, false),
+        (moment, chosen.has_note()),
         |chosen, on| chosen.moment = Some(on),
     );
     if chosen.is_figure() {
@@ -256,14 +270,24 @@ pub(super) fn run_alone(sharing: &ShareState) -> Html {
     )
 }
 
-/// The format buttons.
+/// The format buttons. The rare ones follow *More*, and the chosen one is always there.
 pub(super) fn forms(sharing: &ShareState, is_page: bool) -> Html {
+    let offers_rare = sharing.chosen.offers_rare;
     let one = |form: Format| {
         let pressed = sharing.chosen.format(is_page) == form;
         let onclick = change(sharing, move |chosen, _: MouseEvent| chosen.form = form);
-        html! { <button key={form.title()} type="button" class="button" hidden={is_page && form == Format::Picture} aria-pressed={pressed.to_string()} {onclick}>{ t(form.title()) }</button> }
+        let is_folded = form.is_rare() && !offers_rare && !pressed;
+        html! { <button key={form.title()} type="button" class="button" hidden={is_folded || is_page && form == Format::Picture} aria-pressed={pressed.to_string()} {onclick}>{ t(form.title()) }</button> }
     };
-    Format::ALL.into_iter().map(one).collect()
+    let (rare, usual): (Vec<_>, Vec<_>) = Format::ALL.into_iter().partition(|form| form.is_rare());
+    let onclick = change(sharing, |chosen, _: MouseEvent| chosen.offers_rare ^= true);
+    html! {
+        <>
+            { for usual.into_iter().map(one) }
+            <button type="button" class="button bare" aria-expanded={offers_rare.to_string()} {onclick}>{ t!("More") }</button>
+            { for rare.into_iter().map(one) }
+        </>
+    }
 }
 
 /// The fields of the embedding options. A page of the course has only a size.

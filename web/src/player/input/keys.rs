@@ -119,6 +119,9 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
             _ => None,
         };
     }
+    if let Some(direction) = presenter_turn(event, focused.as_ref(), clicked) {
+        return Some(UiAction::ShowStep(StepChoice::Beside(direction)).into());
+    }
     // Single-character shortcuts can be turned off, because speech input triggers them.
     if !letters && key.chars().count() == 1 && key != " " {
         return None;
@@ -146,13 +149,39 @@ fn action(event: &KeyboardEvent, letters: bool, clicked: bool) -> Option<Action>
     }
 }
 
+/// The way that a key turns a figure that is presented. A remote must work after a click on a control,
+/// so only one that the keyboard has come to keeps the arrows and Space.
+fn presenter_turn(
+    event: &KeyboardEvent,
+    focused: Option<&Element>,
+    clicked: bool,
+) -> Option<StepDirection> {
+    let document = crate::browser::window::document()?;
+    document.query_selector(".presenting").ok()??;
+    let key = event.key();
+    let is_kept = focused.is_some_and(|focused| {
+        let is_typing = focused.matches(".number input") == Ok(true);
+        consumes_key(focused, &key) && (is_typing || !clicked)
+    });
+    match &*key {
+        "PageDown" => Some(StepDirection::Forward),
+        "PageUp" => Some(StepDirection::Back),
+        _ if is_kept => None,
+        " " if event.shift_key() => Some(StepDirection::Back),
+        "ArrowRight" | "ArrowDown" | " " => Some(StepDirection::Forward),
+        "ArrowLeft" | "ArrowUp" => Some(StepDirection::Back),
+        _ => None,
+    }
+}
+
 /// In a figure, the keys that step through a run step through its account.
 fn for_figure(action: Action) -> Action {
     let document = crate::browser::window::document();
     let figure = document.and_then(|document| document.query_selector(".as-figure").ok()?);
     let choice = match action {
         _ if figure.is_none() => return action,
-        Action::Navigation(Navigation::Step(_, direction, _)) => StepChoice::Beside(direction),
+        Action::Navigation(Navigation::Step(_, direction, _))
+        | Action::Ui(UiAction::Clicker(direction)) => StepChoice::Beside(direction),
         Action::Navigation(Navigation::Seek(_)) => StepChoice::At(0),
         Action::Navigation(Navigation::End) => StepChoice::At(usize::MAX),
         _ => return action,
@@ -200,7 +229,9 @@ fn space_toggles_playback(focused: &Element) -> bool {
 fn consumes_key(focused: &Element, key: &str) -> bool {
     let consumes = match focused.tag_name().as_str() {
         "INPUT" if focused.get_attribute("type").as_deref() == Some("range") => {
-            key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End"
+            // A presenter's clicker must not move the slider that was used last.
+            let pages = key.starts_with("Page") && focused.matches(".projector *") != Ok(true);
+            key.starts_with("Arrow") || pages || key == "Home" || key == "End"
         }
         "INPUT" | "TEXTAREA" | "SELECT" => true,
         "BUTTON" | "A" | "SUMMARY" => key == " " || key == "Enter",
@@ -217,8 +248,10 @@ pub(crate) fn shortcut(key: &str) -> Option<Action> {
         " " | "k" | "K" => Some(Action::Navigation(Navigation::Toggle)),
         "ArrowRight" => step(StepUnit::Event, StepDirection::Forward),
         "ArrowLeft" => step(StepUnit::Event, StepDirection::Back),
-        "." | "PageDown" => step(StepUnit::Phase, StepDirection::Forward),
-        "," | "PageUp" => step(StepUnit::Phase, StepDirection::Back),
+        "." => step(StepUnit::Phase, StepDirection::Forward),
+        "," => step(StepUnit::Phase, StepDirection::Back),
+        "PageDown" => Some(UiAction::Clicker(StepDirection::Forward).into()),
+        "PageUp" => Some(UiAction::Clicker(StepDirection::Back).into()),
         "]" => step(StepUnit::Decision, StepDirection::Forward),
         "[" => step(StepUnit::Decision, StepDirection::Back),
         "n" => step(StepUnit::TurningPoint, StepDirection::Forward),

@@ -55,7 +55,7 @@ fn is_wanted(state: &State) -> bool {
         && !ui.shows_cards()
         && !ui.mode.hidden.contains(&Part::Caption)
         && !state.has_comparison()
-        && state.narration.notes.all.is_empty()
+        && !state.narration.notes.narrate()
 }
 
 /// The account whose steps the page tells, once it is proved.

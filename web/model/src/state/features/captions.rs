@@ -5,7 +5,7 @@
 //! replaces any of these.
 
 use super::closing::{self, Closing};
-use super::{accounts, no_effect, stories};
+use super::{accounts, clicker, no_effect, stories};
 use crate::narration::answer::{measured, proved};
 use crate::narration::narrator::beats::{self, Position};
 use crate::narration::narrator::passages::{self, PASSAGE, WORD_MS};
@@ -71,6 +71,7 @@ impl Controller for Captions {
                 state.track.features.captions.violations = update_caption(state).into();
                 state.track.features.captions.warning = no_effect::script_warning(state);
                 state.track.features.captions.answer = answer_line(state);
+                state.track.features.captions.stop = clicker::line(state);
                 state.track.features.captions.closing =
                     closing::of(state, paused_beat(state).is_some());
             }
@@ -91,6 +92,8 @@ pub(crate) struct Captioner {
     closing: Option<Closing>,
     /// A step's answer, likewise. Its times stay as exact as those in the step's text.
     answer: Option<Line>,
+    /// The step at which the clicker has stopped, likewise.
+    stop: Option<Line>,
     warning: Option<Rc<str>>,
     violations: Rc<[Violation]>,
     /// How many of them were announced to screen readers.
@@ -111,7 +114,8 @@ impl Captioner {
             .closing
             .as_ref()
             .and_then(|closing| closing.line(outcome));
-        let mut line = names.line(closing.as_ref().or(self.line())?);
+        let told = self.stop.as_ref().or(closing.as_ref());
+        let mut line = names.line(told.or(self.line())?);
         line.text = with_rounded_times(&line.text);
         line.why = line.why.as_deref().map(with_rounded_times);
         Some(Rc::new(line))

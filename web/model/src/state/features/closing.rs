@@ -80,7 +80,7 @@ pub(super) fn of(state: &State, has_beat: bool) -> Option<Closing> {
     }))
 }
 
-fn tone(world: &dyn World) -> Tone {
+pub(super) fn tone(world: &dyn World) -> Tone {
     let scenario = world.scenario();
     let is_unmeant =
         |violation: &Violation<'_>| Some(violation.property.name) != trade_off(scenario);

@@ -7,11 +7,13 @@
 
 mod film;
 pub mod prebuilt;
+mod presenting;
 mod replays;
 mod stepping;
 
 pub use replays::{Replaying, needs_replays};
 
+use crate::hooks;
 use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
 use crate::ui::{BottomPanel, Notice};
 use crate::view::figure::{Button, FigureView, TellingInstant};
@@ -39,6 +41,8 @@ enum Work {
     Stored,
     /// The code for replays is being downloaded.
     Unstarted,
+    /// The code for the table of failure models is being downloaded.
+    Table,
     Replaying(Sliced<'static, Found>),
 }
 
@@ -53,6 +57,7 @@ pub(crate) struct Figure {
     source: Option<prebuilt::Source>,
     replays: Option<&'static dyn replays::Replays>,
     film: Option<Film>,
+    presentation: presenting::Presentation,
     /// Whether it sets the pace, in place of playback's clock.
     pub(crate) is_steering: bool,
     /// The wall time of the present frame, in milliseconds.
@@ -108,6 +113,15 @@ impl Controller for Illustrating {
     }
 }
 
+/// Lets a figure show the table of failure models.
+pub struct Tabulating;
+
+impl Controller for Tabulating {
+    fn start(&self, _: &mut State) {
+        hooks::install_table_figure();
+    }
+}
+
 /// Reads what the address says about the author's run.
 fn open(state: &mut State) {
     let scenario = Rc::clone(&state.track.scenario);
@@ -150,7 +164,9 @@ fn open(state: &mut State) {
         offered.clear();
         buttons.clear();
     }
+    let is_presented = state.options.present.is_some();
     state.track.features.figure.change(|shown| {
+        shown.is_presented = is_presented;
         let ranges = offered.iter().map(|own| Some((own.field, own.range?)));
         shown.ranges = ranges.flatten().collect();
         let button = |experiment| Button {
@@ -173,6 +189,9 @@ fn follow_run(state: &mut State) {
     let Poll::Ready(twin) = super::twin::current(state) else {
         return;
     };
+    if state.options.present.is_some() {
+        presenting::note_change(state);
+    }
     let original = state.ui.side.original.clone();
     if original.is_none() {
         open(state);
@@ -184,6 +203,7 @@ fn follow_run(state: &mut State) {
     request.moment = state.options.view.moment;
     request.caption = (state.options.figure.as_ref()).and_then(|own| own.caption.clone());
     let is_searching = settings::is_searching(state);
+    let is_table = (state.options.figure.as_ref()).is_some_and(|own| own.shows_failures);
     let figure = &mut state.track.features.figure;
     if figure.halt().is_some() {
         figure.former = figure.request.take().map(|former| former.run);
@@ -199,6 +219,7 @@ fn follow_run(state: &mut State) {
     figure.request = (!is_searching).then_some(request);
     figure.work = match is_searching {
         true => Work::Done,
+        false if is_table => Work::Table,
         false => Work::Stored,
     };
 }
@@ -223,6 +244,13 @@ fn work(state: &mut State) {
             },
             Work::Unstarted => match replays::of(figure.replays) {
                 Some(replays) => figure.work = Work::Replaying(replays.tell(request.clone())),
+                None => return,
+            },
+            Work::Table => match hooks::installed().table_figure {
+                Some(table) => {
+                    let steps = table.tell(request.clone());
+                    figure.work = Work::Replaying(Box::pin(async { Found::Instant(steps.await) }));
+                }
                 None => return,
             },
             Work::Replaying(work) => match advance(work) {
@@ -251,6 +279,9 @@ fn arrive(state: &mut State, instant: TellingInstant) {
     });
     let comparison = replays::of(figure.replays).and_then(|replays| replays.compare(figure));
     figure.work = comparison.map_or(Work::Done, Work::Replaying);
-    stepping::begin(state);
+    match state.options.present {
+        Some(first) => presenting::begin(state, first),
+        None => stepping::begin(state),
+    };
     state.rendered_at = f64::NEG_INFINITY;
 }

@@ -19,6 +19,14 @@ pub(crate) struct Notes {
     linger: Span,
 }
 
+impl Notes {
+    /// Whether they tell the run and set its pace, in place of its account. A single note that
+    /// does not pause is only a remark on one moment.
+    pub(crate) fn narrate(&self) -> bool {
+        self.all.len() > 1 || self.all.iter().any(|note| note.pause)
+    }
+}
+
 /// Loads the notes of a new or changed scenario; none if the caption is hidden.
 pub(crate) fn load_notes(state: &mut State) {
     let scenario = &state.track.visible_scenario;
@@ -34,7 +42,8 @@ pub(crate) fn load_notes(state: &mut State) {
     update_min_end(state);
 }
 
-/// Lets the clock run until the last note and the last beat of a story, and until the other runs have ended.
+/// Lets the clock run until the last note, the last beat of a story and the clicker's last stop, and
+/// until the other runs have ended.
 pub(crate) fn update_min_end(state: &mut State) {
     let last = state
         .narration
@@ -44,7 +53,8 @@ pub(crate) fn update_min_end(state: &mut State) {
         .map_or(Time::ZERO, |it| it.at);
     let end = last
         .max(other_runs_end(state))
-        .max(stories::last_beat(state));
+        .max(stories::last_beat(state))
+        .max(state.track.features.clicker.end());
     state.track.session.set_min_end(end);
 }
 

@@ -5,6 +5,7 @@ use crate::action::{External, Navigation};
 use crate::address::RequestedRun;
 use crate::address::link_view::LinkView;
 use crate::address::options::Options;
+use crate::hooks;
 use crate::scene::layout::Layout;
 use crate::scene::phase_bar::PhaseBar;
 use crate::scene::stage::draw_stage;
@@ -43,6 +44,9 @@ pub(super) struct Still {
 
 impl Still {
     pub(super) async fn of(snippet: &Snippet) -> Self {
+        if snippet.shows_failures() {
+            return Self::of_table(snippet).await;
+        }
         let instant = &snippet.request().tell().await;
         let mut state = page_at(snippet, instant).await;
         let view = Rc::clone(&state.view);
@@ -51,12 +55,7 @@ impl Still {
             .given_title()
             .or(of_preset.map(|title| t(title).into()))
             .unwrap_or_else(|| view.title_alone());
-        let figure = FigureView {
-            step: instant.lead.len(),
-            instant: Some(instant.clone()),
-            is_current: true,
-            ..FigureView::default()
-        };
+        let figure = FigureView::at_point(instant.clone());
         let description = match snippet.twin {
             Some(_) => twin::picture::describe(&view, &figure),
             None => view.describe_picture(
@@ -80,6 +79,29 @@ impl Still {
             sentence: instant.sentence.to_string(),
             description,
             title,
+        }
+    }
+
+    async fn of_table(snippet: &Snippet) -> Self {
+        let table = loop {
+            match hooks::installed().table_figure {
+                Some(table) => break table,
+                None => pause().await,
+            }
+        };
+        let instant = table.tell(snippet.request()).await;
+        let now = instant.at;
+        let figure = FigureView::at_point(instant);
+        let sizes = WIDTHS.into_iter().zip(snippet.picture_heights());
+        Self {
+            drawings: Vec::from_iter(sizes.map(|(width, height)| Drawing {
+                width,
+                height,
+                scenes: vec![(table.draw(&figure, now, (width, height)), 0.0)],
+            })),
+            sentence: figure.sentence().into(),
+            description: table.describe(&figure),
+            title: t!("Failure models").into(),
         }
     }
 }

@@ -228,3 +228,32 @@ fn a_step_back_from_a_rest_is_shared_and_outlasts_a_new_note() {
     page.finish(Change::Revise(Scenario::from_value(&noted).unwrap().into()));
     assert_eq!((page.now(), page.state.view.clock.within), within);
 }
+
+#[test]
+fn a_remark_is_shown_at_its_moment_and_the_run_keeps_its_account() {
+    use crate::address::link_view::LinkView;
+    let at = Time(450_000);
+    let mut sender = Page::open("?preset=crashed-primary&t=0.45");
+    sender.settle();
+    let remarked = |text| {
+        let run = address::share::with_remark(&sender.state.view.link, at, text).unwrap();
+        let link = address::share::link("", &run, &LinkView::at(at), None).unwrap();
+        let mut recipient = Page::open(&link);
+        recipient.settle();
+        recipient
+    };
+    assert_eq!(remarked(" \u{7} ").state.view.notes.len(), 0);
+    let mut recipient = remarked(" <b>Replica 0</b>\u{7}{n} ");
+    let view = &recipient.state.view;
+    assert_eq!(recipient.now(), at);
+    assert_eq!(view.shown_notes()[0].text, "<b>Replica 0</b> {n}");
+    assert_eq!(view.final_hash, sender.state.view.final_hash);
+    let failover = |page: &mut Page| {
+        page.act(Navigation::Toggle);
+        let all = page.story().into_iter().map(|shown| shown.text);
+        Vec::from_iter(all.take_while(|text| !text.contains("m3")))
+    };
+    let told = failover(&mut sender);
+    assert!(told.iter().any(|text| text.contains("NEW-VIEW")));
+    assert_eq!(failover(&mut recipient), told);
+}

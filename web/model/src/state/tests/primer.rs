@@ -51,7 +51,7 @@ fn section(anchor: &str) -> Section {
 
 #[test]
 fn each_section_has_one_figure_a_test_and_80_to_200_words() {
-    assert_eq!(sections().count(), 32);
+    assert_eq!(sections().count(), 33);
     for section in sections() {
         let anchor = section.anchor;
         assert_eq!(section.figures().count(), 1, "{anchor}");
@@ -66,8 +66,8 @@ fn each_section_has_one_figure_a_test_and_80_to_200_words() {
 #[test]
 fn the_title_counts_the_figures_and_the_first_stands_under_at_most_60_words() {
     let all = sections().chain([opening()]).flat_map(Section::figures);
-    assert_eq!(all.count(), 33);
-    assert!(opening().heading.contains("thirty-three"));
+    assert_eq!(all.count(), 34);
+    assert!(opening().heading.contains("thirty-four"));
     let [Block::Paragraph(text), Block::Figure { .. }, ..] = Vec::from_iter(opening().blocks())[..]
     else {
         panic!("one paragraph stands before the first figure");

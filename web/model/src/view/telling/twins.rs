@@ -80,6 +80,7 @@ fn instant(
         spotlight: Spotlight::default(),
         lead,
         sides: Some(Box::new(sides)),
+        table: None,
     }
 }
 

@@ -144,5 +144,6 @@ fn read(entry: &Value) -> Option<TellingInstant> {
         stands_alone: entry["alone"].as_bool()?,
         spotlight: spotlight(&entry["spotlight"])?,
         lead: lead.collect::<Option<_>>()?,
+        table: None,
     })
 }

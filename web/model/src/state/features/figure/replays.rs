@@ -1,10 +1,13 @@
 //! The replays that find the steps of a run, and what a setting has changed.
 //!
-//! They link all that explains a run, so the figure reaches them only through a trait object.
+//! They link all that explains a run, so the figure reaches them only through a trait object, and
+//! the clicker only through their controller.
 
 use super::{Figure, Found, Work};
+use crate::action::{Action, UiAction};
 use crate::hooks::IS_SPLIT;
-use crate::state::{Controller, State};
+use crate::state::features::clicker;
+use crate::state::{Controller, Signal, State};
 use crate::view::slider::Moved;
 use crate::view::telling::Request;
 use quorumscope_explain::outcome::slices::Sliced;
@@ -17,12 +20,26 @@ pub(super) trait Replays {
     fn compare(&self, figure: &Figure) -> Option<Sliced<'static, Found>>;
 }
 
-/// Lets a figure replay its run.
+/// Lets a figure and the clicker replay their run.
 pub struct Replaying;
 
 impl Controller for Replaying {
     fn start(&self, state: &mut State) {
         state.track.features.figure.replays = Some(&Self);
+    }
+
+    fn apply(&self, state: &mut State, action: &Action) -> bool {
+        let Action::Ui(UiAction::Clicker(direction)) = action else {
+            return false;
+        };
+        clicker::press(state, *direction);
+        true
+    }
+
+    fn on(&self, state: &mut State, signal: Signal<'_>) {
+        if matches!(signal, Signal::Advanced) {
+            clicker::work(state);
+        }
     }
 }
 

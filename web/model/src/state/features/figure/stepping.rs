@@ -10,7 +10,7 @@ use quorumscope_engine::base::time::Time;
 use std::rc::Rc;
 
 /// The figure, if the steps of the run on the stage are known.
-fn current(state: &State) -> Option<Rc<FigureView>> {
+pub(super) fn current(state: &State) -> Option<Rc<FigureView>> {
     let shown = state.track.features.figure.shown();
     shown.filter(|shown| shown.is_current)
 }
@@ -159,27 +159,38 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     Some(())
 }
 
-/// Goes to a step. The next one is reached by playing, unless motion is reduced.
+/// Goes to the step that the reader has chosen.
 pub(super) fn choose(state: &mut State, choice: StepChoice) {
+    let shown = current(state);
+    let step = match (choice, &shown) {
+        (StepChoice::Beside(direction), _) if state.options.present.is_some() => {
+            return super::presenting::turn(state, direction);
+        }
+        (_, None) => return,
+        (StepChoice::At(index), _) => index,
+        (StepChoice::Beside(StepDirection::Forward), Some(shown)) => shown.step + 1,
+        (StepChoice::Beside(StepDirection::Back), Some(shown)) => shown.step.saturating_sub(1),
+    };
+    let figure = &mut state.track.features.figure;
+    figure.change(|shown| shown.was_stepped = true);
+    go_to(
+        state,
+        step,
+        shown.is_some_and(|shown| step == shown.step + 1),
+    );
+}
+
+/// Goes to a step, or else the last. If it `glides`, it plays the way there, unless motion is reduced.
+pub(super) fn go_to(state: &mut State, step: usize, glides: bool) {
     let Some(shown) = current(state) else {
         return;
     };
     let Some(instant) = shown.current() else {
         return;
     };
-    let step = match choice {
-        StepChoice::At(index) => index,
-        StepChoice::Beside(StepDirection::Forward) => shown.step + 1,
-        StepChoice::Beside(StepDirection::Back) => shown.step.saturating_sub(1),
-    };
     let step = step.min(instant.lead.len());
     let (now, at) = (state.track.session.destination(), instant.time_of(step));
-    state
-        .track
-        .features
-        .figure
-        .change(|shown| shown.was_stepped = true);
-    if step != shown.step + 1 || now >= at || state.ui.preferences.reduced_motion {
+    if !glides || now >= at || state.ui.preferences.reduced_motion {
         return rest(state, step, at);
     }
     state.playback.apply(Command::Pause(Pause::Moment));

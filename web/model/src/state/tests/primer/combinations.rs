@@ -84,8 +84,8 @@ fn is_true(figure: &Figure) -> bool {
 
 /// Whether an author has written its ending, and steps lead there.
 fn is_written(figure: &Figure) -> bool {
-    let is_twin = !figure.verdicts().is_empty();
-    (is_twin || super::super::experiments::written(figure.finished().scenario()).is_some())
+    let has_own_words = !figure.verdicts().is_empty() || figure.table().is_some();
+    (has_own_words || super::super::experiments::written(figure.finished().scenario()).is_some())
         && !figure.lead().is_empty()
 }
 

@@ -1,6 +1,7 @@
 //! The claims of the sections on failures and on agreement.
 
 use super::Figure;
+use crate::failure_table::{Class, Row};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::{Span, Time};
@@ -10,6 +11,7 @@ use quorumscope_engine::trace::DropReason;
 use quorumscope_engine::trace::annotation::Annotation;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::issued_requests;
+use quorumscope_explain::outcome::Grade;
 use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
@@ -316,6 +318,38 @@ fn a_crash_of_the_primary_costs_the_timeouts_and_no_request() {
         issued_requests(&*world).map(wait).max()
     });
     assert!(waits[0] < waits[1]);
+}
+
+#[test]
+fn five_failures_look_alike_and_only_the_lie_needs_a_fourth_replica() {
+    let [three, four] = Figure::at_ends("failure-models");
+    for (figure, fatal) in [(&three, vec![Class::Byzantine]), (&four, vec![])] {
+        let table = figure.table().unwrap();
+        assert_eq!(
+            (table.leader, table.witness),
+            (Some(table.node), Some(NodeId(1)))
+        );
+        let those = |holds: fn(&Row) -> bool| {
+            Vec::from_iter(
+                table
+                    .shown_rows()
+                    .filter(|row| holds(row))
+                    .map(|row| row.class),
+            )
+        };
+        let alike = [
+            Class::FailStop,
+            Class::FailSilent,
+            Class::FailRestart,
+            Class::Partition,
+            Class::Timing,
+        ];
+        assert_eq!(those(|row| row.is_like_crash), alike);
+        assert_eq!(those(|row| row.cells[0].grade <= Grade::Failed), fatal);
+        assert_says(figure, "5 failures look the same to replica 1");
+    }
+    assert_says(&three, "every failure but one: Byzantine failure");
+    assert_says(&four, "survives 9 of 9 failures");
 }
 
 #[test]

@@ -7,6 +7,7 @@ use crate::action::{Action, Change, Edit, StepChoice, UiAction};
 use crate::address::figure::choices;
 use crate::edit::setup::Field;
 use crate::edit::sliders::Move;
+use crate::failure_table::Table;
 use crate::scene::Scene;
 use crate::scene::stage_view::StageView;
 use crate::state::features::diagram;
@@ -117,6 +118,11 @@ impl Figure {
         let sides = self.shown().current().unwrap().sides.iter();
         let both = sides.flat_map(|both| both.iter());
         both.filter_map(|side| side.verdict.clone()).collect()
+    }
+
+    /// Its table of failure models, if it shows that.
+    pub(super) fn table(&self) -> Option<&Table> {
+        self.shown().current().unwrap().table.as_deref()
     }
 
     /// The names of its controls, as in a link.

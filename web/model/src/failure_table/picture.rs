@@ -1,0 +1,227 @@
+//! The table as the picture of a figure. All rows have their place from the start, and each step
+//! fills one.
+
+use super::{Line, Row, Table};
+use crate::geometry::{Rect, at, rect};
+use crate::scene::measure::{SMALL, abridged, width, wrap};
+use crate::scene::{Align, Ink, Mark, Scene};
+use quorumscope_engine::base::time::{Span, Time};
+
+/// The heights of the head, of a group's heading and of the time axis, in rows.
+const HEAD: f32 = 1.5;
+const HEADING: f32 = 0.8;
+const AXIS: f32 = 0.75;
+/// A narrower picture has only the sign of each result, whose words are in its step's sentence.
+const WIDE: f32 = 480.0;
+
+/// A picture that is drawn from the top.
+struct Grid {
+    scene: Scene,
+    width: f32,
+    /// The height of a row, and the size of its text.
+    row: f32,
+    size: f32,
+    /// The left edge and the width of the names, of what is heard, and of the results.
+    columns: [(f32, f32); 3],
+    y: f32,
+}
+
+impl Grid {
+    fn new(table: &Table, (w, h): (f32, f32)) -> Self {
+        let lines = table.lines().len() - table.rows.len();
+        let row = h / (HEAD + HEADING * lines as f32 + table.rows.len() as f32 + AXIS);
+        let size = (row * 0.62).min(w / 48.0).max(SMALL);
+        let widest = |text: fn(&Row) -> &str| {
+            let widths = table.rows.iter().map(|own| width(text(own), size, false));
+            widths.fold(0.0, f32::max)
+        };
+        let (gap, sign) = (size * 0.75, size * 1.2);
+        let (names, results) = (
+            widest(|own| own.class.title()),
+            widest(|own| &own.cells[0].words),
+        );
+        let (names, results) = match w >= WIDE {
+            true => (names.min(w * 0.33), (sign + results).min(w * 0.38)),
+            false => (names.min(w * 0.58), sign),
+        };
+        let heard = w - names - results - 4.0 * gap;
+        Self {
+            scene: Scene::default(),
+            width: w,
+            row,
+            size,
+            columns: [
+                (gap, names),
+                (names + 2.0 * gap, heard),
+                (w - gap - results, results),
+            ],
+            y: 0.0,
+        }
+    }
+
+    /// Takes the next line, of this many rows' height.
+    fn next(&mut self, rows: f32) -> Rect {
+        let line = rect(0.0, self.y, self.width, self.row * rows);
+        self.y = line.bottom();
+        line
+    }
+
+    fn small(&self) -> f32 {
+        (self.size * 0.85).max(SMALL)
+    }
+
+    /// Writes one line. One that is too long gets smaller type, and then loses its middle.
+    fn write(&mut self, text: &str, cell: Rect, (size, bold): (f32, bool), ink: Ink) {
+        let fitting = (size * cell.w / width(text, size, bold)).floor();
+        let fits = width(text, size, bold) <= cell.w;
+        let size = if fits { size } else { fitting.max(SMALL) };
+        let Some(text) = abridged(text, (size, bold), cell.w) else {
+            return;
+        };
+        self.scene.marks.push(Mark::Text {
+            at: at(cell.x, cell.center().y),
+            text,
+            size,
+            ink,
+            bold,
+            align: Align::Start,
+            halo: false,
+        });
+    }
+
+    /// The part of a line that is in a column.
+    const fn cell(&self, line: Rect, column: usize) -> Rect {
+        let (x, w) = self.columns[column];
+        rect(x, line.y, w, line.h)
+    }
+
+    /// Writes the title of a column, on at most two lines.
+    fn title(&mut self, text: &str, cell: Rect) {
+        let font = (self.small(), true);
+        let mut lines = wrap(text, font, cell.w);
+        if lines.len() > 2 {
+            let rest = lines.split_off(1).join(" ");
+            lines.push(rest);
+        }
+        let step = font.0 * 1.15;
+        let top = cell.center().y - step * lines.len() as f32 / 2.0;
+        for (index, line) in lines.iter().enumerate() {
+            let place = rect(cell.x, top + step * index as f32, cell.w, step);
+            self.write(line, place, font, Ink::Muted);
+        }
+    }
+}
+
+impl Table {
+    /// The picture of a step, whose row is drawn to the share `done` of its time. The step after the
+    /// last row marks the rows that look alike.
+    pub(crate) fn picture(&self, (step, done): (usize, f32), size: (f32, f32)) -> Scene {
+        let mut grid = Grid::new(self, size);
+        let head = grid.next(HEAD);
+        grid.title(&self.subject(), grid.cell(head, 0));
+        grid.title(&self.hearing(), grid.cell(head, 1));
+        let mut index = 0;
+        for line in self.lines() {
+            let area = grid.next(match line {
+                Line::Heading(_) => HEADING,
+                Line::Row(_) => 1.0,
+            });
+            let rule = [area.x, area.right()].map(|x| at(x, area.y));
+            grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
+            match line {
+                Line::Heading(group) => {
+                    let font = (grid.small(), true);
+                    grid.write(group.title(), grid.cell(area, 0), font, Ink::Muted);
+                }
+                Line::Row(row) => {
+                    self.draw_row(&mut grid, (row, index), area, (step, done));
+                    index += 1;
+                }
+            }
+        }
+        let foot = grid.next(AXIS);
+        self.draw_axis(&mut grid, foot);
+        let system = match grid.width >= WIDE {
+            true => grid.cell(head, 2),
+            false => grid.cell(foot, 0),
+        };
+        grid.write(&self.columns[0], system, (grid.small(), true), Ink::Muted);
+        grid.scene
+    }
+
+    fn draw_row(
+        &self,
+        grid: &mut Grid,
+        (row, index): (&Row, usize),
+        line: Rect,
+        (step, done): (usize, f32),
+    ) {
+        let font = (grid.size, false);
+        if index == step {
+            let edge = rect(line.x, line.y, 3.0, line.h);
+            grid.scene.rounded_rect(line, 0.0, Some(Ink::Wash), None);
+            grid.scene.rounded_rect(edge, 0.0, Some(Ink::Accent), None);
+        }
+        let ink = if index > step { Ink::Muted } else { Ink::Ink };
+        grid.write(row.class.title(), grid.cell(line, 0), font, ink);
+        if index > step {
+            return;
+        }
+        let strip = grid.cell(line, 1);
+        let is_point = step >= self.rows.len();
+        if let Some(band) = self.band(row, strip).filter(|_| is_point) {
+            let band = grid.scene.rounded_rect(band, 0.0, Some(Ink::Kind(1)), None);
+            band.faded(0.3);
+        }
+        let share = if index == step { done } else { 1.0 };
+        let whole = self.window.end.since(self.window.start).0 as f64;
+        let until = self.window.start + Span((whole * f64::from(share)) as u64);
+        self.draw_heard(&mut grid.scene, row, strip, until);
+
+        let (cell, place) = (&row.cells[0], grid.cell(line, 2));
+        let (look, sign) = (cell.look(), grid.size * 1.2);
+        grid.write(look.icon, place, (grid.size, true), look.ink);
+        if grid.width >= WIDE {
+            let words = rect(place.x + sign, place.y, place.w - sign, place.h);
+            grid.write(&cell.words, words, font, look.ink);
+        }
+    }
+
+    fn draw_axis(&self, grid: &mut Grid, line: Rect) {
+        let (cell, font) = (grid.cell(line, 1), (grid.small(), false));
+        let rule = [line.x, line.right()].map(|x| at(x, line.y));
+        grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
+        let [from, to] = self.axis();
+        let last = width(&to, font.0, font.1);
+        grid.write(&from, cell, font, Ink::Muted);
+        let end = rect(cell.right() - last, cell.y, last, cell.h);
+        grid.write(&to, end, font, Ink::Muted);
+    }
+
+    /// The part of a row's picture in which it looks like a crash.
+    pub(super) fn band(&self, row: &Row, area: Rect) -> Option<Rect> {
+        let same = self.same.as_ref().filter(|_| row.is_like_crash)?;
+        let [from, to] = [same.start, same.end].map(|time| area.x + area.w * self.place(time));
+        Some(rect(from, area.y, to - from, area.h))
+    }
+
+    /// Draws what the witness has heard in a row by an instant.
+    pub(super) fn draw_heard(&self, scene: &mut Scene, row: &Row, area: Rect, until: Time) {
+        if row.scenario.is_none() {
+            return;
+        }
+        let (x, y) = (|time| area.x + area.w * self.place(time), area.center().y);
+        scene.line(at(area.x, y), at(x(until), y), Ink::Line, 1.0);
+        let onset = [area.y, area.bottom()].map(|end| at(x(self.at), end));
+        scene.line(onset[0], onset[1], Ink::Edge, 1.0).dashed();
+        for heard in row.heard.iter().filter(|heard| heard.at <= until) {
+            // A traitor's mark is taller too, for print without colour.
+            let (ink, reach) = match heard.is_from_traitor {
+                true => (Ink::Bad, (area.h * 0.44).min(11.0)),
+                false => (Ink::Accent, (area.h * 0.24).min(6.0)),
+            };
+            let ends = [y - reach, y + reach].map(|end| at(x(heard.at), end));
+            scene.line(ends[0], ends[1], ink, 1.5);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The table as a figure tells it: a step for each row, and then its point.
+
+use super::hearing::parting;
+use super::words::time;
+use super::{Class, Line, Row, Table};
+use quorumscope_engine::t;
+use quorumscope_explain::outcome::Grade;
+
+/// A step with more characters leaves out what the witness hears, which its picture shows too.
+const MAX_LENGTH: usize = 190;
+
+impl Table {
+    /// The rows, in the order in which they are shown.
+    pub(crate) fn shown_rows(&self) -> impl Iterator<Item = &Row> {
+        self.lines().into_iter().filter_map(|line| match line {
+            Line::Row(row) => Some(row),
+            Line::Heading(_) => None,
+        })
+    }
+
+    /// What fails in a row, how that looks, and what comes of it.
+    pub(crate) fn step(&self, row: &Row) -> String {
+        let cell = &row.cells[0];
+        if row.scenario.is_none() {
+            return format!("{}: {}", row.class.title(), cell.story);
+        }
+        let fault = self.fault(row.class);
+        let result = t!("Result: {words}.", words = &cell.words);
+        let whole = self
+            .look(row)
+            .map(|look| format!("{fault} {look} {result}"));
+        whole
+            .filter(|whole| whole.chars().count() <= MAX_LENGTH)
+            .unwrap_or_else(|| format!("{fault} {result}"))
+    }
+
+    /// What a row's script does. That is true even of a fault that has no effect.
+    fn fault(&self, class: Class) -> String {
+        let node = self.base.membership.name(self.node);
+        match class {
+            Class::None => t!("First, {node} does not fail.", node),
+            Class::FailStop => t!("Fail-stop: {node} crashes and stays down.", node),
+            Class::FailSilent => t!("Fail-silent: {node} runs, but sends nothing.", node),
+            Class::FailRestart => t!("Fail-restart: {node} crashes, and restarts later.", node),
+            Class::Byzantine => t!("Byzantine failure: {node} becomes a traitor.", node),
+            Class::Partition => t!("Partition: {node} is cut off from all others.", node),
+            Class::Timing => t!("Timing failure: what {node} sends is late.", node),
+            Class::RouterQueue => t!(
+                "Omission: what {node} sends is lost if a router's queue is full.",
+                node
+            ),
+            Class::ReceiveBuffer => t!(
+                "Omission: what {node} receives is lost if its buffer is full.",
+                node
+            ),
+            Class::Corruption => t!(
+                "Omission: what {node} sends is lost if it is corrupted.",
+                node
+            ),
+        }
+    }
+
+    /// What the witness can tell, from the messages that it has received.
+    fn look(&self, row: &Row) -> Option<String> {
+        let node = self.base.membership.name(self.witness?);
+        let crash = self.rows.iter().find(|own| own.class == Class::FailStop)?;
+        let parts = parting(&row.heard, &crash.heard);
+        Some(match row.class {
+            Class::None => t!("Each mark is a message from it to {node}.", node),
+            Class::FailStop => t!("To {node}, its messages just stop.", node),
+            _ if row.is_like_crash && self.window.contains(&parts) => t!(
+                "To {node}, that looks like a crash until {time}.",
+                node,
+                time = time(parts)
+            ),
+            _ if row.is_like_crash => t!("To {node}, that looks like a crash.", node),
+            _ if row.heard.len() <= crash.heard.len() => return None,
+            _ if row.heard.iter().any(|heard| heard.is_from_traitor) => {
+                t!("{Node} still hears from it: the tall marks.", node)
+            }
+            _ => t!("{Node} still hears from it.", node),
+        })
+    }
+
+    /// Which failures look alike, and which the system survives.
+    pub(crate) fn point(&self) -> String {
+        let alike = self.same.as_ref().zip(self.witness).map(|(same, witness)| {
+            t!(
+                "Until {time}, {count} failures look the same to {node}, so a timeout is a guess.",
+                time = time(same.end),
+                count = self.rows.iter().filter(|row| row.is_like_crash).count(),
+                node = self.base.membership.name(witness)
+            )
+        });
+        Vec::from_iter(alike.into_iter().chain([self.survival()])).join(" ")
+    }
+
+    fn survival(&self) -> String {
+        if let Some(warning) = self.fails_anyway() {
+            return warning.into();
+        }
+        let is_tested =
+            |row: &&Row| row.class != Class::None && row.cells[0].grade != Grade::Untested;
+        let tested = self.rows.iter().filter(is_tested);
+        let count = tested.clone().count();
+        let failed = Vec::from_iter(tested.filter(|row| row.cells[0].grade <= Grade::Failed));
+        match failed[..] {
+            [only] if count > 2 => t!(
+                "In these runs, the system survives every failure but one: {title}.",
+                title = only.class.title()
+            ),
+            _ => t!(
+                "In these runs, the system survives {some} of {count:# failure|# failures}.",
+                some = count - failed.len(),
+                count
+            ),
+        }
+    }
+
+    /// The picture of a step, for a reader who cannot see it.
+    pub(crate) fn describe(&self, step: usize) -> String {
+        let row = |row: &Row| {
+            let (title, cell) = (row.class.title(), &row.cells[0]);
+            match &*self.heard_in(row) {
+                "" => format!("{title}: {}.", cell.words),
+                heard => format!("{title}: {heard}; {}: {}.", cell.meaning(), cell.words),
+            }
+        };
+        let rows = Vec::from_iter(self.shown_rows().take(step + 1).map(row)).join(" ");
+        let (title, system) = (t!("Failure models"), &self.columns[0]);
+        let (subject, hearing) = (self.subject(), self.hearing());
+        format!("{title}: {system}. {subject}. {hearing}. {rows}")
+    }
+}

@@ -1,0 +1,197 @@
+//! In projector mode, a presenter's clicker stops at the steps of the run's account: those of its
+//! figure.
+//!
+//! It goes no further than the point, and back from the first step to the start. Outside projector
+//! mode, in a lesson, and while the outcome is hidden, it steps by phase, which gives nothing away.
+//!
+//! The first press starts the replays that find the steps, and all presses wait for them.
+
+use super::closing;
+use crate::action::{Navigation, UiAction};
+use crate::playback::{Command, Pause, Rest};
+use crate::state::narration::notes;
+use crate::state::{LOOK_AHEAD_MS, State};
+use crate::ui::{StepDirection, StepUnit};
+use crate::view::telling::paced;
+use crate::visibility::Fact;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::scenario::{Note, Scenario};
+use quorumscope_explain::account::{self, Focus};
+use quorumscope_explain::narrator::{Line, Tone};
+use quorumscope_explain::outcome::slices::{Sliced, advance};
+use quorumscope_explain::outcome::story::Part;
+use std::rc::Rc;
+use std::task::Poll;
+
+/// An instant at which the clicker stops.
+struct Stop {
+    at: Time,
+    says: Says,
+}
+
+/// What the caption has at a stop.
+enum Says {
+    Step(Rc<str>),
+    Point(String),
+    /// The author's note of that instant.
+    Note,
+}
+
+/// The stops of one run.
+#[derive(Default)]
+pub(crate) struct Clicker {
+    /// In the order of time; empty until they are known.
+    stops: Vec<Stop>,
+    work: Option<Sliced<'static, Vec<Stop>>>,
+    /// The presses that wait for the stops.
+    presses: Vec<StepDirection>,
+    /// The index of the stop on show. Several may share an instant.
+    shown: Option<usize>,
+}
+
+impl Clicker {
+    pub(crate) const fn is_working(&self) -> bool {
+        self.work.is_some()
+    }
+
+    /// The instant of the last stop, which may be after the last event.
+    pub(crate) fn end(&self) -> Time {
+        self.stops.last().map_or(Time::ZERO, |stop| stop.at)
+    }
+
+    /// Lets any other move leave the stop.
+    pub(crate) const fn leave(&mut self) {
+        self.shown = None;
+    }
+}
+
+/// Whether the clicker stops at the account's steps.
+#[must_use]
+pub fn follows_account(state: &State) -> bool {
+    let ui = &state.ui;
+    ui.preferences.projector
+        && ui.mode.abilities().has_timeline
+        && ui.place.study.is_none()
+        && ui.allows(Fact::Outcome)
+}
+
+/// Steps by phase, or hands the press to the controller that has the replays.
+pub(crate) fn dispatch(state: &mut State, direction: StepDirection) {
+    match follows_account(state) {
+        true => state.delegate(UiAction::Clicker(direction).into()),
+        false => state.navigate(&Navigation::Step(StepUnit::Phase, direction, 1)),
+    }
+}
+
+/// The index of the stop at which the run stands.
+fn shown(state: &State) -> Option<usize> {
+    let clicker = &state.track.features.clicker;
+    let is_there = |index: &usize| clicker.stops[*index].at == state.track.session.destination();
+    let is_told = follows_account(state) && !state.playback.is_playing();
+    clicker.shown.filter(|index| is_told && is_there(index))
+}
+
+/// Whether the run stands at a step, whose sentence no earlier note may cover.
+pub(crate) fn is_at_step(state: &State) -> bool {
+    let stops = &state.track.features.clicker.stops;
+    shown(state).is_some_and(|index| !matches!(stops[index].says, Says::Note))
+}
+
+/// The caption of that step.
+pub(super) fn line(state: &State) -> Option<Line> {
+    let track = &state.track;
+    let stop = &track.features.clicker.stops[shown(state)?];
+    let place = (track.present.events.saturating_sub(1), stop.at);
+    match &stop.says {
+        Says::Step(sentence) => Some(Line::summary(place, Tone::Step, sentence.to_string())),
+        Says::Point(sentence) => {
+            let tone = track.session.reader().with_world(closing::tone);
+            Some(Line {
+                beat: Some(Part::Result),
+                ..Line::summary(place, tone, sentence.clone())
+            })
+        }
+        Says::Note => None,
+    }
+}
+
+/// Pauses, and goes to the next or the previous stop as soon as the stops are known.
+pub(super) fn press(state: &mut State, direction: StepDirection) {
+    if state.playback.is_playing() {
+        state.playback.apply(Command::Pause(Pause::User));
+    }
+    let (scenario, notes) = (Rc::clone(&state.track.scenario), &state.narration.notes);
+    let clicker = &mut state.track.features.clicker;
+    clicker.presses.push(direction);
+    if clicker.stops.is_empty() && !clicker.is_working() {
+        let added = state.playback.rest().and_then(Rest::action);
+        let (all, narrate) = (Rc::clone(&notes.all), notes.narrate());
+        clicker.work = Some(Box::pin(async move {
+            match narrate {
+                true => with_notes(Vec::new(), &all),
+                false => with_notes(steps(&scenario.without_commentary(), added).await, &all),
+            }
+        }));
+    }
+    work(state);
+}
+
+/// The stops of a run's account, which tells the action that the visitor has `added`.
+async fn steps(run: &Scenario, added: Option<usize>) -> Vec<Stop> {
+    let moment = None;
+    let account = account::of(run, Focus { moment, added }).await;
+    let lead = paced(&account.lead, account.point.at, run.latency.sampled_mean());
+    let lead = (lead.into_iter()).map(|step| (step.at, Says::Step(step.sentence)));
+    let point = (account.point.at, Says::Point(account.point.sentence));
+    Vec::from_iter(lead.chain([point]).map(|(at, says)| Stop { at, says }))
+}
+
+/// Adds a stop for each instant that has notes.
+fn with_notes(mut stops: Vec<Stop>, notes: &[Note]) -> Vec<Stop> {
+    for together in notes.chunk_by(|one, next| one.at == next.at) {
+        let (at, says) = (together[0].at, Says::Note);
+        stops.insert(
+            stops.partition_point(|stop| stop.at <= at),
+            Stop { at, says },
+        );
+    }
+    stops
+}
+
+/// Gives the replays most of a frame, and carries out the presses once they have ended.
+pub(super) fn work(state: &mut State) {
+    let deadline = state.deadline(LOOK_AHEAD_MS);
+    while let Some(work) = &mut state.track.features.clicker.work {
+        match advance(work) {
+            Poll::Ready(stops) => {
+                let clicker = &mut state.track.features.clicker;
+                (clicker.stops, clicker.work) = (stops, None);
+                notes::update_min_end(state);
+            }
+            Poll::Pending if deadline.passed() => return,
+            Poll::Pending => {}
+        }
+    }
+    for direction in std::mem::take(&mut state.track.features.clicker.presses) {
+        go(state, direction);
+        state.rendered_at = f64::NEG_INFINITY;
+    }
+}
+
+fn go(state: &mut State, direction: StepDirection) {
+    let now = state.track.session.destination();
+    let stops = &state.track.features.clicker.stops;
+    let before = stops.partition_point(|stop| stop.at < now);
+    let target = match (direction, shown(state)) {
+        (StepDirection::Forward, Some(index)) => Some(index + 1),
+        (StepDirection::Forward, None) => Some(before),
+        (StepDirection::Back, index) => index.unwrap_or(before).checked_sub(1),
+    };
+    let at = match target.map(|index| stops.get(index)) {
+        Some(Some(stop)) => stop.at,
+        Some(None) => return,
+        None => Time::ZERO,
+    };
+    state.navigate(&Navigation::PauseAt(at));
+    state.track.features.clicker.shown = target;
+}

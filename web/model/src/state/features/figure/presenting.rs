@@ -1,0 +1,133 @@
+//! A figure that is presented: one key goes through its steps, and back through the changes that
+//! the class has asked for.
+
+use super::stepping::{current, go_to};
+use crate::address::options::FirstStep;
+use crate::state::{State, pointer};
+use crate::ui::StepDirection;
+use crate::view::figure::TellingInstant;
+use quorumscope_engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// A change of the run, with what going back restores.
+struct WhatIf {
+    run: Rc<Scenario>,
+    step: usize,
+    was_at_point: bool,
+    /// The step of the changed run at which it went on, once that is known.
+    landing: Option<usize>,
+}
+
+/// The state of a presentation.
+#[derive(Default)]
+pub(super) struct Presentation {
+    what_ifs: Vec<WhatIf>,
+    /// The step to return to, once the steps of a restored run are known.
+    restoring: Option<usize>,
+    /// The presses that came while the steps were unknown.
+    waiting: Vec<StepDirection>,
+}
+
+/// Remembers the run and the step that a change has just left.
+pub(super) fn note_change(state: &mut State) -> Option<()> {
+    let shown = current(state)?;
+    let figure = &mut state.track.features.figure;
+    let run = Rc::clone(&figure.request.as_ref()?.run);
+    let Presentation {
+        what_ifs,
+        restoring,
+        ..
+    } = &mut figure.presentation;
+    // A slider that is dragged is one change.
+    let is_setting = state.track.scenario.script.len() <= run.script.len();
+    let continued = what_ifs.last_mut().filter(|last| {
+        is_setting && last.landing == Some(shown.step) && last.run.script.len() >= run.script.len()
+    });
+    match continued {
+        _ if restoring.is_some() => {}
+        Some(last) => last.landing = None,
+        None => what_ifs.push(WhatIf {
+            run,
+            step: shown.step,
+            was_at_point: shown.lead_step().is_none(),
+            landing: None,
+        }),
+    }
+    Some(())
+}
+
+/// Goes to the step at which a new run goes on, and makes up for the presses that have waited.
+pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
+    let shown = current(state)?;
+    let instant = shown.current()?;
+    let (point, figure) = (instant.lead.len(), &mut state.track.features.figure);
+    let request = figure.request.as_ref()?;
+    let presentation = &mut figure.presentation;
+    let restored = presentation.restoring.take();
+    let change = presentation.what_ifs.last_mut();
+    let (step, glides) = match (restored, change) {
+        (Some(step), _) => (step, false),
+        (None, Some(change)) => {
+            let is_fault = request.run.script.len() > change.run.script.len();
+            let fault = request.added().filter(|_| is_fault);
+            let step = match fault.map(|index| request.run.script[index].at) {
+                Some(at) => instant.lead.iter().position(|step| step.from >= at),
+                None => Some(change.step).filter(|_| !change.was_at_point),
+            };
+            let step = *change
+                .landing
+                .insert(step.map_or(point, |step| step.min(point)));
+            (step, fault.is_some())
+        }
+        (None, None) => (first_step(first, instant), false),
+    };
+    // *Reset* has undone all of them, or the host page has sent the author's run only now.
+    if request.original.is_none() {
+        presentation.what_ifs.clear();
+    }
+    let waiting = std::mem::take(&mut presentation.waiting);
+    go_to(state, step, glides);
+    for direction in waiting {
+        turn(state, direction);
+    }
+    Some(())
+}
+
+fn first_step(first: FirstStep, instant: &TellingInstant) -> usize {
+    match first {
+        FirstStep::Index(index) => index,
+        // The steps of a table are no instants of its run.
+        FirstStep::At(_) if instant.table.is_some() => 0,
+        FirstStep::At(moment) => instant.step_at(moment, 0),
+    }
+}
+
+/// Goes one step on or back. Going back from where a change went on undoes it, and at either end
+/// the figure asks its host for the neighbour.
+pub(super) fn turn(state: &mut State, direction: StepDirection) {
+    pointer::set_menu(state, None);
+    state.ui.selection.select(None);
+    let Some(shown) = current(state) else {
+        let presentation = &mut state.track.features.figure.presentation;
+        return presentation.waiting.push(direction);
+    };
+    let figure = &mut state.track.features.figure;
+    figure.change(|shown| shown.was_stepped = true);
+    let is_undone = |change: &mut WhatIf| change.landing >= Some(shown.step);
+    match direction {
+        StepDirection::Forward if shown.lead_step().is_some() => go_to(state, shown.step + 1, true),
+        StepDirection::Back
+            if let Some(change) = figure.presentation.what_ifs.pop_if(is_undone) =>
+        {
+            figure.presentation.restoring = Some(change.step);
+            figure.change(|shown| shown.is_current = false);
+            figure.request = None;
+            state.track.session.replace(&change.run);
+            state.on_run_changed();
+        }
+        StepDirection::Back if shown.step > 0 => go_to(state, shown.step - 1, false),
+        _ => figure.change(|shown| {
+            shown.exit = Some((direction, shown.exit.map_or(0, |(_, count)| count + 1)));
+        }),
+    }
+}
