@@ -110,6 +110,7 @@
   // The browser may allow none.
   addEventListener('load', () => saveForOffline().catch(() => {}));
   document.querySelectorAll('figure').forEach(offer);
+  document.querySelector('.present')?.removeAttribute('hidden');
   for (const address of document.querySelectorAll('[data-site]')) address.textContent = site;
   for (const link of document.querySelectorAll('a')) if ('optional' in link.dataset) void keepIfPresent(link);
   const first = document.querySelector('quorumscope-run');

@@ -1,5 +1,6 @@
 // An element with the attribute `figure`: its children are a still, which a live frame covers while the reader is near.
 
+import { PRESENTATION } from './embed-present.js';
 import { advanceQueue, queue } from './embed-queue.js';
 import { showStillIn, themeOf, themeProbe } from './embed-theme.js';
 
@@ -149,7 +150,8 @@ export const Figure = class {
   }
 
   isWaiting() {
-    return this.#zones.near && !this.#live && !this.#hasFailed;
+    // A presentation covers the page, and loads its own figures.
+    return this.#zones.near && !this.#live && !this.#hasFailed && !document.querySelector(`[${PRESENTATION}]`);
   }
 
   distance() {

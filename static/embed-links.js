@@ -37,7 +37,7 @@ export function watchLinks(page) {
   };
   const update = () => {
     isDue = false;
-    const pictures = [...document.querySelectorAll('a')].flatMap((link) => linkedPicture(link, page) ?? []);
+    const pictures = linkedPictures(page);
     if (pictures.length > 0 && isHydrating()) {
       pictures.forEach(reserveHeight);
       setTimeout(schedule, HYDRATION_POLL_MS);
@@ -51,6 +51,19 @@ export function watchLinks(page) {
   };
   new MutationObserver(schedule).observe(document, { subtree: true, childList: true, attributeFilter: ['href', 'src', 'alt'] });
   schedule();
+}
+
+/**
+ * Whether every linked picture has its figure by now.
+ * @param {URL} page
+ */
+export function hasAllFigures(page) {
+  return linkedPictures(page).every(standInOf);
+}
+
+/** @param {URL} page */
+function linkedPictures(page) {
+  return [...document.querySelectorAll('a')].flatMap((link) => linkedPicture(link, page) ?? []);
 }
 
 /** Whether Docusaurus or VitePress has yet to compare the document with its own rendering. */

@@ -12,6 +12,7 @@
 import { Figure } from './embed-figure.js';
 import { watchLinks } from './embed-links.js';
 import { needsReload, parametersOf } from './embed-parameters.js';
+import { watchPresentation } from './embed-present.js';
 import { adoptStyle } from './embed-style.js';
 
 (() => {
@@ -252,4 +253,5 @@ import { adoptStyle } from './embed-style.js';
 
   addEventListener('message', hearKey);
   customElements.define(NAME, QuorumscopeRun);
+  watchPresentation(new URL('./', script), (element) => new URL(element.getAttribute('page') ?? './', copyFor(element)).href);
 })();

@@ -11,12 +11,12 @@ import { DIST } from './site.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
-const IDEAS = 32;
+const IDEAS = 33;
 const HTML = readFileSync(join(DIST, 'primer/index.html'), 'utf8');
 /** Only the shipped page has stills. */
 const WITH_STILLS = { skip: !HTML.includes('data:image/svg') && 'the development page has no stills' };
 /** About 5 % above its size, in gzipped bytes. */
-const SIZE_LIMIT = 88_000;
+const SIZE_LIMIT = 93_000;
 
 const openPrimer = (path = '', options = {}) => openPage({ path: `primer/${path}`, started: false, ...options });
 
@@ -128,6 +128,25 @@ test('a visited primer opens without a network, with its live figure', WITH_STIL
   await page.reload();
   await liveFigure(page, '#clocks');
   // The browser logs what a neighbouring figure could not download.
+  page.problems.length = 0;
+});
+
+test('a presentation that was given once is given again without a network, with its questions', WITH_STILLS, async () => {
+  const page = await openPrimer('?quorumscope-present=1.999', { serviceWorkers: 'allow' });
+  const slide = page.locator('dialog quorumscope-run:not([inert])').frameLocator('iframe');
+  await slide.locator('main[data-drawn="true"]').waitFor();
+  await page.locator('dialog quorumscope-run[inert]').frameLocator('iframe').locator('main[data-drawn="true"]').waitFor();
+  for (const frame of await page.locator('dialog iframe').elementHandles()) await hasSavedDownloads(await frame.contentFrame());
+  await becomes(() => page.evaluate(async () => Boolean(await caches.match('index.html') && await caches.match('../embed.js'))), true);
+  await page.context().setOffline(true);
+  await page.reload();
+  await slide.locator('main[data-drawn="true"]').waitFor();
+  await page.keyboard.press('PageDown');
+  await slide.getByRole('slider', { name: /Latency/ }).press('End');
+  await slide.getByRole('button', { name: 'Reset' }).waitFor();
+  await slide.locator('main[data-drawn="true"]').waitFor();
+  assert.equal(await slide.locator('.notice:visible').count(), 0);
+  // The browser logs what the figure after that could not download.
   page.problems.length = 0;
 });
 

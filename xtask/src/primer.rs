@@ -25,9 +25,10 @@ pub(crate) const SOURCE: &str = "primer/index.md";
 /// The end of the name of a language's file of stills: a JSON object, from a figure's link to its forms.
 pub(crate) const STILLS: &str = "-primer.json";
 /// What the page says besides the Markdown.
-const LABELS: [&str; 19] = [
+const LABELS: [&str; 20] = [
     "Primer",
     "Explore",
+    "Present",
     "Course",
     "Labs",
     "Contents",

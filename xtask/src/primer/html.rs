@@ -92,12 +92,20 @@ pub(super) fn header(
             "<a href=\"{root}{folder}{file}\" hreflang=\"{code}\"{current}>{code}</a>"
         );
     }
+    // `primer.js` shows it, since it needs scripts.
+    let present = match folder {
+        FOLDER => format!(
+            "<a class=\"present\" href=\"?quorumscope-present\" hidden>{}</a>\n",
+            edition.say("Present")
+        ),
+        _ => String::new(),
+    };
     let home = edition.address(SOURCE_ROOT);
     let language = edition.say("Language");
     format!(
         "<header><a class=\"brand\" href=\"{home}\"><img src=\"{root}icon.svg\" alt=\"\" width=\"28\" height=\"28\">Quorumscope</a>\n\
          <nav class=\"places\" aria-label=\"Quorumscope\">{places}</nav>\n\
-         <nav class=\"languages\" aria-label=\"{language}\">{editions}</nav></header>\n"
+         {present}<nav class=\"languages\" aria-label=\"{language}\">{editions}</nav></header>\n"
     )
 }
 
