@@ -72,7 +72,7 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
             let fault = request.added().filter(|_| is_fault);
             let step = match fault.map(|index| request.run.script[index].at) {
                 Some(at) => instant.lead.iter().position(|step| step.from >= at),
-                None => Some(change.step).filter(|_| !change.was_at_point),
+                None => (!change.was_at_point).then_some(change.step),
             };
             let step = *change
                 .landing
