@@ -66,8 +66,12 @@ impl Lulls {
 
     fn end_lull(&mut self, to: Time) {
         let from = std::mem::replace(&mut self.quiet_since, to);
-        if from < to {
-            self.longest.push(Break { from, to });
+        if from >= to {
+            return;
+        }
+        let (lull, shortest) = (Break { from, to }, self.longest.get(MAX_BREAKS - 1));
+        if shortest.is_none_or(|shortest| shortest.span() < lull.span()) {
+            self.longest.push(lull);
             sort_longest_first(&mut self.longest);
             self.longest.truncate(MAX_BREAKS);
         }

@@ -93,12 +93,17 @@ pub(super) fn page(
 pub(super) async fn seek(state: &mut State, at: Time) {
     state.track.session.set_min_end(at);
     state.navigate(&Navigation::PauseAt(at));
+    finish_seek(state).await;
+    state.track.update_if_changed(Span::ZERO);
+    state.refresh();
+}
+
+/// Finishes a seek without frames, each of which would read all messages in flight.
+pub(super) async fn finish_seek(state: &mut State) {
     while state.track.session.busy() {
         pause().await;
         state.continue_seek();
     }
-    state.track.update_if_changed(Span::ZERO);
-    state.refresh();
 }
 
 /// What the page shows of a run alone, with the moment, the selection and the viewpoint of `shown`.

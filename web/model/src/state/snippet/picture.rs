@@ -17,7 +17,7 @@ use crate::state::features::comparison::comparison_lags;
 use crate::state::features::diagram::{self, Diagram};
 use crate::state::features::twin::{self, Twinning};
 use crate::state::startup::Startup;
-use crate::state::still::{Headless, TICK_MS};
+use crate::state::still::{Headless, TICK_MS, finish_seek};
 use crate::state::{State, update};
 use crate::ui::{BottomPanel, Part};
 use crate::view::figure::{FigureView, TellingInstant};
@@ -136,6 +136,7 @@ async fn page_at(snippet: &Snippet, instant: &TellingInstant) -> State {
         state.navigate(&Navigation::PauseAt(instant.at));
         state.install(2, &Twinning);
     }
+    finish_seek(&mut state).await;
     // The frame after the last of the work fits the diagram and the chart to its result.
     let mut idle_frames = 0;
     while idle_frames < 2 {
