@@ -249,18 +249,23 @@ fn brief(narrator: Narrator<'_>, event: &Event) -> Option<Step> {
 }
 
 /// The class and the name of an event that may set a run apart.
-fn feature(event: &Event, world: &dyn World) -> Option<(u8, &'static str)> {
-    let is_traitor = world
-        .scenario()
-        .behaviour_of(event.node, event.at)
-        .is_some();
-    match event.kind {
-        // A traitor's rules describe the correct program that it pretends to run.
-        EventKind::RuleApplied(rule, _) if !is_traitor => Some((0, rule.name)),
-        EventKind::Dropped(_, reason) => Some((1, reason.name())),
-        EventKind::Sent { kind, .. } => Some((2, world.kinds().get(usize::from(kind))?.name)),
-        _ => None,
-    }
+type Feature = (u8, &'static str);
+
+/// An event's feature, unless that has been `seen`.
+fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Feature> {
+    let feature = match event.kind {
+        EventKind::RuleApplied(rule, _) => (0, rule.name),
+        EventKind::Dropped(_, reason) => (1, reason.name()),
+        EventKind::Sent { kind, .. } => (2, world.kinds().get(usize::from(kind))?.name),
+        _ => return None,
+    };
+    // A traitor's rules describe the correct program that it pretends to run. Finding out reads the
+    // whole script, so it comes last.
+    let is_pretence = || {
+        matches!(event.kind, EventKind::RuleApplied(..))
+            && (world.scenario().behaviour_of(event.node, event.at)).is_some()
+    };
+    (!seen.contains(&feature) && !is_pretence()).then_some(feature)
 }
 
 /// The first use of each rule, and the first loss, that the system's default run does not have. So
@@ -279,7 +284,7 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
     let mut seen = usual_features(scenario);
     let mut all = Vec::new();
     for event in narrator.events() {
-        let Some(own) = feature(event, world).filter(|own| !seen.contains(own)) else {
+        let Some(own) = new_feature(event, world, &seen) else {
             continue;
         };
         seen.push(own);
@@ -304,14 +309,14 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
 }
 
 /// Those of the system's default run. A user's program has none.
-fn usual_features(scenario: &Scenario) -> Vec<(u8, &'static str)> {
+fn usual_features(scenario: &Scenario) -> Vec<Feature> {
     let mut seen = Vec::new();
     if !scenario.spec.is_programmable() {
         let mut usual = open(&Scenario::of(scenario.spec));
         usual.record(true);
         usual.run_until(Time::NEVER, USUAL_STEPS);
         for event in &usual.event_log().events {
-            seen.extend(feature(event, &*usual).filter(|own| !seen.contains(own)));
+            seen.extend(new_feature(event, &*usual, &seen));
         }
     }
     seen

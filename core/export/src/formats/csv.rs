@@ -35,6 +35,13 @@ pub fn inert(cell: &str) -> String {
 /// A cell with a text. Any text may come from a user, so all are guarded.
 #[must_use]
 pub fn text_cell(text: &str) -> String {
+    // Nearly all cells of a long table are names.
+    if let [first, rest @ ..] = text.as_bytes()
+        && first.is_ascii_alphanumeric()
+        && (rest.iter()).all(|byte| matches!(byte, b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-'))
+    {
+        return text.into();
+    }
     let text = inert(text);
     match text.contains([',', ';', '"', '\n']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),

@@ -117,5 +117,13 @@ pub(crate) fn stamped_line(event: &Event, spec: &Spec, timeline: &Timeline) -> S
 }
 
 fn row(fields: &Value) -> String {
-    COLUMNS.map(|column| cell(&fields[column])).join(",") + "\r\n"
+    let mut row = String::new();
+    for column in COLUMNS {
+        if let Some(value) = fields.get(column) {
+            row += &cell(value);
+        }
+        row.push(',');
+    }
+    row.pop();
+    row + "\r\n"
 }

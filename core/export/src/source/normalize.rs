@@ -100,18 +100,20 @@ fn section(name: &str, node: &mut Node, spec: &'static Spec) -> Result<(), Sourc
 
 /// The fields of a script action: they depend on `do`, and on `behaviour`.
 fn action_fields(action: &Node, spec: &Spec) -> Fields {
-    let given = |key: &str, name: &str| {
+    let given = |key: &str| {
         let mut entries = action.entries().iter();
-        let entry = entries.find(|entry| spelling::same(&entry.key, key));
-        let text = entry.and_then(|entry| entry.value.text());
-        text.is_some_and(|text| spelling::same(text, name))
+        let entry = entries.find(|entry| spelling::same(&entry.key, key))?;
+        entry.value.text()
     };
     let mut fields = fields::action();
-    if let Some(fault) = actions::known().find(|fault| given("do", fault.name)) {
+    if let Some(name) = given("do")
+        && let Some(fault) = actions::known().find(|fault| spelling::same(name, fault.name))
+    {
         fields.extend(fields::parameters(fault.parameters, spec));
     }
-    let mut behaviours = spec.behaviours.iter();
-    if let Some(behaviour) = behaviours.find(|behaviour| given("behaviour", behaviour.name)) {
+    if let Some(name) = given("behaviour")
+        && let Some(behaviour) = (spec.behaviours.iter()).find(|own| spelling::same(name, own.name))
+    {
         fields.extend(fields::parameters(behaviour.parameters, spec));
     }
     fields
