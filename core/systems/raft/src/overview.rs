@@ -58,15 +58,16 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
 /// Whether a server leads that the script neither has isolated, nor is going to crash or isolate.
 fn has_unharmed_leader(world: &dyn World) -> bool {
     let scenario = world.scenario();
-    (0..scenario.servers()).map(NodeId).any(|node| {
+    let servers = (0..scenario.servers()).map(NodeId);
+    let mut leaders = servers.filter(|node| world.summary(*node).leads);
+    leaders.any(|node| {
         let is_doomed = scenario.script.iter().any(|action| {
             matches!(action.fault.name, names::CRASH | names::ISOLATE)
                 && action.at >= world.now()
                 && action.args.node("node") == Some(node)
         });
-        let status = world.node_status(node);
         let reached = (0..scenario.servers()).filter(|to| !world.severed(node, NodeId(*to)));
         let is_cut_off = 2 * reached.count() <= scenario.servers().into();
-        status.up && world.summary(node).leads && !is_doomed && !is_cut_off
+        world.node_status(node).up && !is_doomed && !is_cut_off
     })
 }
