@@ -9,6 +9,7 @@ import { showStillIn, themeOf, themeProbe } from './embed-theme.js';
  * @typedef {object} Frames
  * @property {() => Promise<unknown>} open makes a frame and passes it to `add`; resolves when it has the run
  * @property {() => void} close forgets the frame, and rejects its open calls
+ * @property {() => Promise<unknown>} play does what *Play* does
  */
 
 /**
@@ -19,6 +20,7 @@ import { showStillIn, themeOf, themeProbe } from './embed-theme.js';
  * @property {number} calls how many calls of the host page are unanswered
  * @property {boolean} [hasRun] its program has answered, and has the element's scenario
  * @property {boolean} [isDrawn]
+ * @property {boolean} [isPressed] the reader has pressed the still, and waits for the figure to play
  * @property {boolean} [isUsed] the reader or the host page has changed it
  * @property {boolean} [isOverdue] it no longer holds up the queue, but may still arrive
  */
@@ -44,6 +46,7 @@ const STYLE = [
   // The stills of version 0.20.0 ask for the system's scheme.
   '::slotted(*) { color-scheme: inherit !important; }',
   '@media screen { .covered { visibility: hidden; } }',
+  '.pressed { cursor: progress; }',
   '.redrawn { display: none; position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain; }',
   '@media print { .printed + slot, slot:has(~ .redrawn[src]) { visibility: hidden; } .redrawn[src] { display: block; } }',
 ].join('');
@@ -93,6 +96,7 @@ export const Figure = class {
       this.#update();
     }, { [MARGIN_OPTION]: margin }));
     this.#still.addEventListener('slotchange', () => this.#update());
+    this.#still.addEventListener('click', (event) => this.#hearPress(event));
     // A router may patch the still's picture, and a frame hears nothing before it is ready.
     element.addEventListener('load', () => this.#followTheme(), { capture: true });
     element.addEventListener('ready', () => this.#followTheme());
@@ -205,6 +209,19 @@ export const Figure = class {
     this.#update();
   }
 
+  /**
+   * Keeps a press on the still until the figure can play. It loads at once, also after a failure.
+   * @param {Event} event
+   */
+  #hearPress({ target }) {
+    const isOnLink = target instanceof Element && target.closest('quorumscope-run a');
+    const selectsText = getSelection()?.type === 'Range';
+    if (isOnLink || selectsText) return;
+    this.#hasFailed = false;
+    if (!this.#live) this.load();
+    this.#note(this.#live, { isPressed: true });
+  }
+
   /** @param {Event} event */
   #hearError(event) {
     // After a mistake in its address the page goes on, with a notice for the author.
@@ -240,7 +257,7 @@ export const Figure = class {
   /** Whether a release would lose nothing. */
   #isIdle() {
     const live = this.#live;
-    return live !== undefined && !live.isUsed && live.calls === 0 && document.activeElement !== live.frame;
+    return live !== undefined && !live.isUsed && !live.isPressed && live.calls === 0 && document.activeElement !== live.frame;
   }
 
   #release() {
@@ -279,6 +296,12 @@ export const Figure = class {
       Object.assign(live.frame.style, { opacity: isShown ? '' : '0', pointerEvents: isShown ? '' : 'none' });
       if (isShown && focused) live.frame.focus({ preventScroll: true });
     }
+    if (isShown && live.isPressed) {
+      live.isPressed = false;
+      // A frame that is closed meanwhile has nothing left to play.
+      this.#frames.play().catch(() => {});
+    }
+    this.#still.classList.toggle('pressed', Boolean(live?.isPressed));
     this.#still.classList.toggle('covered', isShown);
     this.#still.classList.toggle('printed', hasStill);
   }

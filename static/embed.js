@@ -101,7 +101,7 @@ import { adoptStyle } from './embed-style.js';
     #start() {
       if (this.hasAttribute('figure') && !this.#figure) {
         this.#frame?.remove();
-        this.#figure = new Figure(this, { open: () => this.#open(), close: () => this.#close() });
+        this.#figure = new Figure(this, { open: () => this.#open(), close: () => this.#close(), play: () => this.call('play') });
       }
       if (this.#figure) this.#figure.connect();
       else this.#show();

@@ -120,6 +120,21 @@ test('figures load one at a time, the nearest first, and a failure or a hang kee
   await becomes(() => loaded(host).then((ids) => ids.includes('c')), true, 'a failed figure tries again');
 });
 
+test('a press on a still loads its figure ahead of the queue, and plays it once it is drawn', async () => {
+  const host = await openMocks(mock('a', 'undrawn') + mock('b', 'undrawn'));
+  await becomes(async () => (await loaded(host)).length, 1);
+  const [first, waiting] = await loaded(host) === 'a' ? ['#a', '#b'] : ['#b', '#a'];
+  await host.locator(`${first} a`).click();
+  await host.locator(`${waiting} p`).click();
+  const frames = await Promise.all([first, waiting].map((selector) => frameOf(host, selector)));
+  const plays = () => Promise.all(frames.map((frame) => frame.evaluate(() => globalThis.calls?.filter((name) => name === 'play').length))).then(String);
+  await becomes(plays, '0,0');
+  for (const frame of frames) await frame.evaluate(() => globalThis.send('drawn'));
+  await becomes(plays, '0,1');
+  await scrollTo(host, first);
+  assert.equal(await plays(), '0,1');
+});
+
 test('a far figure goes back to its still, unless it was used; print has the stills of all', async () => {
   const host = await openMocks(`${mock('plain')}${mock('used')}${mock('called')}${GAP}${mock('far')}`);
   for (const id of ['#plain', '#used', '#called']) await shows(host, id, 'live');
@@ -296,6 +311,15 @@ for (const [width, dark] of [[1280, false], [320, true]]) {
     await accessible(host);
   });
 }
+
+test('a figure whose still was pressed plays from its first step', async () => {
+  const host = await openNotes({ hasScript: false });
+  await host.locator(`${FIGURE} img`).evaluate((image) => { customElements.whenDefined('quorumscope-run').then(() => image.click()); });
+  await addScript(host);
+  const frame = await frameOf(host, FIGURE);
+  await frame.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+  await frame.locator('.steps .now:first-child').waitFor({ state: 'attached' });
+});
 
 /** Opens a page with a snippet of version 0.20.0; the options are those of `openPage`. */
 async function openReleased(options) {
