@@ -117,7 +117,7 @@ test('a frame preloads only its system and what it shows, each once', SPLIT_ONLY
   await hasStarted(frame);
   const urls = await frame.locator('link[rel=preload]').evaluateAll((links) => links.map(({ href }) => href));
   const parts = urls.flatMap((url) => /split_(\w+)/.exec(url)?.[1] ?? []);
-  const wanted = ['reading', 'whole_election', 'player', 'links', 'captions', 'host', 'events'];
+  const wanted = ['reading', 'whole_election', 'player', 'links', 'layout', 'captions', 'host', 'events'];
   // The program may ask for a part before its turn has come.
   assert.deepEqual(parts, wanted.filter((part) => parts.includes(part)));
   assert.ok(parts.includes('host') && parts.includes('events'), parts.join());

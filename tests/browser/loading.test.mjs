@@ -53,6 +53,7 @@ async function reload(page, label = 'Reload') {
 for (const [what, name, query, options, controlled] of [
   ['the program', 'quorumscope-web_bg.wasm', '', {}],
   ['the player', 'split_player.wasm', '', SPLIT_ONLY],
+  ['the layout', 'split_layout.wasm', '', SPLIT_ONLY],
   ['a file behind the service worker', 'de.words.bin', '&lang=de', {}, true],
 ]) {
   test(`a slow download of ${what} is no error, but a stall is`, options, async () => {
@@ -74,7 +75,7 @@ for (const [what, name, query, options, controlled] of [
     }), ms);
     let sent = 0;
     const send = async () => {
-      response.write(bytes.subarray(sent, sent += 20_000));
+      response.write(bytes.subarray(sent, sent += Math.min(20_000, bytes.length >> 3)));
       await page.waitForFunction(() => globalThis.quorumscope.receivedAt() === Date.now());
     };
     const error = page.locator('dialog.fatal');

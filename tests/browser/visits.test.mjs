@@ -48,6 +48,15 @@ test('the counted files make a preset\'s figure live, and play its steps', SHIPP
   await page.getByText('Request: a client sends a request.').waitFor();
 });
 
+test('a figure of the primer that is no preset is live without a replay', SHIPPED, async () => {
+  const page = await openPage({ url: 'about:blank', started: false, calm: true });
+  await page.route(/split_(replays|layout)/, () => new Promise(() => {}));
+  await page.evaluate((url) => { location.href = url; }, `${origin}${below}primer/`);
+  const figure = page.locator('quorumscope-run').first();
+  assert.doesNotMatch(await figure.getAttribute('scenario'), /preset=/);
+  await figure.frameLocator('iframe').locator('main[data-drawn="true"]').waitFor();
+});
+
 test('the counted files show a chapter\'s question', SHIPPED, async () => {
   const page = await openOnly('a chapter\'s question is readable', CHAPTER);
   await page.getByText('At what time does a server become leader?').waitFor();

@@ -25,9 +25,11 @@ export async function preload(systemParts) {
     systemParts.then((parts) => preloadFiles(parts.flatMap(systemFiles), 'high')),
   ]);
   const systems = await systemParts;
-  const rest = isLesson ? lessonFiles() : [...systems.flatMap(restOfSystem), ...(isFigure ? stepFiles(systems) : [])];
+  const rest = isLesson ? lessonFiles() : [...systems.flatMap(restOfSystem), ...(hasSteps() ? stepFiles(systems) : [])];
   // The tour's style sheet has come with its text.
   await preloadFiles([...filesOf(shownParts()).filter((file) => file !== 'screen.css'), ...rest], 'low');
+  // Last, because the primer's figures are live without it.
+  if (hasSteps() && !parameter('preset')) await preloadFiles(filesOf(['replays']), 'low');
 }
 
 /**
@@ -48,14 +50,14 @@ function systemFiles(part) {
   return [...filesOf([part]), ...catalogues(system === build.defaultSystem ? [] : [`-${system}`])];
 }
 
+/** The table of failure models brings its own, and only the shipped page has stored any. */
+const hasSteps = () => isFigure && !list('view').includes('failures') && Boolean(build.needs.replays);
+
 /**
- * The build has stored the steps of the presets' figures. Any other figure replays its run.
+ * The build has stored the steps of the presets' and the primer's figures. Any other figure replays its run.
  * @param {string[]} systemParts
  */
 function stepFiles(systemParts) {
-  // The table of failure models brings its own.
-  if (list('view').includes('failures')) return [];
-  if (!parameter('preset') || !build.needs.replays) return filesOf(['replays']);
   return systemParts.map((part) => `${root.dataset.language}-${part.replace('whole_', '')}.figures.json`);
 }
 
@@ -72,7 +74,7 @@ function lessonFiles() {
 
 function shownParts() {
   const parts = ['player', 'links'];
-  if (!isFigure) parts.push(isTour() ? 'screen' : 'captions');
+  if (!isFigure) parts.push('layout', isTour() ? 'screen' : 'captions');
   if (isFramed) parts.push('host');
   if (isTour()) return parts;
   if (isLesson) parts.push('lesson', ...chapter.features, 'diagram');

@@ -8,6 +8,8 @@ mod layout;
 mod loading;
 mod stage;
 
+pub(crate) use layout::Layout;
+
 use crate::browser::environment::Window;
 use crate::browser::loader::is_suspended;
 use crate::browser::stage_painter::StagePainter;
@@ -59,6 +61,7 @@ enum Message {
 #[derive(Clone, Properties)]
 struct AppProps {
     startup: Rc<RefCell<Option<Startup>>>,
+    layout: Layout,
 }
 
 impl PartialEq for AppProps {
@@ -89,11 +92,12 @@ pub(crate) fn prerequisites(startup: &Startup) -> &'static [Id] {
 }
 
 /// Replaces the static HTML with the player, which continues the running playback.
-pub(crate) fn mount(startup: Startup) {
+pub(crate) fn mount(startup: Startup, layout: Layout) {
     // Yew would install its own panic hook, which shows nothing in the page.
     yew::set_custom_panic_hook(Box::new(window::report_panic));
     let props = AppProps {
         startup: Rc::new(RefCell::new(Some(startup))),
+        layout,
     };
     match window::document().and_then(|document| document.get_element_by_id("page")) {
         Some(root) => yew::Renderer::<App>::with_root_and_props(root, props).render(),
@@ -199,6 +203,6 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        layout::page(self, ctx.link().callback(|_| Message::Retry))
+        (ctx.props().layout.0)(self, ctx.link().callback(|_| Message::Retry))
     }
 }

@@ -7,7 +7,7 @@ use crate::browser::theme::{self, Theme};
 use crate::browser::window::{self, deadline};
 use crate::browser::{chapters, language, parts};
 use crate::features::{Id, loader};
-use crate::player;
+use crate::player::{self, Layout};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::t;
@@ -84,6 +84,7 @@ const CATALOGUE_FAILED: &str =
 /// The frame loop that plays the run until the player has loaded.
 struct EarlyPlayback {
     prerequisites: &'static [Id],
+    is_figure: bool,
     run: Cell<Option<EarlyRun>>,
     next: Cell<Option<AnimationFrame>>,
 }
@@ -92,6 +93,7 @@ impl EarlyPlayback {
     fn new(startup: Startup) -> Self {
         Self {
             prerequisites: player::prerequisites(&startup),
+            is_figure: startup.options.figure.is_some(),
             run: Cell::new(Some(EarlyRun::new(startup))),
             next: Cell::default(),
         }
@@ -116,6 +118,9 @@ impl EarlyPlayback {
             if !parts::complete_systems().await {
                 return report_missing_controls();
             }
+            let Some(layout) = Layout::load(self.is_figure).await else {
+                return report_missing_controls();
+            };
             // The player reports a feature that does not load.
             for id in self.prerequisites {
                 loader::load(*id).await;
@@ -129,7 +134,7 @@ impl EarlyPlayback {
             self.next.take();
             window::translate_loader_notices();
             if let Some(run) = self.run.take() {
-                player::mount(run.startup);
+                player::mount(run.startup, layout);
             }
         });
     }

@@ -19,20 +19,41 @@ use super::stage::{caption, legend, note, phase_bar, ring, transport};
 use crate::features::{Id, Slot, loader};
 use crate::widgets::PageContext;
 use quorumscope_engine::t;
-use quorumscope_model::view::mode::Appearance;
 use yew::prelude::*;
 
-/// The whole page. `retry` repeats the downloads that have failed.
-pub(super) fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
+/// Renders the whole page. The callback repeats the downloads that have failed.
+#[derive(Clone, Copy)]
+pub(crate) struct Layout(pub(super) fn(&App, Callback<MouseEvent>) -> Html);
+
+impl Layout {
+    /// That of a figure, or of any other page; `None` if it does not load.
+    pub(crate) async fn load(is_figure: bool) -> Option<Self> {
+        match is_figure {
+            true => Some(Self(figure::page)),
+            false => with_controls().await.ok(),
+        }
+    }
+}
+
+/// Loads the wasm chunk with the header, the panels and the playback controls, which a figure lacks.
+#[cfg(feature = "split")]
+#[wasm_split_helpers::wasm_split(layout, fallible)]
+fn with_controls() -> Result<Layout, wasm_split_helpers::SplitLoaderError> {
+    Ok(Layout(page))
+}
+
+#[cfg(not(feature = "split"))]
+async fn with_controls() -> Result<Layout, ()> {
+    Ok(Layout(page))
+}
+
+fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
     let App {
         state,
         loading,
         canvas,
         ..
     } = app;
-    if state.ui.mode.appearance == Appearance::Figure {
-        return figure::page(app, retry);
-    }
     let (view, context) = (&state.view, &PageContext::of(state));
     let fill = |slot| loader::fill(slot, context);
     let is_loading = loading.awaited().next().is_some();

@@ -35,8 +35,8 @@ const PRESETS: &str = "whole_pbft";
 
 /// What plays a link.
 const START: &[&str] = &[HTML, GLUE, "parts.js", MAIN, READING];
-/// The parts that every page but the tour loads before its other features.
-const PLAYER: &[&str] = &["player", "links", "captions"];
+/// The parts that every page but the tour and a figure loads before its other features.
+const PLAYER: &[&str] = &["player", "layout", "links", "captions"];
 /// The further features that the bare address shows.
 const FIRST_SCREEN: &[&str] = &["overview", "experiments", "diagram"];
 /// What makes `?preset=normal-case&figure` live.
@@ -62,7 +62,7 @@ const LESSON: &[&str] = &[
 ];
 /// The early screen of `?tour`, and what plays it.
 const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json", "screen.css"];
-const TOUR: &[&str] = &["player", "links", "screen", "en-tour.lesson.bin"];
+const TOUR: &[&str] = &["player", "layout", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before the bare address plays", &[&[MAIN]]).limit(337_000),
@@ -81,7 +81,7 @@ pub(crate) const MEASURED: &[Visit] = &[
         ],
     )
     .limit(1_078_000),
-    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(1_025_000),
+    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(985_000),
     Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_108_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])

@@ -1,4 +1,4 @@
-//! Downloads the steps that the build has stored for the presets of a system.
+//! Downloads the steps that the build has stored for the presets of a system, and for the primer.
 
 use crate::browser::{app, language, loader, tasks};
 use js_sys::Uint8Array;
@@ -17,9 +17,9 @@ thread_local! {
     static FILE: RefCell<Option<File>> = const { RefCell::new(None) };
 }
 
-/// The file of a system. Only the shipped page has them, and only a link to a preset can use one.
+/// The file of a system. Only the shipped page has them.
 pub(super) fn file(system: &'static str) -> File {
-    if !cfg!(feature = "split") || !loader::initial_address().contains("preset=") {
+    if !cfg!(feature = "split") {
         return Poll::Ready(None);
     }
     FILE.with_borrow_mut(|file| {
