@@ -7,7 +7,7 @@ import { holdFrames } from '../held-frames.mjs';
 /** @typedef {{ pixels: Buffer, delay: number }} Frame */
 
 /** The page's frames between two pictures, and how many milliseconds a picture is shown. */
-const [STEPS, DELAY] = [25, 320];
+const [STEPS, DELAY] = [27, 345];
 const COLOURS = 63;
 /** A scene that takes more pictures than this has missed its end. */
 const MAX_PICTURES = 300;
