@@ -99,7 +99,7 @@ pub(crate) fn bench(rest: &[String]) -> Result<()> {
     if rest.is_empty() {
         cmd!(
             shell,
-            "cargo bench --package quorumscope --bench search --bench marking"
+            "cargo bench --package quorumscope --bench search --bench jobs --bench marking"
         )
         .run()?;
         cmd!(shell, "cargo test --bench scaling").run()?;
