@@ -215,7 +215,9 @@ export const Figure = class {
    */
   #hearPress({ target }) {
     const isOnLink = target instanceof Element && target.closest('quorumscope-run a');
-    const selectsText = getSelection()?.type === 'Range';
+    // A click on a picture leaves the selection elsewhere in the page as it is.
+    const selection = getSelection();
+    const selectsText = selection?.type === 'Range' && this.#element.contains(selection.anchorNode);
     if (isOnLink || selectsText) return;
     this.#hasFailed = false;
     if (!this.#live) this.load();

@@ -135,6 +135,20 @@ test('a press on a still loads its figure ahead of the queue, and plays it once 
   assert.equal(await plays(), '0,1');
 });
 
+test('a selection in the notes does not swallow a press, and one in the still is no press', async () => {
+  const still = '<img alt="A picture" width="200" height="60"><p>The still</p>';
+  const host = await openMocks(`<p id="prose">Prose</p>${mock('a', 'undrawn', still)}`);
+  await frameOf(host, '#a');
+  const isPressedAfterSelecting = (selector) => host.locator(selector).evaluate((text) => {
+    const picture = document.querySelector('#a img');
+    getSelection().selectAllChildren(text);
+    picture.click();
+    return getComputedStyle(picture).cursor === 'progress';
+  });
+  assert.equal(await isPressedAfterSelecting('#a p'), false);
+  assert.equal(await isPressedAfterSelecting('#prose'), true);
+});
+
 test('a far figure goes back to its still, unless it was used; print has the stills of all', async () => {
   const host = await openMocks(`${mock('plain')}${mock('used')}${mock('called')}${GAP}${mock('far')}`);
   for (const id of ['#plain', '#used', '#called']) await shows(host, id, 'live');
