@@ -21,8 +21,13 @@ fn every_path_in_backticks_exists() {
     let endings = [".rs", ".mjs", ".toml", ".css", ".html", ".md", ".json"];
     let all = files(&SOURCES);
     let ignored = read(".gitignore");
+    // What a build leaves in an ignored folder does not count, since a fresh clone lacks it.
+    let is_built = |path: &str| {
+        let mut folders = ignored.lines().map(|line| line.trim_start_matches('/'));
+        folders.any(|folder| path.starts_with(folder))
+    };
     let exists = |path: &str| {
-        root().join(path).exists()
+        root().join(path).exists() && !is_built(path)
             || ignored.contains(path)
             || all.iter().any(|file| file.ends_with(&format!("/{path}")))
     };
