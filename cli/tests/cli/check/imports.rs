@@ -3,7 +3,7 @@
 use super::{CLASS, Checked, check, check_codes, line, student};
 use quorumscope_course::intake::{Ambiguity, Content, read};
 
-/// Replaces `$A`, `$B` and `$C` by codes without their `#`, which earn 3, 2 and 2 points.
+/// Replaces `$A`, `$B` and `$C` by codes without their `#`, which earn 3, 2 and 2 of 6 points.
 fn filled(table: &str) -> String {
     let codes = ["$A", "$B", "$C"].into_iter().zip(CLASS.lines());
     codes.fold(table.into(), |text, (name, code)| {
@@ -153,9 +153,8 @@ fn a_worksheet_is_filled_in_and_no_form_erases_a_mark() {
     assert_eq!(
         book.out,
         "Identifier,Grade,Maximum Grade,Last modified (grade)\r\n\
-         Participant 5,3,10.00,\r\nParticipant 6,2,10.00,1 March 2027\r\n"
+         Participant 5,5,10.00,\r\nParticipant 6,3.33,10.00,1 March 2027\r\n"
     );
-    assert_says(&book, 0, "maximum grade is 10.00");
     assert_says(
         &book,
         0,
@@ -167,6 +166,27 @@ fn a_worksheet_is_filled_in_and_no_form_erases_a_mark() {
         assert_says(&book, 0, "erase an earlier mark: Participant 7.");
     }
     assert_says(&gradebook("worksheet", "$A", &flags), 2, "no input is");
+}
+
+#[test]
+fn a_worksheet_keeps_a_higher_grade_and_its_decimal_sign() {
+    let table = "Identifier;Grade;Maximum Grade;Online text;Last modified (grade)\n\
+        Participant 5;80,00;100,00;$B;-\nParticipant 6;;100,00;$B;-\n";
+    let book = gradebook("higher", table, &["--lms", "moodle-worksheet"]);
+    let rows = Vec::from_iter(book.out.lines().skip(1));
+    assert_eq!(rows, [r#"Participant 6,"33,33","100,00","#]);
+    assert_says(&book, 0, "a higher grade: Jörg Müßig (Participant 5).");
+}
+
+#[test]
+fn every_form_reports_a_copy() {
+    let table = "Identifier,Grade,Maximum Grade,Online text,Last modified (grade)\n\
+        Participant 5,,3.00,$A,-\nParticipant 6,,3.00,$A,-\n";
+    for lms in ["moodle", "canvas", "brightspace", "moodle-worksheet"] {
+        let book = gradebook("copies", table, &["--lms", lms]);
+        let said = book.out + &book.errors;
+        assert_eq!(said.matches("the same code as").count(), 2, "{said}");
+    }
 }
 
 #[test]

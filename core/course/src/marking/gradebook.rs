@@ -17,6 +17,7 @@ pub(crate) mod sheets;
 #[cfg(test)]
 mod tests;
 mod tokens;
+mod worksheet;
 
 pub use copies::SharedRun;
 pub use flag::Flag;

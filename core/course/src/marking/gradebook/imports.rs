@@ -1,10 +1,9 @@
-//! Selects the students for an LMS grade import, and writes the Brightspace and Moodle worksheet
-//! formats.
+//! Selects the students for an LMS grade import, and writes Brightspace's format.
 
-use super::sheets::column;
+use super::sheets::{column, joined};
+use super::worksheet::worksheet_row;
 use super::{Flag, Gradebook, Lms, Student, flag};
 use crate::code::Finding;
-use crate::intake::record::{Record, Worksheet};
 use quorumscope_engine::t;
 
 pub(super) const ORG_DEFINED_ID: [&str; 2] = ["OrgDefinedId", "Org Defined ID"];
@@ -36,6 +35,9 @@ impl Gradebook {
         }
         if lms == Lms::MoodleWorksheet {
             notes.extend(self.worksheet_notes());
+        }
+        if matches!(lms, Lms::Brightspace | Lms::MoodleWorksheet) {
+            notes.extend(self.imported(lms).into_iter().filter_map(flags_in_words));
         }
         let has_plain_id = |student: &Student| column(student, &["id"]).is_some();
         if lms == Lms::Canvas && self.lms() != lms && self.students.iter().any(has_plain_id) {
@@ -98,7 +100,7 @@ impl Gradebook {
         !self.imports_other_versions && has_other_version(student)
     }
 
-    /// The notes on low marks that are not the student's failure. Some imports have no flags.
+    /// The notes on low marks that are not the student's failure.
     fn review_notes(&self) -> impl Iterator<Item = String> {
         let versions = self.names(has_other_version).map(|some| match self.imports_other_versions {
             true => t!(
@@ -131,6 +133,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         let (students, fits) = (self.students.iter(), self.fits(lms));
         students
             .filter(|student| self.has_points(student) && fits(student))
+            .filter(|student| lms != Lms::MoodleWorksheet || !self.has_higher_grade(student))
             .collect()
     }
 
@@ -162,55 +165,9 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         rows
     }
 
-    /// The worksheet up to its maximum grade, and the grade's date. Feedback is left out, because
-    /// its upload would replace what has been written since.
-    pub(super) fn worksheet_rows(&self) -> Vec<Vec<String>> {
-        let Some((first, sheet)) = self.worksheet() else {
-            return Vec::new();
-        };
-        let mut kept: Vec<_> = first.layout.headings.iter().enumerate().collect();
-        kept.retain(|(it, _)| *it <= sheet.grade + 1 || [sheet.id, sheet.modified].contains(it));
-        let mut rows = vec![kept.iter().map(|(_, it)| (*it).clone()).collect()];
-        for student in self.imported(Lms::MoodleWorksheet) {
-            if let (Some((record, _)), Some(total)) = (worksheet_row(student), self.total(student))
-            {
-                let cells = kept.iter().map(|(index, _)| match *index == sheet.grade {
-                    true => total.to_string(),
-                    false => record.cell(*index).into(),
-                });
-                rows.push(cells.collect());
-            }
-        }
-        rows
-    }
-
-    fn worksheet_notes(&self) -> Vec<String> {
-        let mut notes = Vec::new();
-        let maximum = self.worksheet().map(|(row, it)| row.cell(it.grade + 1));
-        if let Some(some) = maximum.filter(|it| !equals(it, self.possible())) {
-            notes.push(t!(
-                "Points are out of {count} and are not scaled, but the worksheet's maximum grade is {some}.",
-                count = self.possible(),
-                some = some.to_owned()
-            ));
-        }
-        let changes = |student: &Student| {
-            let old = worksheet_row(student).map_or("", |(row, it)| row.cell(it.grade));
-            let new = self.total(student).filter(|_| self.has_points(student));
-            !old.is_empty() && new.is_some_and(|new| !equals(old, new))
-        };
-        if let Some(some) = self.names(changes) {
-            notes.push(t!(
-                "The upload replaces a different grade for {some}.",
-                some
-            ));
-        }
-        notes
-    }
-
     /// Whether the student gets a score. A submission with only unknown steps gets none, rather
     /// than zero.
-    fn has_points(&self, student: &Student) -> bool {
+    pub(super) fn has_points(&self, student: &Student) -> bool {
         let is_known = student
             .marks
             .iter()
@@ -229,11 +186,7 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         }
     }
 
-    fn worksheet(&self) -> Option<(&Record, Worksheet)> {
-        self.students.iter().find_map(worksheet_row)
-    }
-
-    fn names(&self, wanted: impl Fn(&Student) -> bool) -> Option<String> {
+    pub(super) fn names(&self, wanted: impl Fn(&Student) -> bool) -> Option<String> {
         let all: Vec<_> = self
             .students
             .iter()
@@ -248,14 +201,15 @@ pub(super) fn has_internal_id(student: &Student) -> bool {
     student.submission.download().is_some()
 }
 
+/// A student's flags, for an import that has no column for them.
+fn flags_in_words(student: &Student) -> Option<String> {
+    let flags = joined(student.flags.iter());
+    (!flags.is_empty()).then(|| format!("{}: {flags}.", student.label()))
+}
+
 fn has_other_version(student: &Student) -> bool {
     let mut marks = student.marks.iter();
     marks.any(|mark| mark.finding == Finding::OtherVersion)
-}
-
-fn worksheet_row(student: &Student) -> Option<(&Record, Worksheet)> {
-    let record = student.submission.record.as_deref()?;
-    Some((record, record.layout.worksheet?))
 }
 
 /// The student number and the user name.
@@ -264,10 +218,4 @@ fn brightspace_ids(student: &Student) -> [&str; 2] {
     let is_number = |id: &&str| *id != login && !id.contains('@') && !has_internal_id(student);
     let number = column(student, &ORG_DEFINED_ID).or_else(|| Some(student.id()).filter(is_number));
     [number.unwrap_or_default(), login]
-}
-
-/// Whether a grade such as `3,00` is this number of points.
-fn equals(grade: &str, points: usize) -> bool {
-    let (whole, fraction) = grade.split_once(['.', ',']).unwrap_or((grade, ""));
-    whole.parse() == Ok(points) && fraction.bytes().all(|digit| digit == b'0')
 }

@@ -258,7 +258,7 @@ fn number(value: Option<usize>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
-fn joined<'a>(flags: impl Iterator<Item = &'a Flag>) -> String {
+pub(super) fn joined<'a>(flags: impl Iterator<Item = &'a Flag>) -> String {
     flags.map(Flag::to_string).collect::<Vec<_>>().join(" | ")
 }
 
