@@ -101,6 +101,15 @@ impl Run {
         run
     }
 
+    /// Whether it is `like` that run, and has no script in place of that one's.
+    pub(super) fn has_script_of(&self, model: &Self) -> bool {
+        let mut overlays = self.overlays.iter();
+        let has_script = |overlay: &Rc<Fragment>| Fragment::clone(overlay).take("script").is_some();
+        let mut inherited = model.overlays.iter();
+        inherited.all(|one| overlays.next().is_some_and(|other| Rc::ptr_eq(one, other)))
+            && !overlays.any(has_script)
+    }
+
     /// The name of the preset that it starts from, if it does.
     #[must_use]
     pub fn preset(&self) -> Option<&str> {

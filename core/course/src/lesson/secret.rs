@@ -18,10 +18,16 @@ pub struct Secret {
 }
 
 impl Secret {
-    /// Those of the `earlier` steps that have the runs of `step`.
+    /// Those of the `earlier` steps that have the runs of `step`, or the script of one of them.
     pub(super) fn inherited(step: &Step, earlier: &[Rc<Step>]) -> Vec<Self> {
         let block = |step: &Step| step.runs.first().map(|run| run.at);
-        let hides = |it: &&Rc<Step>| it.has_own_secret() && block(it) == block(step);
+        let is_model = |other: &Step| {
+            let mut shown = step.runs.iter().filter(|run| !run.hidden);
+            shown.any(|run| other.runs.iter().any(|model| run.has_script_of(model)))
+        };
+        let hides = |other: &&Rc<Step>| {
+            other.has_own_secret() && (block(other) == block(step) || is_model(other))
+        };
         let secret = |it: &Rc<Step>| Self {
             step: it.name.clone(),
             withheld: it.withheld,

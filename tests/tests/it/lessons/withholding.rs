@@ -95,12 +95,18 @@ fn a_step_that_shows_the_script_of_an_accusation_gets_a_warning() {
             (0, 1),
         ),
         ("```run\nlike: a\nscript: []\n```", (0, 1)),
-        ("```run\nlike: a\n```", (0, 2)),
+        ("```run\nlike: a\nseed: 2\n```", (0, 1)),
+        ("```run\npreset: two-faced-held\n```", (0, 2)),
         ("```task\nlayout: plain\n```", (1, 1)),
     ] {
         let lesson = Lesson::parse(&format!("{WHO}{next}\n")).unwrap();
         let found = (lesson.warnings.len(), lesson.withholding_warnings().len());
         assert_eq!(found, expected, "{next}");
+    }
+    for (changes, is_hidden) in [("seed: 2", true), ("script: []", false)] {
+        let lesson = Lesson::parse(&format!("{WHO}```run\nlike: a\n{changes}\n```\n")).unwrap();
+        let secret = lesson.steps[1].inherited_secret(&Progress::default());
+        assert_eq!(secret.is_some(), is_hidden, "{changes}");
     }
 }
 
