@@ -165,6 +165,21 @@ test('the draft survives errors, tabs, Escape, Discard and a change of the run',
   await becomes(() => source(dialog).inputValue(), titled);
 });
 
+test('the comments of an applied source outlast a change of the run and a reload', async () => {
+  const page = await openPage(still);
+  const commented = '# For week 3\nprotocol: pbft\nseed: 5 # the slow case\n';
+  const dialog = await edit(page, 'Source');
+  await source(dialog).fill(commented);
+  await button(dialog, 'Apply').click();
+  await scenarioOf(page, ({ seed }) => seed === 5);
+  await page.getByRole('textbox', { name: 'Replicas, n' }).fill('7');
+  await scenarioOf(page, ({ nodes }) => nodes === 7);
+  await page.reload();
+  await edit(page, 'Source');
+  await button(dialog, 'Restore draft').click();
+  await becomes(() => source(dialog).inputValue(), commented);
+});
+
 test('search opens the source, where keys are text and Tab moves on', async () => {
   const page = await openPage(still);
   await page.keyboard.press('/');

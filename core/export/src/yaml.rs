@@ -60,10 +60,16 @@ pub fn update(previous: &str, scenario: &Scenario) -> String {
         }
     }
     let text = write(scenario);
-    match ["#", "//", "/*"].iter().any(|mark| previous.contains(mark)) {
+    match may_have_comments(previous) {
         true => format!("{text}\n{}", commented(previous)),
         false => text,
     }
+}
+
+/// Whether a source text has a sign that begins a comment, in YAML or in JSON.
+#[must_use]
+pub fn may_have_comments(text: &str) -> bool {
+    ["#", "//", "/*"].iter().any(|sign| text.contains(sign))
 }
 
 fn commented(text: &str) -> String {

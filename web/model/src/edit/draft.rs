@@ -5,6 +5,7 @@
 
 use crate::edit::annotations::{FieldError, Form};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_export::yaml::may_have_comments;
 
 /// An error in the source text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +46,8 @@ pub struct EditorDraft {
     pub problem: Option<SourceProblem>,
     /// Whether anything was entered that has not been applied.
     pub modified: bool,
+    /// Whether its source was ever edited, and not only written from the form.
+    is_typed: bool,
 }
 
 impl EditorDraft {
@@ -58,6 +61,7 @@ impl EditorDraft {
             state: SourceState::Outdated,
             problem: None,
             modified: false,
+            is_typed: false,
         }
     }
 
@@ -71,7 +75,7 @@ impl EditorDraft {
     /// Replaces the source text, normalizing line endings to LF as a text area does.
     pub fn edit_source(&mut self, text: &str) {
         self.source = text.replace("\r\n", "\n").replace('\r', "\n");
-        (self.state, self.modified) = (SourceState::Unchecked, true);
+        (self.state, self.modified, self.is_typed) = (SourceState::Unchecked, true, true);
     }
 
     /// Stores the source text that was generated from the form.
@@ -89,6 +93,12 @@ impl EditorDraft {
             }
             Err(problem) => (SourceState::Invalid, Some(problem)),
         };
+    }
+
+    /// Whether it has text that a run does not keep: unapplied changes, or perhaps comments.
+    #[must_use]
+    pub fn has_own_text(&self) -> bool {
+        self.modified || self.is_typed && may_have_comments(&self.source)
     }
 
     /// The errors in the form.

@@ -1,7 +1,7 @@
 //! The scenario editor: a form for title, description, notes and names, and the source as text.
 //!
 //! The draft outlives the dialog. It is replaced only when the run has been changed elsewhere, and
-//! can be restored then if it had changes that were not applied.
+//! can be restored then if it had changes that were not applied, or comments.
 
 mod form;
 mod frame;
@@ -90,7 +90,7 @@ struct EditorDialog {
     /// The scenario that the draft was created from, or that applying the draft last produced.
     run: Rc<Scenario>,
     draft: EditorDraft,
-    /// A draft with unapplied changes that was discarded or replaced.
+    /// A draft that was discarded or replaced, and has text that the run lacks.
     previous: Option<EditorDraft>,
     /// Counts changes of the draft, so that results for an earlier one are ignored.
     revision: u32,
@@ -244,10 +244,10 @@ impl EditorDialog {
         self.synchronize(ctx.link());
     }
 
-    /// Hands the text with unapplied changes to the model, so that it can be restored after a reload.
+    /// Hands the text that the run lacks to the model, so that it can be restored after a reload.
     fn save_draft(&self, context: &PageContext) {
         let draft = Some(&self.draft)
-            .filter(|it| it.modified)
+            .filter(|draft| draft.has_own_text())
             .or(self.previous.as_ref());
         let text = match draft.map(|it| (it.state, &it.scenario, &it.source)) {
             Some((SourceState::Outdated, Ok(scenario), source)) => yaml::update(source, scenario),
@@ -268,10 +268,10 @@ impl EditorDialog {
         &mut self.draft
     }
 
-    /// Replaces the draft, and keeps the old one if it has unapplied changes.
+    /// Replaces the draft, and keeps the old one if it has text that the run lacks.
     fn replace(&mut self, draft: EditorDraft) {
         let old = std::mem::replace(self.edit(), draft);
-        if old.modified {
+        if old.has_own_text() {
             self.previous = Some(old);
         }
     }
