@@ -311,7 +311,7 @@ pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) ->
     // Title, description and notes are one account of the run, which is false without its future.
     let has_notes = changed.note_times().any(|at| at > now);
     *scenario = if has_notes {
-        changed.unannotated()
+        changed.without_commentary()
     } else {
         changed
     };

@@ -8,6 +8,7 @@ pub(crate) mod switch_system;
 
 use super::features::comparison;
 use super::follow::{Cue, follow};
+use super::narration::notes;
 use super::settings::Settings;
 use super::speed;
 use super::workspace;
@@ -134,7 +135,12 @@ fn open_at(state: &mut State, scenario: &Scenario, moment: Time) {
 /// Applies the editor's scenario as one undo step. If only annotations changed, the playback
 /// position is kept.
 pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
+    let had_all_notes = notes::fitting(&state.track) == scenario.commentary.notes.len();
+    state.track.annotated = Rc::new(scenario.clone());
     if *scenario == *state.track.scenario {
+        if !had_all_notes {
+            state.on_run_changed();
+        }
         return;
     }
     if scenario.spec != state.track.scenario.spec {
@@ -185,6 +191,7 @@ pub(crate) fn open_scenario(state: &mut State, scenario: &Scenario) {
         && scenario.latency == before.latency
         && !state.track.baseline.fits(before);
     state.track.session.replace(scenario);
+    state.track.annotated = Rc::new(scenario.clone());
     (state.notice, state.edits.last_slider) = (None, 0);
     state.ui.selection.current = None;
     state.ui.selection.viewpoint = None;

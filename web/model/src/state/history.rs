@@ -252,6 +252,12 @@ fn update_links(state: &mut State, written: &Written) -> Rc<str> {
     if let Some(twin) = state.track.features.twin.variation() {
         shown.comparison = Some(twin.clone());
     }
+    let own = &state.track.features.link;
+    let run = if *run == own.fragment() {
+        &own.shared()
+    } else {
+        run
+    };
     let out = link("", run, &shown, None).ok();
     let out = if state.ui.allows(Fact::Script) {
         out

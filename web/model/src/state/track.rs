@@ -28,6 +28,8 @@ pub struct Track {
     pub scenario: Rc<Scenario>,
     /// The scenario that is shown: in an exercise, without its script.
     pub(crate) visible_scenario: Rc<Scenario>,
+    /// The run that its notes were written for: as it was opened, or applied in the editor.
+    pub(crate) annotated: Rc<Scenario>,
     /// The preset that the scenario equals, if any.
     pub(crate) preset: Option<&'static Preset>,
     /// What the playback speed and the axis of the diagram were fitted to.
@@ -65,6 +67,7 @@ impl Track {
         Self {
             baseline: Baseline::of(&scenario),
             visible_scenario: visible_scenario(&session, &scenario),
+            annotated: Rc::clone(&scenario),
             scenario,
             preset: None,
             has_goal: false,

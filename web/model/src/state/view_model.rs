@@ -54,7 +54,7 @@ impl State {
             can_undo,
             can_redo,
             preset: track.preset,
-            link: features.link.fragment(),
+            link: features.link.shared(),
             place_link: Rc::clone(&self.address.place_link),
             figure: features.figure.shown(),
             final_hash: track.session.final_hash(),

@@ -253,7 +253,10 @@ fn make_traitor(state: &mut State, node: NodeId, is_traitor: bool) {
     remember_original(state);
     // To the visitor this is still the same run, so it keeps its original and its speed.
     let original = state.ui.side.original.take();
-    open_chosen(state, &with_traitor_toggled(&before.unannotated(), node));
+    open_chosen(
+        state,
+        &with_traitor_toggled(&before.without_commentary(), node),
+    );
     state.ui.side.original = original;
     speed::set_baseline(state, baseline);
     if has_begun && is_traitor && state.notice.is_none() {

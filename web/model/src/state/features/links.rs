@@ -10,6 +10,7 @@ use crate::state::editing;
 use crate::state::features::comparison::paired_variation;
 use crate::state::follow;
 use crate::state::history::{self, Bookmarks};
+use crate::state::narration::notes;
 use crate::state::panels;
 use crate::state::speed::{self, Baseline};
 use crate::state::workspace::{self, Owner};
@@ -29,6 +30,8 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct RunLink {
     fragment: Rc<str>,
+    /// The same without the notes that no longer fit the run, which the address keeps for their author.
+    shared: Rc<str>,
     /// Whether the fragment includes the final trace hash.
     has_hash: bool,
     /// The trace hash in the link that was opened, until it is compared with this run's.
@@ -43,6 +46,11 @@ impl RunLink {
     /// The fragment that opens the run; empty if the run is too long for one.
     pub(crate) fn fragment(&self) -> Rc<str> {
         Rc::clone(&self.fragment)
+    }
+
+    /// The fragment for others.
+    pub(crate) fn shared(&self) -> Rc<str> {
+        Rc::clone(&self.shared)
     }
 
     /// Whether the run has ended with the trace hash of the link that opened it.
@@ -338,9 +346,17 @@ fn write_link(state: &mut State) {
         .final_hash()
         .map(|end| (end, session.reader().event_log(trail)));
     state.track.features.link.has_hash = end.is_some();
+    let fitting = notes::fitting(&state.track);
+    let shared = (fitting < state.track.scenario.commentary.notes.len()).then(|| {
+        let mut run = Scenario::clone(&state.track.scenario);
+        run.commentary.notes.truncate(fitting);
+        address::link(&run, end.clone()).unwrap_or_default().into()
+    });
     let link = address::link(&state.track.scenario, end);
     if link.is_err() && !state.track.features.link.fragment.is_empty() {
         state.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
     }
-    state.track.features.link.fragment = link.unwrap_or_default().into();
+    let own = &mut state.track.features.link;
+    own.fragment = link.unwrap_or_default().into();
+    own.shared = shared.unwrap_or_else(|| own.fragment());
 }

@@ -4,9 +4,10 @@ use crate::playback::{Command, Pause};
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
 use crate::state::features::stories;
+use crate::state::track::Track;
 use crate::ui::Part;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::scenario::Note;
+use quorumscope_engine::scenario::{Note, Scenario};
 use quorumscope_explain::narrator::caption::stale_span;
 use std::rc::Rc;
 
@@ -29,8 +30,13 @@ impl Notes {
 
 /// Loads the notes of a new or changed scenario; none if the caption is hidden.
 pub(crate) fn load_notes(state: &mut State) {
-    let scenario = &state.track.visible_scenario;
+    let track = &mut state.track;
+    if track.annotated.commentary.notes != track.scenario.commentary.notes {
+        track.annotated = Rc::clone(&track.scenario);
+    }
+    let scenario = &track.visible_scenario;
     let mut all = scenario.reached_notes();
+    all.truncate(fitting(track));
     if state.ui.mode.hidden.contains(&Part::Caption) {
         all.clear();
     }
@@ -40,6 +46,30 @@ pub(crate) fn load_notes(state: &mut State) {
         linger: stale_span(scenario.latency.sampled_mean()),
     };
     update_min_end(state);
+}
+
+/// How many of its notes a run has before it departs from the one that they were written for.
+pub(crate) fn fitting(track: &Track) -> usize {
+    let (run, annotated) = (&*track.scenario, &*track.annotated);
+    let notes = &run.commentary.notes;
+    if notes.is_empty() || *notes != annotated.commentary.notes {
+        return notes.len();
+    }
+    let setup = |scenario: &Scenario| Scenario {
+        script: Vec::new(),
+        until: run.until,
+        ..scenario.unannotated()
+    };
+    if setup(run) != setup(annotated) {
+        return 0;
+    }
+    let pairs = run.script.iter().zip(&annotated.script);
+    let shared = pairs.take_while(|(one, other)| one == other).count();
+    let differing = run.script[shared..]
+        .iter()
+        .chain(&annotated.script[shared..]);
+    let departure = differing.map(|action| action.at).min();
+    notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
 }
 
 /// Lets the clock run until the last note, the last beat of a story and the clicker's last stop, and

@@ -257,3 +257,29 @@ fn a_remark_is_shown_at_its_moment_and_the_run_keeps_its_account() {
     assert!(told.iter().any(|text| text.contains("NEW-VIEW")));
     assert_eq!(failover(&mut recipient), told);
 }
+
+#[test]
+fn notes_tell_only_of_the_run_that_they_were_written_for() {
+    use crate::action::Edit;
+    use crate::edit::sliders::Move;
+    let document = json!({ "notes": [
+        { "at_ms": 10, "text": "Four replicas" }, { "at_ms": 900, "text": "All four are up" }] });
+    let link = link_to(&document, &LinkExtras::default());
+    // Those shown, those shared, and those kept.
+    let counts = |page: &Page| {
+        let (view, shared) = (&page.state.view, address::read(&page.state.view.link));
+        let kept = [&shared.unwrap().scenario, &*view.scenario].map(|run| run.notes().len());
+        (view.notes.len(), kept[0], kept[1])
+    };
+    let mut page = Page::open(&format!("?t=0.1{link}"));
+    page.settle();
+    assert_eq!(counts(&page), (2, 2, 2));
+    page.finish(crash(3));
+    assert_eq!(counts(&page), (1, 1, 2));
+    page.finish(Action::Edit(Edit::moving("nodes", Move::Size(7))));
+    assert_eq!(counts(&page), (0, 0, 2));
+    let opened = address::read(&page.state.view.place_link).unwrap().scenario;
+    assert_eq!((opened.servers(), opened.notes().len()), (7, 0));
+    page.finish(Change::Revise(Rc::clone(&page.state.track.scenario)));
+    assert_eq!(counts(&page), (2, 2, 2));
+}
