@@ -9,6 +9,7 @@ use crate::node::General;
 use crate::{kinds, rules};
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::t;
 
 /// Two generals who must attack together.
 pub const SPEC: &Spec = &Spec::bare::<General>("armies")
@@ -33,6 +34,7 @@ pub const SPEC: &Spec = &Spec::bare::<General>("armies")
     .rules(rules::ALL)
     .timeouts(&["dawn"])
     .stages(stages::STAGES)
+    .mark(|stage, _| Some(t(stages::STAGES.get(usize::from(stage))?.title).into()))
     .terminology(Words {
         done: "decided",
         ..Words::NONE

@@ -34,7 +34,7 @@ pub(crate) const STAGING: Staging<General> = Staging {
 /// The acknowledgements count from 1.
 fn name(number: u16) -> Text {
     match number - 1 {
-        0 => Text::from(t(text!("command" | "order"))).or("O"),
+        0 => Text::from(t!("order")).or("O"),
         count => Text::from(t!("ack {count}", count)).or(format!("A{count}")),
     }
 }

@@ -5,11 +5,9 @@
 
 use crate::hooks;
 use crate::run::present::{Actor, Present};
-use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::any::Any;
 use std::mem::take;
@@ -76,18 +74,13 @@ pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>
     };
     let mut chain = build(world, &candidates(present, chosen))?;
     // A narrow stage has room for the chain or for the cards, and only these show who is told what.
-    chain.is_pipelined &= !has_two_faced_node(world.scenario());
+    chain.is_pipelined &= present.actors.iter().all(|actor| actor.status.twins < 2);
     Some(Panel {
         node: chain.node,
         hub: chain.hub,
         description: take(&mut chain.description),
         data: Rc::new(chain),
     })
-}
-
-pub(crate) fn has_two_faced_node(scenario: &Scenario) -> bool {
-    let mut servers = (0..scenario.servers()).map(NodeId);
-    servers.any(|node| scenario.behaviour_of(node, Time::NEVER) == Some("two-faced"))
 }
 
 /// The servers whose panel may be shown: the chosen one, or else those that are correct and up.

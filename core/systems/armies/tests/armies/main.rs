@@ -1,9 +1,11 @@
 //! The tests of the two generals: each messenger is lost in turn, for each length of the exchange.
 
 use quorumscope_armies::{SPEC, SYSTEM};
+use quorumscope_engine::analysis::space_time::stage_label;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_testkit::assertions::{assert_guarantees, assert_presets};
+use quorumscope_testkit::channels::recorded;
 use quorumscope_testkit::{broken, read, run};
 use serde_json::{Value, json};
 
@@ -84,4 +86,15 @@ fn a_general_who_misses_dawn_does_not_attack_later() {
         assert_eq!(attackers(&*world), [0], "{script}");
         assert_eq!(broken(&*world), ["agreement"], "{script}");
     }
+}
+
+#[test]
+fn the_diagram_names_each_decision() {
+    let script = json!([{ "do": "cut", "kinds": ["last-ack"] }]);
+    let world = recorded(&read(&json!({ "protocol": "armies", "script": script })));
+    let events = world.event_log().events.iter();
+    let mut labels =
+        Vec::from_iter(events.filter_map(|event| stage_label(event, world.scenario())));
+    labels.sort();
+    assert_eq!(labels, ["attacks", "stays"]);
 }

@@ -198,6 +198,8 @@ fn clearance_score(others: &[Rect], ring: &[Rect]) -> f32 {
             shortest = shortest.min(lane((card, other)));
         }
     }
+    // A card in a corner can come so near the first that it hides their messages.
+    let hidden = others.first().map_or(0.0, |_| OUTER_GAP / IDEAL - inwards);
     // On a path under half the ideal length, a message's motion is barely visible.
-    shortest.min(0.5) + 0.16 * shortest.sqrt() + 0.16 * mean + 0.08 * inwards
+    shortest.min(0.5) + 0.16 * shortest.sqrt() + 0.16 * mean + 0.08 * inwards - hidden.max(0.0)
 }

@@ -4,7 +4,6 @@ use super::*;
 use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
 use crate::run::exercise::Concealment;
-use crate::run::node_panel::has_two_faced_node;
 use crate::run::session::Session;
 use crate::scene::lane::Lane;
 use crate::scene::shapes::style;
@@ -119,7 +118,8 @@ fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
     for preset in presets::known() {
         let scenario = preset.scenario();
         let has_panel = scenario.spec.node_panel.is_some();
-        if !has_panel || scenario.servers() > 4 || !has_two_faced_node(&scenario) {
+        let is_two_faced = |node| scenario.behaviour_of(node, Time::ZERO) == Some("two-faced");
+        if !has_panel || scenario.servers() > 4 || !(0..4).map(NodeId).any(is_two_faced) {
             continue;
         }
         let mut session = Session::open(&scenario);
@@ -295,4 +295,16 @@ fn a_figure_has_room_for_a_fork_and_the_blocks_that_it_passes() {
         assert!(shown.contains(&block.into()), "{shown:?}");
     }
     assert_eq!(problems(&layout, &scene), [""; 0]);
+}
+
+#[test]
+fn beside_a_panel_a_request_has_room_on_its_way_to_the_first_server() {
+    for spec in systems() {
+        let present = open(spec, r#""nodes": 4"#).present(Span::ZERO);
+        for width in (800..1000).step_by(20) {
+            let layout = Layout::of((width as f32, 430.0), &present);
+            let [client, first] = [4, 0].map(|node| layout.nodes[node].card.unwrap().rect);
+            assert!(client.gap(first) >= 20.0, "{} at {width}", spec.name);
+        }
+    }
 }

@@ -450,3 +450,18 @@ fn the_generals_keep_an_arrow_for_each_order() {
         assert_eq!(strokes(&present, Ink::Kind(Hue::ORANGE.0)), 2 * retreat);
     }
 }
+
+#[test]
+fn on_a_phone_every_word_of_a_result_has_its_count() {
+    let mut session = Session::open(&Scenario::parse(r#"{ "protocol": "hadoop" }"#).unwrap());
+    let present = seek(&mut session, Time(20_000_000));
+    let counted = |size| {
+        let (layout, scene) = render(&present, size);
+        let client = layout.nodes.last().unwrap().card.unwrap().rect;
+        let has_count = |text: &str| text.contains(' ') && text.ends_with(char::is_numeric);
+        let all = texts(&scene).into_iter();
+        all.filter(|(text, _, bounds)| client.contains(bounds.center()) && has_count(text))
+            .count()
+    };
+    assert_eq!(counted((390.0, 380.0)), 12);
+}

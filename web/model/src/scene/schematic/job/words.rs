@@ -12,6 +12,8 @@ use quorumscope_engine::model::schematic::{Job, Task, TaskState};
 /// The width of a chip with a word and its count, and the least of stripes beside a name.
 pub(super) const WIDTH: f32 = 56.0;
 const MIN_WIDTH: f32 = 12.0;
+/// A narrower chip has a whole word, or only its colour.
+const MIN_ABRIDGED: f32 = WIDTH * 0.8;
 /// What a chip needs besides the width of its text.
 const PADDING: f32 = 3.5;
 /// The same for a name before stripes.
@@ -43,7 +45,7 @@ pub(super) fn label(job: &Job, (word, count): (usize, Option<u32>), w: f32) -> O
     let room = w - width(&suffix, SMALL, true) - PADDING;
     let whole = job.words[word];
     let short = abridged(whole, (SMALL, true), room)?;
-    (short == whole || w >= WIDTH * 0.8).then(|| short + &suffix)
+    (short == whole || w >= MIN_ABRIDGED).then(|| short + &suffix)
 }
 
 /// The width that a block can use.
@@ -196,10 +198,14 @@ pub(super) fn draw_count(
     bounds: Rect,
 ) {
     // A count alone would say nothing. Without room, the colour identifies the word.
-    let text = label(job, (word, count), bounds.w).unwrap_or_default();
+    let initial = || {
+        let letter = job.words[word].chars().next()?;
+        (bounds.w >= MIN_ABRIDGED).then_some(format!("{letter}… {}", count?))
+    };
+    let text = label(job, (word, count), bounds.w).or_else(initial);
     Chip::word(word)
         .solid_if(count.is_some())
-        .draw(scene, bounds, &[&text]);
+        .draw(scene, bounds, &[&text.unwrap_or_default()]);
 }
 
 /// Draws the words of a task. A reduce task also shows the counts that it adds, where they fit.
