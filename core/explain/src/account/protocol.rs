@@ -10,6 +10,7 @@ use crate::phases::Stretch;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Step;
 use quorumscope_engine::declarations::overview::Brief;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{Event, EventKind, event_index};
@@ -259,13 +260,19 @@ fn new_feature(event: &Event, world: &dyn World, seen: &[Feature]) -> Option<Fea
         EventKind::Sent { kind, .. } => (2, world.kinds().get(usize::from(kind))?.name),
         _ => return None,
     };
-    // A traitor's rules describe the correct program that it pretends to run. Finding out reads the
-    // whole script, so it comes last.
-    let is_pretence = || {
-        matches!(event.kind, EventKind::RuleApplied(..))
-            && (world.scenario().behaviour_of(event.node, event.at)).is_some()
-    };
-    (!seen.contains(&feature) && !is_pretence()).then_some(feature)
+    (!seen.contains(&feature)).then_some(feature)
+}
+
+/// Whether an event is a traitor's rule, which describes the correct program that it pretends to
+/// run. Finding a traitor reads the whole script, so those of earlier events are kept in `traitors`.
+fn is_pretence(event: &Event, scenario: &Scenario, traitors: &mut Vec<NodeId>) -> bool {
+    if !matches!(event.kind, EventKind::RuleApplied(..)) {
+        return false;
+    }
+    if !traitors.contains(&event.node) && scenario.behaviour_of(event.node, event.at).is_some() {
+        traitors.push(event.node);
+    }
+    traitors.contains(&event.node)
 }
 
 /// The first use of each rule, and the first loss, that the system's default run does not have. So
@@ -282,9 +289,10 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
         all.any(|brief| (brief.class, brief.name) == (Brief::RULE, rule))
     };
     let mut seen = usual_features(scenario);
-    let mut all = Vec::new();
+    let (mut all, mut traitors) = (Vec::new(), Vec::new());
     for event in narrator.events() {
-        let Some(own) = new_feature(event, world, &seen) else {
+        let own = new_feature(event, world, &seen);
+        let Some(own) = own.filter(|_| !is_pretence(event, scenario, &mut traitors)) else {
             continue;
         };
         seen.push(own);
