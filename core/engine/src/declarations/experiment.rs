@@ -207,7 +207,9 @@ pub const RECOVERIES: &[Experiment] = &[
         let last = scenario
             .script
             .last()
-            .filter(|action| action.until.is_none())?;
+            .filter(|action| action.until.is_none())
+            // Without a client to ask again, no repair brings back the messages that were lost.
+            .filter(|action| scenario.clients() > 0 || action.args.names("kinds").is_empty())?;
         matches!(
             last.fault.name,
             names::PARTITION | names::ISOLATE | names::CUT

@@ -22,6 +22,7 @@ use super::figure::Roll;
 use super::measure::{Fault, Record};
 use super::{Grade, Outcome, OutcomeKind};
 pub(crate) use contrasts::{clause, in_whole_run};
+use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
@@ -144,6 +145,14 @@ fn title(evidence: &Evidence) -> String {
                 true => t!("Honest leader replaced"),
                 false => t!("Running leader replaced"),
             }
+        }
+        // Longer timeouts only outlast the losses, which are the cause.
+        Finding::TimeoutTooShort
+            if run.assumptions.may_have(FaultEffect::Loss)
+                && !run.leaders.deposed.is_empty()
+                && !run.is_unfinished =>
+        {
+            t!("Running leader replaced")
         }
         Finding::Tolerated if run.has_timed_out => t!("Requests timed out"),
         Finding::Unguaranteed(_) if evidence.seen.given_up.is_some() => t!("Violation by design"),

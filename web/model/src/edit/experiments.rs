@@ -45,6 +45,17 @@ mod tests {
     }
 
     #[test]
+    fn a_lost_message_that_nobody_sends_again_gets_no_repair() {
+        for (system, kind, is_offered) in [("armies", "ack", false), ("pbft", "commit", true)] {
+            let script = serde_json::json!([{ "do": "cut", "kinds": [kind] }]);
+            let document = serde_json::json!({ "protocol": system, "script": script });
+            let offers = fitting(&Scenario::from_value(&document).unwrap());
+            let has_repair = offers.iter().any(|offer| offer.title == "Heal the network");
+            assert_eq!(has_repair, is_offered, "{system}");
+        }
+    }
+
+    #[test]
     fn the_byzantine_bound_changes_after_its_threshold() {
         for system in ["pbft", "generals"] {
             for (n, max) in [(3, 0), (4, 1), (6, 1), (7, 2)] {

@@ -99,8 +99,12 @@ impl Strip {
             let at = Time(end.0 * part / PLAIN_STILLS);
             still::seek(&mut self.state, at).await;
             let view = &self.state.view;
-            let sentence = view.caption.as_deref().map_or("", |line| &line.text);
-            steps.push(Step::new(at, view.with_operations(sentence)));
+            let caption = view.caption.as_deref().map_or("", |line| &line.text);
+            let sentence = view.with_operations(caption);
+            // A caption that still stands tells nothing about the later picture.
+            let mut told = steps.iter().rev().map(|step: &Step| &step.sentence);
+            let is_new = told.find(|told| !told.is_empty()) != Some(&sentence);
+            steps.push(Step::new(at, if is_new { sentence } else { String::new() }));
         }
         let notes = scenario.reached_notes();
         steps.retain(|step| notes.iter().all(|note| note.at != step.at));

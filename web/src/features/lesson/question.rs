@@ -38,9 +38,13 @@ pub(super) fn submit_button(page: &Page<'_>, has_answer: bool) -> Html {
     }
 }
 
-/// Reminds a returning learner of the answer that counts.
+/// Reminds a returning learner of the answer that counts, also after one that only replaces it on
+/// the screen.
 pub(super) fn first_answer(page: &Page<'_>, answer: Option<Html>) -> Option<Html> {
-    let answer = answer.filter(|_| page.study.phase == Phase::Open)?;
+    let step = page.study.step().filter(|step| step.withheld);
+    let record = step.and_then(|step| page.study.progress.steps.get(&step.name));
+    let is_repeated = record.is_some_and(|record| record.tries > 1);
+    let answer = answer.filter(|_| page.study.phase == Phase::Open || is_repeated)?;
     Some(
         html! { <div class="hint">{ translatable(t!("Your first answer:")) }{ " " }{ answer }</div> },
     )

@@ -66,6 +66,8 @@ pub(crate) struct Failover {
     pub(crate) old: NodeId,
     pub(crate) new: NodeId,
     pub(crate) round: u32,
+    /// The slot, where each counts its rounds anew; otherwise 0.
+    pub(crate) slot: u64,
     pub(crate) at: Time,
     /// Whether the turn has passed to a node that is down, paused or silent.
     pub(crate) is_idle: bool,
@@ -375,6 +377,7 @@ impl Reader<'_> {
             old,
             new,
             round,
+            slot: self.slot,
             at,
             is_idle: !matches!(
                 Condition::of(past, new),

@@ -15,6 +15,7 @@ use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::cue::{Role, Sign};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
 use std::ops::Range;
@@ -34,6 +35,8 @@ pub(super) struct State {
     is_waiting: bool,
     /// The result, in the system's words, after the last decision or else at that instant.
     conclusion: String,
+    /// Whether some of the running nodes cannot reach each other.
+    is_split: bool,
     /// The nodes that are up and no traitors.
     pub(super) running: Vec<NodeId>,
 }
@@ -118,6 +121,10 @@ impl Plot<'_> {
         let asker = (waiting.first().copied())
             .or(clients.find(|client| Condition::of(world, *client).is_correct()));
         let nodes = (0..membership.total()).map(NodeId);
+        let running =
+            Vec::from_iter(nodes.filter(|node| Condition::runs_program(&world.node_status(*node))));
+        let network = Connectivity::of(world);
+        let is_cut_off = |node: &NodeId| !network.connected(running[0], *node);
         State {
             at,
             roll: voters::roll_for(world, explainer, asker.as_slice()),
@@ -125,9 +132,8 @@ impl Plot<'_> {
             alert: work::alert(world),
             is_waiting: !waiting.is_empty(),
             conclusion: conclusion.unwrap_or_else(|| work::conclusion(world)),
-            running: nodes
-                .filter(|node| Condition::runs_program(&world.node_status(*node)))
-                .collect(),
+            is_split: running.iter().skip(1).any(is_cut_off),
+            running,
         }
     }
 
@@ -343,7 +349,9 @@ impl Plot<'_> {
                     beats.extend(self.holdup(finale, late));
                 }
                 let has_given_up = request.is_some_and(|it| matches!(it.failed, Some((_, false))));
-                let part = if has_given_up && told.iter().any(|wave| wave.first.at > at) {
+                // A result about all nodes is no recovery while they are apart or in conflict.
+                let is_partial = request.is_none() && (state.is_split || self.is_violated_by(at));
+                let part = if is_partial || has_given_up && told.iter().any(|it| it.first.at > at) {
                     Part::Result
                 } else if has_given_up {
                     Part::NoRecovery
@@ -352,8 +360,8 @@ impl Plot<'_> {
                 } else {
                     Part::Result
                 };
-                let is_extra =
-                    last_decision(self.calm, (self.onset.at, Time::NEVER), subjects).is_none();
+                let is_extra = !is_partial
+                    && last_decision(self.calm, (self.onset.at, Time::NEVER), subjects).is_none();
                 (
                     part,
                     words::done(world, request, ending, (&state.conclusion, is_extra)),

@@ -250,10 +250,12 @@ pub(super) fn failover(run: &Record) -> Option<String> {
         .last()
         .filter(|last| last.at > change.at && changes.len() > 1);
     let template = match later {
-        Some(_) => "The {leader} changed {count} times, last to {new} in {term} {round} at {time}.",
+        Some(_) => {
+            "The {leader} changed {count} times, last to {new} in {term} {round}[ of height {height}] at {time}."
+        }
         None => {
-            "{New} took over from {old} as the {leader}, in {term} {round} at {time}[, in one of \
-            {count} such changes]."
+            "{New} took over from {old} as the {leader}, in {term} {round}[ of height {height}] \
+            at {time}[, in one of {count} such changes]."
         }
     };
     let change = later.unwrap_or(&change);
@@ -262,6 +264,10 @@ pub(super) fn failover(run: &Record) -> Option<String> {
         .node("new", change.new))
     .number("round", change.round)
     .text("time", since_start(change.at));
+    // A round alone would seem to be one of the first height.
+    if change.slot > 1 {
+        fields = fields.number("height", change.slot);
+    }
     if changes.len() > 1 {
         fields = fields.number("count", changes.len() as u64);
     }

@@ -114,6 +114,8 @@ fn short_timeout(world: &dyn World) -> Option<String> {
 fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
     let (requests, n) = (Requests::of(world), struck.healthy(SERVERS));
     let (asked, failed) = (requests.asked, requests.failed - requests.degraded);
+    let mut script = world.scenario().script.iter();
+    let has_wear = script.any(|action| action.fault.name == names::WEAR);
     if struck.has(BALANCERS) && !lost_servers_first(world, struck) {
         (failed > 0 && struck.healthy(BALANCERS) == 0).then(|| {
             t!(
@@ -139,6 +141,9 @@ fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
                 asked
             )
         })
+    } else if has_wear {
+        // The servers that are left crash at random, so no number of them is true for long.
+        None
     } else if requests.answered == asked {
         Some(t!(
             "{n:One server carries|# servers carry} on, and no request fails",

@@ -75,7 +75,7 @@ fn each_outcome_has_its_reason() {
         (
             later,
             "tolerated",
-            "Validator 3 took over from validator 2 as the proposer, in round 1",
+            "Validator 3 took over from validator 2 as the proposer, in round 1 of height 3",
         ),
         (
             preset("lock"),

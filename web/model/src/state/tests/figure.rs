@@ -358,3 +358,12 @@ fn view_chooses_the_one_picture() {
         );
     }
 }
+
+#[test]
+fn a_move_that_removes_a_faulty_node_is_compared_with_no_run() {
+    let mut page = open("?preset=majority-answers&figure");
+    resize(&mut page, 4);
+    assert!(change(&page).contains(", was "), "{}", change(&page));
+    resize(&mut page, 1);
+    assert_eq!(change(&page), "");
+}

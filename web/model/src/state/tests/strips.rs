@@ -101,6 +101,17 @@ fn the_strip_of_an_exercise_shows_neither_the_traitors_nor_the_violation() {
 }
 
 #[test]
+fn the_strip_of_an_exercise_repeats_no_caption() {
+    for query in [ATTACK, "?preset=crashed-primary", "?preset=silent-primary"] {
+        let stills = played(&scenario(query), true).stills(usize::MAX);
+        let mut told = Vec::from_iter(stills.into_iter().map(|still| still.caption));
+        told.retain(|caption| !caption.is_empty());
+        let is_repeated = told.windows(2).any(|pair| pair[0] == pair[1]);
+        assert!(!told.is_empty() && !is_repeated, "{told:?}");
+    }
+}
+
+#[test]
 fn the_notes_of_an_exercise_stay_and_give_no_traitor_away() {
     let run = Scenario::parse(
         r#"{ "script": [{ "do": "corrupt", "node": 0, "behaviour": "equivocate" }],

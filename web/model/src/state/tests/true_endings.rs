@@ -241,3 +241,42 @@ fn the_headline_and_the_violation_name_the_same_lost_block() {
     let named = format!("block {block}, the input of map 3,");
     assert!(headline.full.contains(&named), "{}", headline.full);
 }
+
+#[test]
+fn a_timeout_is_called_too_short_for_the_latency_and_not_for_a_loss() {
+    let slow = json!({ "latency": { "model": "constant", "ms": 400 } });
+    for (run, title) in [
+        (
+            address::read("?protocol=pbft&loss=10").unwrap().scenario,
+            "Running leader replaced",
+        ),
+        (Scenario::from_value(&slow).unwrap(), "Timeout too short"),
+    ] {
+        let outcome = outcome::of(&*finished(&run)).unwrap();
+        assert_eq!(outcome.kind(), outcome::OutcomeKind::TimeoutTooShort);
+        assert_eq!(outcome.title(), title);
+    }
+}
+
+#[test]
+fn a_ring_that_is_still_split_has_a_result_and_no_recovery() {
+    use outcome::story::{self, Part};
+    for (fault, part) in [("isolate", Part::Result), ("crash", Part::Recovery)] {
+        let script = json!([{ "at_ms": 1000, "do": fault, "node": 2 }]);
+        let run = Scenario::from_value(&json!({ "protocol": "chord", "script": script })).unwrap();
+        let stories = outcome::slices::finish(story::of(&run));
+        assert_eq!(stories[0].beats.last().unwrap().part, part, "{fault}");
+    }
+}
+
+#[test]
+fn servers_that_crash_at_random_are_not_said_to_carry_on() {
+    let mut document = presets::find("availability").unwrap().scenario().to_value();
+    document["cast"]["servers"] = json!(4);
+    let crash = json!({ "at_ms": 9000, "do": "crash", "node": 2 });
+    document["script"].as_array_mut().unwrap().push(crash);
+    let run = Scenario::from_value(&document).unwrap();
+    let account = quorumscope_explain::account::of(&run, Default::default());
+    let said = outcome::slices::finish(account).point.sentence;
+    assert!(said.contains("crashes among 4 servers"), "{said}");
+}

@@ -298,3 +298,9 @@ fn no_title_has_a_number_that_a_control_could_make_false() {
         }
     }
 }
+
+#[test]
+fn of_two_long_points_the_figure_rests_on_the_violation() {
+    let sentence = shown(&open("?preset=two-of-four&figure=f&twin=nodes:7")).sentence;
+    assert!(sentence.starts_with("A:"), "{sentence}");
+}

@@ -113,17 +113,14 @@ pub(super) fn setting(
         (action.fault.name, role, at)
     };
     let mut unmatched = Vec::from_iter(faults(newer).map(|action| outline(newer, action)));
-    // A fault that has gone with its node must be absent from both runs.
-    let mut other = older.clone();
-    other.script.retain(|action| {
+    // If a fault has gone with its node, the runs differ in two things.
+    let has_all = older.script.iter().all(|action| {
         let same = unmatched
             .iter()
             .position(|new| *new == outline(older, action));
         same.map(|index| unmatched.remove(index)).is_some() || action.is_in_baseline()
     });
-    unmatched
-        .is_empty()
-        .then_some((Cause::Setting(field), other))
+    (has_all && unmatched.is_empty()).then(|| (Cause::Setting(field), older.clone()))
 }
 
 /// The name of an action and its start, whether or not it has waited in its run.

@@ -14,7 +14,8 @@ use quorumscope_explain::account;
 
 /// What tells the runs apart in an inferred sentence.
 const LETTERS: [&str; 2] = ["A", "B"];
-/// The most characters of a sentence about both runs. Beyond that, the earlier point is a step.
+/// The most characters of a sentence about both runs. Beyond that, one point is a step: that
+/// without a violation, or else the earlier.
 const MAX_LENGTH: usize = 230;
 /// The most steps that each run adds before its point.
 const MAX_STEPS: usize = 3;
@@ -30,14 +31,16 @@ pub(super) async fn tell(request: &Request, twin: &TwinRun) -> TellingInstant {
     {
         return of_written(twins, &request.run);
     }
-    let first = TellingInstant::of_account(&request.account().await, &request.run);
+    let own = request.account().await;
+    let first = TellingInstant::of_account(&own, &request.run);
     if has_notes {
         return of_notes(first, twin);
     }
     // The twin of an annotated run has its notes, which were not written for it.
     let second = on_stage(&twin.scenario.without_commentary(), at_moment(moment)).await;
+    let violates = [own.has_violation, second.has_violation];
     let second = TellingInstant::of_account(&second, &twin.scenario);
-    merged(&[first, second], &twin.titles, &request.run)
+    merged(&[first, second], violates, &twin.titles, &request.run)
 }
 
 fn of_written(twins: Twins, run: &Scenario) -> TellingInstant {
@@ -96,7 +99,12 @@ fn marked(sentence: &str, tells: [bool; 2]) -> String {
 }
 
 /// The steps of both runs in the order of time. The figure rests at the later point.
-fn merged(told: &[TellingInstant; 2], titles: &[String; 2], run: &Scenario) -> TellingInstant {
+fn merged(
+    told: &[TellingInstant; 2],
+    violates: [bool; 2],
+    titles: &[String; 2],
+    run: &Scenario,
+) -> TellingInstant {
     let at = told[0].at.max(told[1].at);
     let points = [0, 1].map(|side| &*told[side].sentence);
     let own = [
@@ -117,13 +125,14 @@ fn merged(told: &[TellingInstant; 2], titles: &[String; 2], run: &Scenario) -> T
         }
     }
     if sentence.chars().count() > MAX_LENGTH {
-        let earlier = usize::from(told[1].at < told[0].at);
-        let point = [Step::new(told[earlier].at, points[earlier])];
+        let weight = |side: usize| (violates[side], told[side].at);
+        let lesser = usize::from(weight(1) < weight(0));
+        let point = [Step::new(told[lesser].at, points[lesser])];
         for mut step in paced(&point, at, run.latency.sampled_mean()) {
-            step.spotlight = told[earlier].spotlight.clone();
-            add(&mut steps, earlier, step);
+            step.spotlight = told[lesser].spotlight.clone();
+            add(&mut steps, lesser, step);
         }
-        sentence.clone_from(&own[1 - earlier]);
+        sentence.clone_from(&own[1 - lesser]);
     }
     let steps = sorted_by_key(steps, |(step, _)| step.from.0);
     let sides = [0, 1].map(|side| {

@@ -176,7 +176,7 @@ pub(super) fn kept(world: &dyn World) -> Option<Step> {
     sent(world, kinds::PREPARE.name, &|label| label == again).first()?;
     let fields = about(world)?.nodes("who", &stake.witnesses(world)?);
     let template = text!(
-        "{count} replicas prepared {request}, and {quorum} report. Two quorums always share an honest replica, here {who}. So {request} keeps number {slot}."
+        "{count} replicas prepared {request}, and the new primary hears from {quorum}. Two quorums always share an honest replica, here {who}. So {request} keeps number {slot}."
     );
     let point = step(world, accepted(world)?, (template, &fields), &[]);
     Some(including(point, &servers(world, &|_| true)))

@@ -101,7 +101,11 @@ fn conclusion(world: &dyn World) -> Option<String> {
     if struck.has_client() {
         return None;
     } else if struck.has(BALANCERS) || struck.has(SERVERS) {
-        return after_fault(world, &struck);
+        // A server that stays down is one more crash. Other faults are not counted below.
+        let said = after_fault(world, &struck);
+        if said.is_some() || Requests::of(world).failed > 0 && !has_only_crashes(world) {
+            return said;
+        }
     }
     let Requests {
         asked,
@@ -136,6 +140,18 @@ fn conclusion(world: &dyn World) -> Option<String> {
         )),
         _ => None,
     }
+}
+
+/// Whether the only faults are crashes of servers.
+fn has_only_crashes(world: &dyn World) -> bool {
+    let Scenario {
+        script, membership, ..
+    } = world.scenario();
+    let mut faults = script.iter().filter(|action| action.is_failure());
+    faults.all(|action| {
+        [names::WEAR, names::CRASH].contains(&action.fault.name)
+            && (action.subjects().iter()).all(|node| membership.role_index(*node) == SERVERS)
+    })
 }
 
 /// Whether all servers were ever down together. Such a time begins with the crash of one.
