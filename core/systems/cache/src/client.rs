@@ -28,8 +28,6 @@ pub struct Client {
     pub(super) last: (u32, u32),
     /// The same of the latest GETs, oldest first.
     pub(super) reads: [(u32, u32); 8],
-    /// The server that answered last to a GET.
-    pub(super) source: Option<NodeId>,
 }
 
 /// Counts of the outcomes of this client's operations.
@@ -57,7 +55,6 @@ impl Client {
             }),
             context,
             avoided: Vec::new(),
-            source: None,
             pending: Table::new(),
             deadlines: Deadlines::new(),
             dedup: Deduplicator::default(),
@@ -110,8 +107,6 @@ impl Client {
             }
             Input::Message { msg, .. } => match *msg {
                 Msg::Object { op, object, how } => {
-                    let pending = self.pending.get(op.number);
-                    self.source = pending.map(|pending| pending.server).or(self.source);
                     self.complete(op, how.encode_result(object), object.version, out);
                 }
                 Msg::Stored { op } => self.complete(op, write_id(op.client, op.number), 0, out),

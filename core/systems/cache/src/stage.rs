@@ -91,14 +91,6 @@ fn default_server(run: &Run<'_>, node: NodeId) -> Option<NodeId> {
     }
 }
 
-/// The server that has answered a client's last read.
-fn last_source(run: &Run<'_>, node: NodeId) -> Option<NodeId> {
-    match run.node(node) {
-        Cache::Client(client) => client.source,
-        _ => None,
-    }
-}
-
 /// A link, labelled with its round-trip time where that is fixed.
 fn link(run: &Run<'_>, from: NodeId, to: NodeId, labelled: bool) -> Link {
     let round_trip = match regions(run) {
@@ -130,11 +122,7 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         let place = regions(run).map_or(0, |regions| regions.region_of(client));
         client_groups[home.unwrap_or(ORIGIN).index() * places + place].push(client);
         match home {
-            Some(home) => {
-                links.push(link(run, home, client, true));
-                let detour = last_source(run, client).filter(|source| *source != home);
-                links.extend(detour.map(|source| link(run, source, client, false)));
-            }
+            Some(home) => links.push(link(run, home, client, true)),
             None if edges.len() * usize::from(membership.clients()) <= MAX_LINKS => {
                 links.extend(
                     edges

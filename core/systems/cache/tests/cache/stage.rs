@@ -205,21 +205,3 @@ fn the_hit_ratio_chart_is_no_square_wave() {
     );
     assert!(later.iter().all(|(_, share)| *share > 0.5));
 }
-
-#[test]
-fn a_reader_that_has_turned_elsewhere_has_a_link_to_that_server() {
-    let links = |script: serde_json::Value| {
-        let mut document = find("caching").expect("a preset").scenario().to_value();
-        (document["cast"]["edges"], document["script"]) = (3.into(), script);
-        let world = quorumscope_testkit::run(&quorumscope_testkit::read(&document));
-        let all = world.visuals().arrangement().links.unwrap();
-        Vec::from_iter(all.into_iter().map(|link| link.ends))
-    };
-    let usual = links(serde_json::json!([]));
-    let mut added = links(serde_json::json!([{ "at_ms": 500, "do": "crash", "node": 1 }]));
-    added.retain(|ends| !usual.contains(ends));
-    assert!(!added.is_empty());
-    for (server, reader) in added {
-        assert!(server != NodeId(1) && usual.contains(&(NodeId(1), reader)));
-    }
-}
