@@ -49,7 +49,7 @@ test('the one file opens from a disk, asks for nothing else, runs what its link 
   const home = await page.evaluate(() => globalThis.quorumscope.home);
   if (home) {
     assert.equal(await online.locator('meta[property="og:image"]').getAttribute('content'), `${home}preview.png`);
-    assert.ok((await page.getByRole('dialog').getByRole('textbox').first().inputValue()).startsWith(home));
+    assert.ok((await page.locator('#share-text').inputValue()).startsWith(home));
     await page.keyboard.press('Escape');
     await command(page, 'Files: save, open');
   } else {

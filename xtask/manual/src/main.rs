@@ -26,7 +26,20 @@ fn main() -> Result<()> {
     stage(&shell, program, scratch.path())?;
     let mut book = MDBook::load(scratch.path())?;
     book.config.build.build_dir = std::path::absolute(folder)?;
-    book.build()
+    book.build()?;
+    remove_unload_handler(&shell, &book.config.build.build_dir)
+}
+
+/// mdBook's script sets an empty `unload` handler, which Chrome refuses with an error on every page.
+fn remove_unload_handler(shell: &Shell, folder: &Path) -> Result<()> {
+    const HANDLER: &str = "window.onunload = function() { };";
+    for file in shell.read_dir(folder)? {
+        let name = file.file_name().unwrap_or_default().to_string_lossy();
+        if name.starts_with("book") && name.ends_with(".js") {
+            shell.write_file(&file, shell.read_file(&file)?.replace(HANDLER, ""))?;
+        }
+    }
+    Ok(())
 }
 
 /// A shell in the root of the repository.
