@@ -285,17 +285,17 @@ const FIGURE = 'quorumscope-run';
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Notes</title><link rel="icon" href="data:,">';
 
 /** Serves a page of notes with the snippet that the command line writes. */
-async function writeNotes({ hasScript = true } = {}) {
+async function writeNotes({ hasScript = true, source = '?preset=scaling' } = {}) {
   const { origin, below, pages } = await theSite();
-  const { status, stdout, stderr } = quorumscope(['export', 'figure-html', '?preset=scaling', '--page', origin + below]);
+  const { status, stdout, stderr } = quorumscope(['export', 'figure-html', source, '--page', origin + below]);
   assert.equal(status, 0, stderr);
   const snippet = hasScript ? stdout : stdout.replace(/<script.*?<\/script>/, '');
   pages.set('/notes', `${HEAD}<main><h1>Notes</h1>${snippet}<p id="after">After</p></main>`);
 }
 
 /** Opens those notes; the other options are those of `openPage`. */
-async function openNotes({ hasScript = true, ...options } = {}) {
-  await writeNotes({ hasScript });
+async function openNotes({ hasScript = true, source, ...options } = {}) {
+  await writeNotes({ hasScript, source });
   return openPage({ ...options, url: `${(await theSite()).foreign}/notes`, started: false });
 }
 
@@ -387,6 +387,19 @@ test('a figure prints as a light still, also after use, with the setting of its 
   await becomes(() => printed(host).then(String), ',3 servers keep up,light');
   await frame.getByRole('button', { name: 'Reset' }).press('Enter');
   await becomes(() => printed(host).then(String), 'still,,light');
+});
+
+test('a changed figure prints and opens without the notes of its author', async () => {
+  const scenario = { title: 'Four', notes: [{ at_ms: 10, text: 'Four replicas.' }, { at_ms: 90, text: 'Three are a quorum.' }] };
+  const link = quorumscope(['link', '-', '--page', 'https://quorumscope.example/?figure=n'], JSON.stringify(scenario));
+  const host = await openNotes({ source: link.stdout.trim() });
+  const frame = await frameOf(host, FIGURE);
+  await shows(host, FIGURE, 'live');
+  await frame.getByRole('slider', { name: /^Replicas/ }).press('ArrowRight');
+  await becomes(async () => /^,(?!Four|Three).+,light$/.test(await printed(host)), true);
+  const opened = await frame.getByRole('link', { name: /^Open/ }).getAttribute('href');
+  const { nodes, notes } = JSON.parse(quorumscope(['export', 'scenario', opened]).stdout);
+  assert.deepEqual([nodes, notes], [5, undefined]);
 });
 
 test('Reset leaves the focus on Play, and Escape closes the menu of a node before it leaves the figure', async () => {

@@ -101,6 +101,7 @@ test('a withheld question shows the answer that counts', async () => {
   await choose(page, 'All are answered');
   await page.getByText('Your first answer is saved').waitFor();
   assert.equal(await page.getByLabel('None is answered').isChecked(), true);
+  await page.getByText('Your first answer: None is answered').waitFor();
 });
 
 test('drafts belong to their student, and those without an owner to the present one', async () => {
