@@ -265,7 +265,7 @@ test('a picture and an animation come with Markdown that links them to the run',
   assert.equal(await attribute(await openPage({ url: (await markdown())[2] }), 'data-trace-hash'), there);
 });
 
-test('the shared animation gives each phase its time, repeats no frame and ends on the reason', async () => {
+test('the shared animation gives each phase its time, repeats no frame and ends on the point', async () => {
   const page = await openPage({ path: '?n=4&f=2&attack=two-faced&latency=40&autoplay=0', width: 640, height: 800 });
   const dialog = await share(page);
   await dialog.getByRole('button', { name: 'Picture', exact: true }).click();
@@ -278,7 +278,7 @@ test('the shared animation gives each phase its time, repeats no frame and ends 
     };
   });
   const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), dialog.getByRole('button', { name: 'GIF' }).click()]);
-  assert.match(await page.evaluate(() => globalThis.filmed.join('\n')), /^Pre-prepare: [^]*^Commit: [^]*^Safety violated: /m);
+  assert.match(await page.evaluate(() => globalThis.filmed.join('\n')), /^Pre-prepare: [^]*^Commit: [^]*^4 replicas tolerate only one traitor/m);
   const { seconds, count, repeats } = await page.evaluate(async (data) => {
     const decoder = new ImageDecoder({ data: Uint8Array.from(atob(data), (it) => it.charCodeAt(0)), type: 'image/gif' });
     await decoder.tracks.ready;
