@@ -204,12 +204,13 @@ pub const RECOVERIES: &[Experiment] = &[
     .when(last_action_began)
     .promises("down == before.down - 1"),
     Experiment::inject(text!("Heal the network"), |scenario| {
+        // No repair resumes an exchange whose message was lost.
+        let is_one_exchange = scenario.spec.uses.one_exchange;
         let last = scenario
             .script
             .last()
             .filter(|action| action.until.is_none())
-            // Without a client to ask again, no repair brings back the messages that were lost.
-            .filter(|action| scenario.clients() > 0 || action.args.names("kinds").is_empty())?;
+            .filter(|action| !is_one_exchange || action.args.names("kinds").is_empty())?;
         matches!(
             last.fault.name,
             names::PARTITION | names::ISOLATE | names::CUT

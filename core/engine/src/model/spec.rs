@@ -287,6 +287,8 @@ pub struct Uses {
     pub untimed: bool,
     /// The leader accepts commands for leadership transfer and membership change.
     pub commands: bool,
+    /// Each message answers the one before, so that a single loss ends the exchange.
+    pub one_exchange: bool,
 }
 
 impl Uses {
@@ -297,6 +299,7 @@ impl Uses {
         events: false,
         untimed: false,
         commands: false,
+        one_exchange: false,
     };
 }
 

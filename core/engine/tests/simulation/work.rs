@@ -54,8 +54,7 @@ const WORKER: &Spec = &Spec {
         work: true,
         clock: true,
         events: true,
-        untimed: false,
-        commands: false,
+        ..Uses::MESSAGES
     },
     machine: |_, _| Machine {
         cores: 2,

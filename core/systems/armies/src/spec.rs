@@ -8,7 +8,7 @@ pub(crate) mod stages;
 use crate::node::General;
 use crate::{kinds, rules};
 use quorumscope_engine::model::membership::Role;
-use quorumscope_engine::model::spec::{Sentences, Spec, Words};
+use quorumscope_engine::model::spec::{Sentences, Spec, Uses, Words};
 use quorumscope_engine::t;
 
 /// Two generals who must attack together.
@@ -33,6 +33,10 @@ pub const SPEC: &Spec = &Spec::bare::<General>("armies")
     .normal_path(&[kinds::ORDER.name, kinds::ACK.name, kinds::LAST_ACK.name])
     .rules(rules::ALL)
     .timeouts(&["dawn"])
+    .features(Uses {
+        one_exchange: true,
+        ..Uses::MESSAGES
+    })
     .stages(stages::STAGES)
     .mark(|stage, _| Some(t(stages::STAGES.get(usize::from(stage))?.title).into()))
     .terminology(Words {

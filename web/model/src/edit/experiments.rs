@@ -22,6 +22,7 @@ pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
 mod tests {
     use super::*;
     use crate::edit::setup::{Field, with_nodes, with_traitors};
+    use quorumscope_engine::registry::System;
     use quorumscope_systems as systems;
 
     #[test]
@@ -45,14 +46,18 @@ mod tests {
     }
 
     #[test]
-    fn a_lost_message_that_nobody_sends_again_gets_no_repair() {
-        for (system, kind, is_offered) in [("armies", "ack", false), ("pbft", "commit", true)] {
-            let script = serde_json::json!([{ "do": "cut", "kinds": [kind] }]);
-            let document = serde_json::json!({ "protocol": system, "script": script });
+    fn lost_messages_get_a_repair_unless_the_loss_has_ended_the_exchange() {
+        let lacks_repair = |system: &&System| {
+            let mut document = Scenario::of(system.spec).to_value();
+            let kinds = [system.spec.kinds[0].name];
+            document["script"] = serde_json::json!([{ "do": "cut", "kinds": kinds }]);
             let offers = fitting(&Scenario::from_value(&document).unwrap());
-            let has_repair = offers.iter().any(|offer| offer.title == "Heal the network");
-            assert_eq!(has_repair, is_offered, "{system}");
-        }
+            offers.iter().all(|offer| offer.title != "Heal the network")
+        };
+        let fixed = systems::ALL.iter();
+        let fixed = fixed.filter(|system| !system.spec.is_programmable());
+        let lacking = fixed.filter(lacks_repair).map(|system| system.spec.name);
+        assert_eq!(Vec::from_iter(lacking), ["armies"]);
     }
 
     #[test]
