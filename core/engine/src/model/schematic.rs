@@ -141,6 +141,8 @@ pub struct Read {
     pub version: Option<Hue>,
     /// Whether that version had been overwritten.
     pub is_stale: bool,
+    /// The server that answered, if it is not the one that the client's link leads to.
+    pub detour: Option<NodeId>,
 }
 
 /// The latest completed operation of a store. A read comes with the write that it must see.

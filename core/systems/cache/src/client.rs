@@ -26,8 +26,18 @@ pub struct Client {
     pub(super) counters: Counters,
     /// The number of the last completed operation, and the version it read; for display only.
     pub(super) last: (u32, u32),
-    /// The same of the latest GETs, oldest first.
-    pub(super) reads: [(u32, u32); 8],
+    /// The latest GETs, oldest first.
+    pub(super) reads: [Ended; 8],
+}
+
+/// An operation that has ended; for display only.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Ended {
+    pub(super) number: u32,
+    /// The version that it read.
+    pub(super) version: u32,
+    /// The server that it was sent to last.
+    pub(super) server: NodeId,
 }
 
 /// Counts of the outcomes of this client's operations.
@@ -162,7 +172,7 @@ impl Client {
         let op = pending.op;
         if pending.server == ORIGIN {
             self.counters.failed += 1;
-            self.remember(op, 0);
+            self.remember(pending, 0);
             out.because(rules::GIVE_UP, label(op));
             let degraded = false;
             return out.claim(Claim::Failed { op, degraded });
@@ -181,7 +191,7 @@ impl Client {
         };
         self.deadlines.cancel(pending.due, op.number);
         self.counters.answered += 1;
-        self.remember(op, version);
+        self.remember(pending, version);
         out.claim(Claim::Answered {
             op,
             result,
@@ -190,11 +200,15 @@ impl Client {
         });
     }
 
-    fn remember(&mut self, op: Op, version: u32) {
+    fn remember(&mut self, Pending { op, server, .. }: Pending, version: u32) {
         self.last = (op.number, version);
         if op.read {
             self.reads.copy_within(1.., 0);
-            self.reads[self.reads.len() - 1] = self.last;
+            self.reads[self.reads.len() - 1] = Ended {
+                number: op.number,
+                version,
+                server,
+            };
         }
     }
 

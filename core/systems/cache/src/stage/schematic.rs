@@ -2,7 +2,8 @@
 
 use super::clients::{completion, is_stale};
 use super::entries::{FIXED_KEYS, keys};
-use super::{Run, hue, is_crowded, regions};
+use super::{Run, default_server, hue, is_crowded, regions};
+use crate::client::Ended;
 use crate::{Cache, EDGES, ORIGIN};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
@@ -26,24 +27,24 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Caches> {
     caches.scale = longest_miss(run);
     for (node, state) in (0..).map(NodeId).zip(run.nodes) {
         if let Cache::Client(client) = state {
-            caches.reads.extend(
-                client
-                    .reads
-                    .iter()
-                    .filter_map(|&(number, version)| read(run, node, number, version)),
-            );
+            let reads = client.reads.iter();
+            caches
+                .reads
+                .extend(reads.filter_map(|ended| read(run, node, ended)));
         }
     }
     Some(caches)
 }
 
-fn read(run: &Run<'_>, client: NodeId, number: u32, version: u32) -> Option<Read> {
-    let request =
-        run.world.event_log().requests[client.index()].get((number as usize).checked_sub(1)?)?;
+fn read(run: &Run<'_>, client: NodeId, ended: &Ended) -> Option<Read> {
+    let request = run.world.event_log().requests[client.index()]
+        .get((ended.number as usize).checked_sub(1)?)?;
     let (at, result) = completion(request, run.now())?;
     let mut read = Read::default();
     (read.client, read.at, read.latency) = (client, at, at.since(request.at));
-    read.version = result.map(|_| hue(version));
+    read.version = result.map(|_| hue(ended.version));
+    let is_detour = default_server(run, client).is_some_and(|usual| usual != ended.server);
+    read.detour = result.filter(|_| is_detour).map(|_| ended.server);
     read.is_stale = result.is_some_and(|result| is_stale(run, request, result));
     Some(read)
 }

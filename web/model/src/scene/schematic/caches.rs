@@ -11,7 +11,9 @@ use crate::run::regions;
 use crate::run::schematic::Sizes;
 use crate::scene::layout::Layout;
 use crate::scene::legend::{Entry, Key};
-use crate::scene::{Ink, Scene};
+use crate::scene::measure::SMALL;
+use crate::scene::pen::Pen;
+use crate::scene::{Align, Ink, Scene};
 use plan::{MIN_ROW, ORIGIN, Plan, home_rows, readers};
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::model::protocol::NodeId;
@@ -25,6 +27,7 @@ use quorumscope_engine::t;
 /// The height of the line of a reader's last reads, and the width of each.
 const HISTORY: f32 = 14.0;
 const READ: f32 = 12.0;
+const SOURCE: Pen = Pen::new(SMALL, false, Ink::Muted);
 
 impl Picture for Caches {
     fn sizes(&self) -> Sizes {
@@ -84,8 +87,13 @@ impl Picture for Caches {
     fn describe(&self, present: &Present) -> Vec<String> {
         let spoken = |read: &Read| match read.version {
             None => t!("failed").into(),
-            Some(_) if read.is_stale => format!("{} ({})", duration(read.latency), t!("stale")),
-            Some(_) => duration(read.latency),
+            Some(_) => {
+                let marks = [read.is_stale.then(stale), source(present, read)];
+                let marks = marks.into_iter().flatten();
+                marks.fold(duration(read.latency), |text, mark| {
+                    format!("{text} ({})", mark.full)
+                })
+            }
         };
         let slots = present.board.arrangement.slots().zip(&present.board.cards);
         Vec::from_iter(slots.filter_map(|(slot, card)| {
@@ -145,16 +153,31 @@ fn stale() -> Text {
     Text::from(t!("stale")).toned(Tone::Bad)
 }
 
-/// A reader shows the latency of its last read, and its last reads if they differ in their results.
+/// Who answered a read, if no link shows it.
+fn source(present: &Present, read: &Read) -> Option<Text> {
+    let server = read.detour?;
+    let title = present.names().title(&[server]);
+    let place = region(present, server).filter(|_| server != ORIGIN);
+    let from = |sender: String| t!("from {sender}", sender);
+    Some(Text::from(from(title.full)).or(from(place.unwrap_or(title.short))))
+}
+
+/// A reader shows the latency of its last read. Below it are its last reads if they differ in
+/// their results, or else the source of the last.
 fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let reads = latest(caches, node.ids, ((node.bounds.w - 8.0) / READ) as usize);
     let is_usual = |read: &Read| read.version == Some(Hue::BLUE) && !read.is_stale;
-    let has_history = node.bounds.h >= 2.0 * LINE + HISTORY + 6.0 && !reads.iter().all(is_usual);
-    let height = 2.0 * LINE + 10.0 + HISTORY * f32::from(has_history);
+    let has_room = node.bounds.h >= 2.0 * LINE + HISTORY + 6.0;
+    let has_history = has_room && !reads.iter().all(is_usual);
+    let last = reads.last().filter(|_| has_room && !has_history);
+    let source = last.and_then(|read| source(canvas.present, read));
+    let source = source.and_then(|text| SOURCE.fit(&text, node.bounds.w - 4.0));
+    let footer = HISTORY * f32::from(has_history || source.is_some());
+    let height = 2.0 * LINE + 10.0 + footer;
     let bounds = at_most(node.bounds, (node.bounds.w, height));
     canvas.frame(node, bounds);
     let mut header = bounds.inflate(-3.0);
-    header.h -= HISTORY * f32::from(has_history);
+    header.h -= footer;
     let note = reads.last().map_or_else(Text::default, |read| {
         let latency = duration(read.latency);
         match read.version {
@@ -169,6 +192,9 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let title = canvas.present.names().title(node.ids);
     canvas.name(node, &title, &note, header);
     let line = rect(header.x, header.bottom(), header.w, HISTORY);
+    if let Some(source) = source {
+        source.draw(canvas.above, line.center().offset(0.0, -2.0), Align::Middle);
+    }
     let line = at_most(line, (READ * reads.len() as f32, HISTORY));
     for (index, read) in reads.iter().enumerate().filter(|_| has_history) {
         draw_read(canvas.above, read, column(line, index, reads.len()));

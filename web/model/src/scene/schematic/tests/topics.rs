@@ -131,6 +131,22 @@ fn a_client_stands_at_its_distance_and_stays_there_when_caches_are_added() {
 }
 
 #[test]
+fn a_client_whose_cache_has_crashed_names_the_one_that_answers() {
+    let mut changes = json!({ "cast": { "edges": 3 }, "latency": { "of": [0, 1, 2, 3, 1, 2, 3] } });
+    let sources = |changes: &Value, size| {
+        let scene = render(&run("caching", changes, 5000), size).1;
+        let texts = texts(&scene).into_iter().map(|(text, ..)| text.to_owned());
+        Vec::from_iter(texts.filter(|text| text.starts_with("from ")))
+    };
+    assert_eq!(sources(&changes, STAGES[0]), [""; 0]);
+    changes["script"] = json!([{ "at_ms": 1000, "do": "crash", "node": 3 }]);
+    for size in STAGES {
+        assert_eq!(sources(&changes, size).len(), 1, "{size:?}");
+    }
+    assert!(describe(&run("caching", &changes, 5000), None).contains(" (from "));
+}
+
+#[test]
 fn each_machine_stands_in_the_frame_of_its_owner() {
     for (preset, providers) in [("provider", 1), ("provider", 2), ("delegation", 2)] {
         let present = run(preset, &json!({ "cast": { "providers": providers } }), 1000);
