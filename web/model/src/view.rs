@@ -30,6 +30,7 @@ use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
 use crate::run::marks::Tick;
 use crate::run::message_details::MessageDetails;
+use crate::run::notes;
 use crate::run::present::{Present, RunReader};
 use crate::run::time_scale::TimeScale;
 use crate::run::timeline::Timeline;
@@ -169,6 +170,8 @@ pub struct View {
     pub caption: Option<Rc<Line>>,
     /// The author's notes, in order of time.
     pub notes: Rc<[Note]>,
+    /// How many of the scenario's notes were written for the run as it is now.
+    pub(crate) fitting_notes: usize,
     /// The moment of the note that is shown in place of the caption.
     pub note: Option<Time>,
     /// Whether the caption describes the user's last edit.
@@ -242,19 +245,22 @@ impl View {
     #[must_use]
     pub fn export(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
         if self.ui.allows(Fact::Script) {
-            return Some((Rc::clone(&self.scenario), format));
+            let run = notes::for_export(Rc::clone(&self.scenario), self.fitting_notes, format);
+            return Some((run, format));
         }
         let format = exercise::variant_of(format)?;
         Some((self.whole_scenario(), format))
     }
 
-    /// The scenario with its hidden faults, for an export that hides them itself.
+    /// The scenario with its hidden faults and the notes that fit it, for a picture that hides the
+    /// faults itself.
     #[must_use]
     pub fn whole_scenario(&self) -> Rc<Scenario> {
-        match self.ui.allows(Fact::Script) {
+        let run = match self.ui.allows(Fact::Script) {
             true => Rc::clone(&self.scenario),
             false => Rc::new(self.reader.with_world(|it| it.scenario().clone())),
-        }
+        };
+        notes::for_others(run, self.fitting_notes)
     }
 
     /// The runs beside the main one.
@@ -267,6 +273,10 @@ impl View {
     pub fn comparison_view(&self, index: usize) -> Option<Self> {
         let (mut view, other) = (self.clone(), self.compared_runs().nth(index)?.clone());
         (view.comparison, view.third_run) = (None, None);
+        // A variant of the main run inherits notes that were not written for it.
+        let own = &other.scenario.commentary.notes;
+        let are_inherited = *own == self.scenario.commentary.notes;
+        view.fitting_notes = if are_inherited { 0 } else { own.len() };
         (view.present, view.scenario) = (other.present, other.scenario);
         (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
         view.ui.selection.focus_on((None, None));

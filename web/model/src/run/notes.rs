@@ -1,11 +1,28 @@
 //! The author's timed notes during playback: which one is shown, for how long, and where it pauses.
 
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::scenario::Note;
+use quorumscope_engine::scenario::{Note, Scenario};
+use std::rc::Rc;
 
 /// The milliseconds of wall time to notice a note, and to read each of its characters.
 const NOTICE_MS: f64 = 1_500.0;
 const CHARACTER_MS: f64 = 55.0;
+
+/// A run as others get it: with only its first notes, which still fit it.
+pub(crate) fn for_others(mut run: Rc<Scenario>, fitting: usize) -> Rc<Scenario> {
+    if fitting < run.commentary.notes.len() {
+        Rc::make_mut(&mut run).commentary.notes.truncate(fitting);
+    }
+    run
+}
+
+/// A run as an export gets it. The scenario's own file is its author's, and loses no note.
+pub(crate) fn for_export(run: Rc<Scenario>, fitting: usize, format: &str) -> Rc<Scenario> {
+    match format {
+        "scenario" => run,
+        _ => for_others(run, fitting),
+    }
+}
 
 /// The notes of one moment, which are shown together.
 pub fn at(notes: &[Note], moment: Time) -> impl Iterator<Item = &Note> {

@@ -239,8 +239,11 @@ impl State {
             after
         };
         let mut baseline = None;
+        let kept = self.track.kept.get(after.depth);
+        if let Some(kept) = kept {
+            self.track.annotated = Rc::clone(&kept.annotated);
+        }
         if crossed.is_unrelated {
-            let kept = self.track.kept.get(after.depth);
             self.ui.comparison = kept.and_then(|it| it.comparison.clone());
             baseline = kept.map(|it| it.baseline);
             self.ui.side.term = None;

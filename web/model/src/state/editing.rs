@@ -135,10 +135,10 @@ fn open_at(state: &mut State, scenario: &Scenario, moment: Time) {
 /// Applies the editor's scenario as one undo step. If only annotations changed, the playback
 /// position is kept.
 pub(super) fn apply_revision(state: &mut State, scenario: &Scenario) {
-    let had_all_notes = notes::fitting(&state.track) == scenario.commentary.notes.len();
+    let were_outdated = notes::are_outdated(&state.track);
     state.track.annotated = Rc::new(scenario.clone());
     if *scenario == *state.track.scenario {
-        if !had_all_notes {
+        if were_outdated {
             state.on_run_changed();
         }
         return;

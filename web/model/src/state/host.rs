@@ -2,6 +2,8 @@
 //! that a step hides are a secret from it too.
 
 use super::State;
+use super::narration::notes;
+use crate::run::notes::for_export;
 use crate::visibility::Fact;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_export::exercise;
@@ -34,5 +36,9 @@ pub fn export_for_host(
         true => format,
         false => exercise::variant_of(format)?,
     };
-    Some((Rc::clone(&state.track.scenario), format))
+    let run = Rc::clone(&state.track.scenario);
+    Some((
+        for_export(run, notes::fitting(&state.track), format),
+        format,
+    ))
 }

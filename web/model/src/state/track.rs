@@ -58,6 +58,7 @@ pub struct Track {
 pub(super) struct Kept {
     pub(super) comparison: Option<Variation>,
     pub(super) baseline: Baseline,
+    pub(super) annotated: Rc<Scenario>,
 }
 
 impl Track {
@@ -92,12 +93,13 @@ impl Track {
         self.visible_scenario = visible_scenario(&self.session, &self.scenario);
     }
 
-    /// Keeps this run's comparison and baseline, for an undo or a redo that returns to it.
-    pub(crate) fn note_comparison(&mut self, comparison: Option<&Variation>) {
+    /// Keeps how this run is shown, for an undo or a redo that returns to it.
+    pub(crate) fn keep_for_undo(&mut self, comparison: Option<&Variation>) {
         let (depth, baseline) = (self.session.last_change().depth, self.baseline);
         let kept = |comparison| Kept {
             comparison,
             baseline,
+            annotated: Rc::clone(&self.annotated),
         };
         while self.kept.len() <= depth {
             self.kept.push(kept(None));

@@ -21,7 +21,7 @@ use std::rc::Rc;
 impl State {
     /// Rebuilds the view.
     pub fn refresh(&mut self) {
-        self.track.note_comparison(self.ui.comparison.as_ref());
+        self.track.keep_for_undo(self.ui.comparison.as_ref());
         notes::sync_notes(self);
         self.track.refresh(self.flash_span());
         self.update_focus();
@@ -69,6 +69,7 @@ impl State {
                 .captions
                 .shown(track.present.names(), track.features.outcomes.of_stage()),
             notes: Rc::clone(&self.narration.notes.all),
+            fitting_notes: self.narration.notes.fitting,
             note,
             caption_is_edit: is_edit,
             is_resting: follow::is_resting(self),
@@ -206,6 +207,7 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         announcement: "".into(),
         caption: None,
         notes: [].into(),
+        fitting_notes: 0,
         note: None,
         caption_is_edit: false,
         is_resting: false,

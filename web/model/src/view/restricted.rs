@@ -21,7 +21,7 @@ impl View {
             reader: _,
             // Like `present`, these are built from what may be shown, since they cannot be blank.
             scenario: _, notes: _, note: _, place_link: _, caption: _, announcement: _,
-            last_received: _,
+            last_received: _, fitting_notes: _,
             // A page that hides something is no figure.
             figure: _,
             // The user's own selection. The inspector asks before it tells a message's fate.

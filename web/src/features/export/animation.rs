@@ -109,7 +109,7 @@ pub(super) async fn record(
     }
     let clip = Clip {
         stages,
-        notes: view.scenario.notes(),
+        notes: view.whole_scenario().notes(),
         frames,
         seek: &|at| context.act.emit(Navigation::Seek(at).into()),
         report: progress,

@@ -4,6 +4,7 @@
 use crate::action::{Action, Change, External, Navigation};
 use crate::address::{self, RequestedRun, RunFingerprint, options::options};
 use crate::playback::Command;
+use crate::run::notes::for_others;
 use crate::run::trail::Trail;
 use crate::state::dialog_links;
 use crate::state::editing;
@@ -218,6 +219,11 @@ fn restore_bookmarks(state: &mut State) {
     if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {
         speed::set_baseline(state, baseline);
     }
+    let annotated = state.bookmarks.get(Bookmarks::ANNOTATED);
+    if let Some(annotated) = annotated.and_then(|link| address::read(&link).ok()) {
+        state.track.annotated = Rc::new(annotated.scenario);
+        notes::load_notes(state);
+    }
     if state.workspaces.owner != Owner::Nobody {
         return;
     }
@@ -346,12 +352,19 @@ fn write_link(state: &mut State) {
         .final_hash()
         .map(|end| (end, session.reader().event_log(trail)));
     state.track.features.link.has_hash = end.is_some();
-    let fitting = notes::fitting(&state.track);
-    let shared = (fitting < state.track.scenario.commentary.notes.len()).then(|| {
-        let mut run = Scenario::clone(&state.track.scenario);
-        run.commentary.notes.truncate(fitting);
+    let track = &state.track;
+    let are_outdated = notes::are_outdated(track);
+    let shared = are_outdated.then(|| {
+        let run = for_others(Rc::clone(&track.scenario), notes::fitting(track));
         address::link(&run, end.clone()).unwrap_or_default().into()
     });
+    if state.workspaces.owner == Owner::Visitor {
+        let annotated = are_outdated.then(|| address::link(&track.annotated, None).ok());
+        (state.bookmarks).set(
+            Bookmarks::ANNOTATED,
+            &annotated.flatten().unwrap_or_default(),
+        );
+    }
     let link = address::link(&state.track.scenario, end);
     if link.is_err() && !state.track.features.link.fragment.is_empty() {
         state.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));

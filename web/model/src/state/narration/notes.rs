@@ -15,6 +15,8 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct Notes {
     pub(crate) all: Rc<[Note]>,
+    /// How many of the scenario's notes fit the run, even if the caption is hidden.
+    pub(crate) fitting: usize,
     pub(crate) cursor: NoteCursor,
     /// The simulated time for which a note stays after its moment.
     linger: Span,
@@ -35,13 +37,14 @@ pub(crate) fn load_notes(state: &mut State) {
         track.annotated = Rc::clone(&track.scenario);
     }
     let scenario = &track.visible_scenario;
-    let mut all = scenario.reached_notes();
-    all.truncate(fitting(track));
+    let (mut all, fitting) = (scenario.reached_notes(), fitting(track));
+    all.truncate(fitting);
     if state.ui.mode.hidden.contains(&Part::Caption) {
         all.clear();
     }
     state.narration.notes = Notes {
         all: all.into(),
+        fitting,
         cursor: NoteCursor::default(),
         linger: stale_span(scenario.latency.sampled_mean()),
     };
@@ -70,6 +73,11 @@ pub(crate) fn fitting(track: &Track) -> usize {
         .chain(&annotated.script[shared..]);
     let departure = differing.map(|action| action.at).min();
     notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
+}
+
+/// Whether some notes of a run were written for it before a change.
+pub(crate) fn are_outdated(track: &Track) -> bool {
+    fitting(track) < track.scenario.commentary.notes.len()
 }
 
 /// Lets the clock run until the last note, the last beat of a story and the clicker's last stop, and

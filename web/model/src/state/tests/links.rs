@@ -283,3 +283,58 @@ fn notes_tell_only_of_the_run_that_they_were_written_for() {
     page.finish(Change::Revise(Rc::clone(&page.state.track.scenario)));
     assert_eq!(counts(&page), (2, 2, 2));
 }
+
+/// A run with two notes, which a slider has made false.
+fn with_outdated_notes() -> Page {
+    use crate::action::Edit;
+    use crate::edit::sliders::Move;
+    let document = json!({ "notes": [
+        { "at_ms": 10, "text": "Four replicas" }, { "at_ms": 900, "text": "All four are up" }] });
+    let link = link_to(&document, &LinkExtras::default());
+    let mut page = Page::open(&format!("?t=0.1{link}"));
+    page.settle();
+    page.finish(Action::Edit(Edit::moving("nodes", Move::Size(7))));
+    page
+}
+
+#[test]
+fn outdated_notes_are_in_no_export_but_the_authors_file() {
+    let page = with_outdated_notes();
+    assert_eq!(page.state.view.whole_scenario().notes(), []);
+    for &format in quorumscope_export::NAMES {
+        let for_host = crate::state::host::export_for_host(&page.state, format);
+        for export in [page.state.view.export(format), for_host] {
+            let kept = export.unwrap().0.notes().len();
+            assert_eq!(kept, if format == "scenario" { 2 } else { 0 }, "{format}");
+        }
+    }
+}
+
+#[test]
+fn outdated_notes_return_with_their_run_and_not_before() {
+    use crate::action::History;
+    let mut page = with_outdated_notes();
+    let without_notes = page.state.track.scenario.without_commentary();
+    page.finish(Change::Propose(Rc::new(without_notes)));
+    for (step, shown) in [(History::Undo, 0), (History::Undo, 2), (History::Redo, 0)] {
+        page.finish(step);
+        let view = &page.state.view;
+        assert_eq!((view.notes.len(), view.scenario.notes().len()), (shown, 2));
+    }
+}
+
+#[test]
+fn outdated_notes_do_not_return_with_a_reload() {
+    let mut page = with_outdated_notes();
+    for _ in 0..2 {
+        page = page.reload();
+        page.settle();
+        let view = &page.state.view;
+        assert_eq!((view.notes.len(), view.scenario.notes().len()), (0, 2));
+        assert_eq!(address::read(&view.link).unwrap().scenario.notes(), []);
+    }
+    page.finish(Change::Revise(Rc::clone(&page.state.track.scenario)));
+    page = page.reload();
+    page.settle();
+    assert_eq!(page.state.view.notes.len(), 2);
+}
