@@ -56,3 +56,10 @@ test('an experiment that leaves the list gives the focus to the list', async () 
     await becomes(focused, 'experiments');
   }
 });
+
+test('the focus passes over a place that refuses it', async () => {
+  const page = await openPage({ path: '?autoplay=0&colour=red', calm: true });
+  await page.locator('.phase-bar .verdict').evaluate((verdict) => (verdict.inert = true));
+  await page.locator('.notices').getByRole('button', { name: 'Close' }).press('Enter');
+  await becomes(() => page.evaluate(() => document.activeElement.localName), 'main');
+});

@@ -69,15 +69,23 @@ impl FocusKeeper {
         (is_lost && document.has_focus().ok()?).then_some(())?;
         let fallbacks = [".phase-bar .verdict", ".main", ".page"].into_iter();
         let fallbacks = fallbacks.filter_map(|fallback| document.query_selector(fallback).ok()?);
-        let next = path.into_iter().chain(fallbacks).find(is_usable)?;
-        let next: &HtmlElement = next.dyn_ref()?;
-        // A section can take the focus only once its index is explicit.
-        next.set_tab_index(next.tab_index());
-        let options = FocusOptions::new();
-        options.set_prevent_scroll(true);
-        next.focus_with_options(&options).ok()?;
+        let mut places = path.into_iter().chain(fallbacks).filter(is_usable);
+        let next = places.find(|place| takes_focus(&document, place))?;
         next.set_attribute(PARKED, "").ok()
     }
+}
+
+/// Offers the focus to an element, which refuses it if it is inert or invisible.
+fn takes_focus(document: &Document, place: &Element) -> bool {
+    let Some(element) = place.dyn_ref::<HtmlElement>() else {
+        return false;
+    };
+    // A section can take the focus only once its index is explicit.
+    element.set_tab_index(element.tab_index());
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    drop(element.focus_with_options(&options));
+    place.contains(document.active_element().as_deref())
 }
 
 fn section_around(element: &Element) -> Option<Element> {
