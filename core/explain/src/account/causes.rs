@@ -185,17 +185,17 @@ pub(super) fn successions(world: &dyn World, stories: &[Story], changes: &[Failo
             step.title.take_if(|_| changes.len() > 2);
             return step;
         }
-        let fields = (fields(world)
-            .node("old", change.old)
-            .node("new", change.new))
-        .number("round", change.round)
-        .number("count", count as u64);
+        let fields = change.named_in(fields(world).number("count", count as u64));
         let template = match count {
             ..=2 if change.is_idle => {
-                "In {term} {round}, it is the turn of {new}, which is out of service."
+                "In {term} {round}[ of height {height}], it is the turn of {new}, which is out of service."
             }
-            ..=2 => "{New} takes over from {old} as the {leader}, in {term} {round}.",
-            _ => "By now the {leader} has changed {count} times, last to {new} in {term} {round}.",
+            ..=2 => {
+                "{New} takes over from {old} as the {leader}, in {term} {round}[ of height {height}]."
+            }
+            _ => {
+                "By now the {leader} has changed {count} times, last to {new} in {term} {round}[ of height {height}]."
+            }
         };
         Step::naming(change.at, say(template, &fields))
     };

@@ -14,6 +14,7 @@ mod naming;
 mod results;
 
 use super::compare::Evidence;
+use super::compare::causes::Scope;
 use super::compare::diagnosis::Finding;
 use super::compare::factors::Cause;
 use super::explainer::Reason;
@@ -148,7 +149,7 @@ fn title(evidence: &Evidence) -> String {
         }
         // Longer timeouts only outlast the losses, which are the cause.
         Finding::TimeoutTooShort
-            if run.assumptions.may_have(FaultEffect::Loss)
+            if is_due_to_loss(evidence)
                 && !run.leaders.deposed.is_empty()
                 && !run.is_unfinished =>
         {
@@ -163,6 +164,16 @@ fn title(evidence: &Evidence) -> String {
         _ => t(finding.kind().title()),
     };
     title.into()
+}
+
+/// Whether the failure is gone in a replay that lacks the faults which lose messages.
+fn is_due_to_loss(Evidence { run, contrasts, .. }: &Evidence) -> bool {
+    let loses = |record: &Record| record.assumptions.may_have(FaultEffect::Loss);
+    let mut cures = contrasts.iter().filter(|contrast| contrast.is_cure);
+    cures.any(|cure| match &cure.alone {
+        Some(alone) => loses(alone),
+        None => cure.scope != Scope::SettingsWithoutFaults && loses(run) && !loses(&cure.replay),
+    })
 }
 
 /// The title for a violated property. A consensus protocol's gravest one is that decisions agree.

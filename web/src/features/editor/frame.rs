@@ -47,7 +47,7 @@ fn contents(editor: &EditorDialog, context: &PageContext, link: &Scope<EditorDia
                 <Tabs label={t!("Edit scenario")} controls="editor-panel" tabs={titles(&TABS, index)} {choose} />
             </div>
             <p class="editor-previous" hidden={editor.previous.is_none()}>
-                <span>{ t!("An earlier draft has text that this run lacks.") }</span>
+                <span>{ t!("An earlier draft is kept.") }</span>
                 <button type="button" class="button" onclick={link.callback(|_| Message::Restore)}>{ t!("Restore draft") }</button>
             </p>
             <div id="editor-panel" role="tabpanel" aria-labelledby={format!("editor-panel-tab-{index}")}>

@@ -10,6 +10,7 @@ use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::shared::stage::Connectivity;
+use quorumscope_engine::text::template::Fields;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{InFlight, World};
 
@@ -71,6 +72,18 @@ pub(crate) struct Failover {
     pub(crate) at: Time,
     /// Whether the turn has passed to a node that is down, paused or silent.
     pub(crate) is_idle: bool,
+}
+
+impl Failover {
+    /// Adds `old`, `new`, `round` and, beyond the first, the `height` whose round it is.
+    pub(crate) fn named_in<'a>(&self, fields: Fields<'a>) -> Fields<'a> {
+        let nodes = fields.node("old", self.old).node("new", self.new);
+        let fields = nodes.number("round", self.round);
+        match self.slot {
+            ..=1 => fields,
+            height => fields.number("height", height),
+        }
+    }
 }
 
 /// A working leader hears of a round that a node has reached by itself.

@@ -259,15 +259,7 @@ pub(super) fn failover(run: &Record) -> Option<String> {
         }
     };
     let change = later.unwrap_or(&change);
-    let mut fields = (fields(&run.setup)
-        .node("old", change.old)
-        .node("new", change.new))
-    .number("round", change.round)
-    .text("time", since_start(change.at));
-    // A round alone would seem to be one of the first height.
-    if change.slot > 1 {
-        fields = fields.number("height", change.slot);
-    }
+    let mut fields = change.named_in(fields(&run.setup).text("time", since_start(change.at)));
     if changes.len() > 1 {
         fields = fields.number("count", changes.len() as u64);
     }

@@ -245,12 +245,15 @@ fn the_headline_and_the_violation_name_the_same_lost_block() {
 #[test]
 fn a_timeout_is_called_too_short_for_the_latency_and_not_for_a_loss() {
     let slow = json!({ "latency": { "model": "constant", "ms": 400 } });
+    let mut both = slow.clone();
+    both["script"] = json!([{ "do": "cut", "kinds": ["reply"], "until_ms": 2000 }]);
     for (run, title) in [
         (
             address::read("?protocol=pbft&loss=10").unwrap().scenario,
             "Running leader replaced",
         ),
         (Scenario::from_value(&slow).unwrap(), "Timeout too short"),
+        (Scenario::from_value(&both).unwrap(), "Timeout too short"),
     ] {
         let outcome = outcome::of(&*finished(&run)).unwrap();
         assert_eq!(outcome.kind(), outcome::OutcomeKind::TimeoutTooShort);
