@@ -69,7 +69,8 @@ test('every chart of a run can be the picture of its figure', async () => {
   const shows = dialog.getByLabel('Shows');
   for (const title of (await shows.locator('option').allInnerTexts()).slice(['Stage', 'Votes', 'Space-time diagram'].length)) {
     await shows.selectOption(title);
-    assert.match(await written(dialog), new RegExp(`view="charts" chart="[^]*<img alt="${title}`));
+    const view = title === 'Failure models' ? 'view="failures"' : 'view="charts" chart="';
+    assert.match(await written(dialog), new RegExp(`${view}[^]*<img alt="${title}`));
   }
 });
 

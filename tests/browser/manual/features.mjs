@@ -92,7 +92,8 @@ async function markClass(page) {
       'week3.count': { first: 0, right: count, tries: 1 },
       'week3.elect': { right: true, tries: 1, run },
     };
-    return `${who},s100${index},#r=${pack({ version: 1, engine, who, course: '', steps })}`;
+    const words = { 'week3.count': count ? '5' : '3' };
+    return `${who},s100${index},#r=${pack({ version: 1, engine, who, course: '', steps, words })}`;
   });
   const files = { 'week3.md': QUORUMS, 'responses.csv': ['Name,ID number,Response', ...rows].join('\n') };
   await page.locator('.checker input[multiple]').setInputFiles(
