@@ -22,7 +22,7 @@ pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
 mod tests {
     use super::*;
     use crate::edit::setup::{Field, with_nodes, with_traitors};
-    use quorumscope_engine::registry::System;
+    use quorumscope_engine::model::spec::Spec;
     use quorumscope_systems as systems;
 
     #[test]
@@ -45,19 +45,26 @@ mod tests {
         }
     }
 
+    fn offers_repair_after_a_loss(spec: &'static Spec) -> bool {
+        let mut document = Scenario::of(spec).to_value();
+        document["script"] = serde_json::json!([{ "do": "cut", "kinds": [spec.kinds[0].name] }]);
+        let offers = fitting(&Scenario::from_value(&document).unwrap());
+        offers.iter().any(|offer| offer.title == "Heal the network")
+    }
+
     #[test]
     fn lost_messages_get_a_repair_unless_the_loss_has_ended_the_exchange() {
-        let lacks_repair = |system: &&System| {
-            let mut document = Scenario::of(system.spec).to_value();
-            let kinds = [system.spec.kinds[0].name];
-            document["script"] = serde_json::json!([{ "do": "cut", "kinds": kinds }]);
-            let offers = fitting(&Scenario::from_value(&document).unwrap());
-            offers.iter().all(|offer| offer.title != "Heal the network")
-        };
-        let fixed = systems::ALL.iter();
-        let fixed = fixed.filter(|system| !system.spec.is_programmable());
-        let lacking = fixed.filter(lacks_repair).map(|system| system.spec.name);
-        assert_eq!(Vec::from_iter(lacking), ["armies"]);
+        let specs = systems::ALL.iter().map(|system| system.spec);
+        for spec in specs.filter(|spec| !spec.is_programmable()) {
+            let is_offered = offers_repair_after_a_loss(spec);
+            assert_eq!(is_offered, !spec.uses.one_exchange, "{}", spec.name);
+        }
+    }
+
+    #[test]
+    fn a_lost_messenger_gets_no_repair() {
+        let armies = systems::find("armies").unwrap();
+        assert!(!offers_repair_after_a_loss(armies));
     }
 
     #[test]
