@@ -430,7 +430,8 @@ fn void_reason(scenario: &Scenario) -> Option<&'static str> {
 }
 
 /// Whether undetected corruption affects all nodes' messages, or more nodes than quorums tolerate.
-/// A node whose messages are corrupted appears Byzantine, so it counts towards f.
+/// A node whose messages are corrupted appears Byzantine, so it counts towards f, which a smaller
+/// quorum lowers.
 fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: Time) -> bool {
     let mut affected = Vec::new();
     for action in acted
@@ -448,7 +449,8 @@ fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: 
             .byzantine_by(now)
             .filter(|it| !affected.contains(it))
     };
-    let exceeds = |sizes: Quorums| affected.len() + others().count() > sizes.f as usize;
+    let faulty = (affected.len() + others().count()) as u32;
+    let exceeds = |sizes: Quorums| faulty > sizes.f || !sizes.safe_with(faulty);
     !affected.is_empty() && scenario.quorums().is_some_and(exceeds)
 }
 

@@ -19,6 +19,21 @@ use serde_json::{Value, json};
 
 quorumscope_testkit::register!(quorumscope_pbft);
 
+#[test]
+fn a_quorum_of_one_promises_no_correct_reply_over_a_corrupting_link() {
+    for (quorum, expected) in [(1, ("violated", false)), (3, ("holds", true))] {
+        let script = [json!({ "do": "omit", "node": 4, "direction": "receive",
+            "cause": "corruption", "checksum": false, "per_mille": 500, "until_ms": 2000 })];
+        let report = report_on(&json!({ "quorum": quorum, "script": script }));
+        let mut properties = report["properties"].as_array().unwrap().iter();
+        let answer = properties
+            .find(|property| property["name"] == "answer")
+            .unwrap();
+        let found = json!([answer["status"], answer["guaranteed"]]);
+        assert_eq!(found, json!(expected), "{quorum}");
+    }
+}
+
 /// The final view of replica 1 under a primary that delays each PRE-PREPARE.
 fn view_after_delay(clients: u16, delay: u32) -> Value {
     let report = report_on(&json!({
