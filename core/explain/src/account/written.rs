@@ -68,10 +68,13 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
     let may_fit = |written: &&Written| (written.premise)(&*start);
     alone.clone().find(may_fit)?;
     let mut world = whole_run(scenario, max_events).await?;
-    if let Some(at) = demo.and_then(|_| first_violation(&*world)) {
+    let violated_at = demo.and_then(|_| first_violation(&*world));
+    if let Some(at) = violated_at {
         world = Recording::until(scenario, at).await.world;
     }
     let mut account = alone.find_map(|written| written.prove(&*world))?;
+    // Its counts are those of that instant, and the run goes on.
+    account.concludes &= violated_at.is_none();
     if demo.is_some() {
         account.point.at = account.point.at.min(last_news(&*world));
     }

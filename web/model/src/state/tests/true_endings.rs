@@ -262,6 +262,21 @@ fn a_timeout_is_called_too_short_for_the_latency_and_not_for_a_loss() {
 }
 
 #[test]
+fn a_count_at_a_demos_first_violation_is_dated_at_the_end_of_its_run() {
+    let mut page = Page::open("?preset=caching&edges=3");
+    press_at_end(&mut page, "Write at the origin");
+    let caption = |page: &Page| page.state.view.caption.as_ref().unwrap().text.clone();
+    page.story();
+    assert_eq!(caption(&page), "A read gets an outdated copy.");
+    page.finish(Navigation::End);
+    let dated = caption(&page);
+    assert!(
+        dated.starts_with("At ") && dated.contains("outdated copy"),
+        "{dated}"
+    );
+}
+
+#[test]
 fn a_ring_that_is_still_split_has_a_result_and_no_recovery() {
     use outcome::story::{self, Part};
     for (fault, part) in [("isolate", Part::Result), ("crash", Part::Recovery)] {
