@@ -17,7 +17,7 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
       - uses: ./.github/actions/setup

@@ -15,7 +15,7 @@ jobs:
     outputs:
       site: ${{ steps.pages.outputs.base_url }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
       - uses: ./.github/actions/setup
@@ -37,7 +37,7 @@ jobs:
       contents: write
       actions: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - name: Build the release
         run: cargo xtask release --url "$SITE/v/${GITHUB_REF_NAME#v}/"

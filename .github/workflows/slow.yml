@@ -10,7 +10,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       # The tests install system packages only as root, which the runner is not.
       - run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
