@@ -21,6 +21,21 @@ pub struct Session {
     stores_keys: bool,
     /// How the last request was answered, in a run that stores keys.
     last: Option<Box<Tally>>,
+    /// The replies behind the last result that was accepted since the client started.
+    accepted: Option<ReplyCount>,
+}
+
+/// How many replies to one request have the same result. Only observers read this.
+#[derive(Clone, Copy, Debug)]
+pub struct ReplyCount {
+    /// The request.
+    pub op: Op,
+    /// The accepted result, or else the one with the most replies. It is 0 before the first reply.
+    pub result: u64,
+    /// How many replies have that result.
+    pub matching: u32,
+    /// Whether the client has accepted that result.
+    pub is_accepted: bool,
 }
 
 /// The replies to one request, by their result.
@@ -130,11 +145,37 @@ impl Session {
         open.or_else(|| self.last.as_deref().cloned())
     }
 
+    /// Returns the replies that have the most common result for the outstanding request.
+    #[must_use]
+    pub fn leading_replies(&self) -> Option<&Replies> {
+        self.replies.iter().max_by_key(|reply| reply.all.count())
+    }
+
+    /// Returns the count of replies to the outstanding request, or else to the last one.
+    #[must_use]
+    pub fn reply_count(&self) -> Option<ReplyCount> {
+        let leading = self.leading_replies();
+        let open = self.current.map(|op| ReplyCount {
+            op,
+            result: leading.map_or(0, |replies| replies.result),
+            matching: leading.map_or(0, |replies| replies.all.count()),
+            is_accepted: false,
+        });
+        open.or(self.accepted)
+    }
+
     /// Ends the outstanding request with this result, and returns it.
     #[inline]
     pub fn finish(&mut self, result: u64) -> Option<Op> {
         let op = self.current.take()?;
         self.answered += 1;
+        let matching = self.replies.iter().find(|reply| reply.result == result);
+        self.accepted = Some(ReplyCount {
+            op,
+            result,
+            matching: matching.map_or(0, |replies| replies.all.count()),
+            is_accepted: true,
+        });
         if self.stores_keys {
             self.last = Some(Box::new(Tally {
                 op,
@@ -157,6 +198,7 @@ impl Session {
             _ => Self {
                 replies: Vec::new(),
                 attempts: 0,
+                accepted: None,
                 ..self.clone()
             },
         }
@@ -165,7 +207,7 @@ impl Session {
     /// The summary of a client that needs this many matching replies.
     #[must_use]
     pub fn summary(&self, needed: u32) -> NodeSummary {
-        let best = self.replies.iter().map(|reply| reply.all.count()).max();
+        let best = self.leading_replies().map(|reply| reply.all.count());
         NodeSummary {
             phase: match (self.current, self.attempts) {
                 (None, _) => text!("idle"),

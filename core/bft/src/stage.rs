@@ -1,5 +1,6 @@
 //! Requests and clients on the stage, which look the same in every protocol.
 
+pub mod rings;
 pub mod stored;
 
 use crate::request::NULL;

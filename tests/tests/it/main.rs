@@ -53,6 +53,7 @@ mod registry;
 mod removable;
 mod replicated_values;
 mod restarts;
+mod rings;
 mod scenarios;
 mod script;
 mod sizes;

@@ -13,7 +13,7 @@ use crate::model::membership::Membership;
 use crate::model::parameter::Args;
 use crate::model::sizes::{HEADER, Sizes};
 use crate::model::spec::Spec;
-use crate::model::stage::{Observer, Principal, Staging};
+use crate::model::stage::{Observer, Principal, RingSource, Staging};
 use serde::Serialize;
 use std::any::Any;
 use std::fmt::{self, Debug};
@@ -311,6 +311,10 @@ pub trait Protocol: Clone + Debug + 'static {
     /// The principal value of a node's card, which it keeps at any size; with `None`, the first row.
     /// The page asks for that of every node in every frame.
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> = |_, _| None;
+
+    /// The votes that each node counts. A system that has these gets round nodes, with a ring for
+    /// each round of votes, and a node's card opens only when the node is selected.
+    const RINGS: Option<RingSource<Self>> = None;
 
     /// The fraction that is left of a node's most urgent timeout, if it is not one of the
     /// [`timeouts`](Spec::timeouts): a deadline in a queue, or the silence of a peer. The page asks for

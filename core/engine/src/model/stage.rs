@@ -8,12 +8,14 @@ mod arrangement;
 mod card;
 mod defaults;
 mod principal;
+mod rings;
 mod spoken;
 mod values;
 
 pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
 pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
 pub use principal::Principal;
+pub use rings::{Ring, RingSource, Rings};
 pub use spoken::duration;
 pub use values::{NodeDecision, Values};
 
@@ -42,6 +44,15 @@ pub trait Visuals {
     /// What a node shows where its card does not fit.
     fn principal(&self, node: NodeId) -> Principal {
         Principal::of_card(self.card(node))
+    }
+    /// Returns the names of the kinds of message that fill the rings around the nodes. The list is
+    /// empty if the system shows cards.
+    fn ring_kinds(&self) -> &'static [&'static str] {
+        &[]
+    }
+    /// Returns the votes that a node has counted; see [`RingSource::of_node`].
+    fn rings(&self, _node: NodeId, _slot: Option<u64>) -> Rings {
+        Rings::default()
     }
     /// The fraction that is left of a node's timeout, if the system keeps it apart from its timers.
     fn timeout(&self, _node: NodeId) -> Option<f32> {

@@ -5,7 +5,7 @@
 use super::Simulation;
 use crate::model::protocol::{NodeId, Protocol};
 use crate::model::stage::{
-    Arrangement, Card, Headline, MessageLabel, Observer, Principal, Visuals,
+    Arrangement, Card, Headline, MessageLabel, Observer, Principal, Rings, Visuals,
 };
 use crate::trace::Transit;
 use crate::world::World;
@@ -44,6 +44,16 @@ impl<P: Protocol> Visuals for VisualsOf<'_, P> {
 
     fn principal(&self, node: NodeId) -> Principal {
         (P::PRINCIPAL)(&self.run, node).unwrap_or_else(|| Principal::of_card(self.card(node)))
+    }
+
+    fn ring_kinds(&self) -> &'static [&'static str] {
+        P::RINGS.map_or(&[], |source| source.kinds)
+    }
+
+    fn rings(&self, node: NodeId, slot: Option<u64>) -> Rings {
+        P::RINGS.map_or_else(Rings::default, |source| {
+            (source.of_node)(&self.run, node, slot)
+        })
     }
 
     fn timeout(&self, node: NodeId) -> Option<f32> {

@@ -5,6 +5,7 @@ mod fork;
 mod headline;
 mod illustration;
 mod logs;
+mod rings;
 mod values;
 
 use crate::Node;
@@ -24,6 +25,7 @@ use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
+pub(crate) use rings::RINGS;
 use serde_json::Value;
 pub(crate) use values::VALUES;
 

@@ -194,6 +194,19 @@ impl Client {
         quorums.quorum
     }
 
+    /// Returns how many matching replies will end the current request, judging by those so far.
+    pub(super) fn replies_needed(&self) -> u32 {
+        let is_tentative = match self.session.leading_replies() {
+            Some(replies) => replies.committed.count() < replies.all.count(),
+            None => self.is_read_only || self.context.settings.tentative,
+        };
+        if is_tentative {
+            self.tentative_quorum()
+        } else {
+            self.committed_quorum()
+        }
+    }
+
     /// Ends the current request with the result of this many matching replies, and sends the next.
     fn accept(&mut self, replies: u32, result: u64, out: &mut Out<Pbft>) {
         let Some(op) = self.session.finish(result) else {

@@ -16,7 +16,7 @@ use quorumscope_engine::model::protocol::{
     Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::model::stage::{Observer, Principal, RingSource, Staging};
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
 use std::rc::Rc;
@@ -83,6 +83,7 @@ impl Protocol for Pbft {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| stored::principal(run, node).or_else(|| Some(stage::principal(run, node)));
+    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const FAST_PATH: Option<Absorb<Self>> = Some(absorb);
 

@@ -75,6 +75,8 @@ pub struct Replica {
     pub(super) new_view: Option<Signed<NewView>>,
     /// The last NEW-VIEW that it rejected. Only observers read it.
     pub(super) rejected_view: Option<Signed<NewView>>,
+    /// The last view for which it has had a quorum of VIEW-CHANGEs. Only observers read it.
+    pub(super) view_with_quorum: Option<u32>,
     /// Each replica's last VIEW-CHANGE that arrived after its view had begun: sender and view.
     pub(super) late_view_changes: Vec<(NodeId, u32)>,
     /// The count behind both backoffs of retransmission. During a view change, it counts expiries of
@@ -151,6 +153,7 @@ impl Replica {
             view_changes: LiteMap::new(),
             new_view: None,
             rejected_view: None,
+            view_with_quorum: None,
             late_view_changes: Vec::new(),
             backoff_count: 0,
             timed_request: None,

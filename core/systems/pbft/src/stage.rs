@@ -4,6 +4,7 @@
 mod cards;
 mod headline;
 mod logs;
+mod rings;
 mod state;
 mod values;
 
@@ -19,6 +20,7 @@ use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
+pub(super) use rings::RINGS;
 pub(super) use values::VALUES;
 
 pub(super) const STAGING: Staging<Pbft> = Staging {

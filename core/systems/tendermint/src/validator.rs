@@ -56,6 +56,9 @@ impl Step {
 #[derive(Clone, Debug)]
 pub(crate) struct Previous {
     pub(crate) log: Rounds,
+    /// Whether the validator counted these votes itself, since its last restart. A validator that
+    /// lags gets its decisions from a peer.
+    pub(crate) has_own_votes: bool,
 }
 
 /// The state of one validator (lines 1 to 9).
@@ -76,6 +79,8 @@ pub struct Validator {
     /// The messages of later heights.
     pub(crate) later: PersistentMap<u64, Rounds>,
     pub(crate) previous: Option<Previous>,
+    /// The quorums of this height that were on its disk at its last restart, for display.
+    pub(crate) quorums_on_disk: Vec<(VoteKind, Label)>,
     pub(crate) service: Service,
     /// The received requests that are not executed yet, oldest first.
     pub(crate) pending: Vec<Op>,
@@ -106,6 +111,7 @@ impl Validator {
             log: Rounds::default(),
             later: PersistentMap::default(),
             previous: None,
+            quorums_on_disk: Vec::new(),
             service: Service::new(&context),
             pending: Vec::new(),
             highest_round: 0,

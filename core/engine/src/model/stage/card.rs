@@ -310,7 +310,8 @@ impl Text {
         self.full.is_empty()
     }
 
-    fn conceal(&mut self) {
+    /// Empties the text if it shows what its node cannot know.
+    pub fn conceal(&mut self) {
         if self.observed {
             *self = Self::default();
         }

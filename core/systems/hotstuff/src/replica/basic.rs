@@ -18,7 +18,7 @@ impl Replica {
     }
 
     /// The type of the votes that follow a QC of this type, unless that is a block's last.
-    pub(super) const fn phase_after(&self, phase: Phase) -> Option<Phase> {
+    pub(crate) const fn phase_after(&self, phase: Phase) -> Option<Phase> {
         match phase {
             Phase::Prepare if self.context.settings.phases == 3 => Some(Phase::PreCommit),
             Phase::Prepare | Phase::PreCommit => Some(Phase::Commit),

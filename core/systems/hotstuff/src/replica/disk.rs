@@ -10,6 +10,7 @@ impl Replica {
     pub(crate) fn rebooted(&self, kept: DiskState) -> Self {
         let mut new = Self::new(self.context.clone());
         (new.history, new.attack) = (self.history.clone(), self.attack);
+        new.history.restart();
         match kept {
             DiskState::Everything | DiskState::Image(_) => new.restore_all(self),
             DiskState::AllBut(lost) => new.restore_stale(self, lost as usize),

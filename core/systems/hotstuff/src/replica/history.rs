@@ -14,6 +14,8 @@ pub(crate) struct Seen {
     pub(crate) block: Rc<Block>,
     /// The highest type of QC that the replica has seen for it.
     pub(crate) certified: Option<Phase>,
+    /// The types of QC that it has seen since its last restart, with one bit for each [`Phase`].
+    certificates: u8,
 }
 
 /// What a replica has seen of the block tree, beyond the branch of its high QC.
@@ -49,6 +51,7 @@ impl History {
         if qc.view() > 0 {
             let seen = self.entry(&qc.block, log);
             seen.certified = seen.certified.max(Some(qc.phase));
+            seen.certificates |= 1 << qc.phase as u8;
         }
     }
 
@@ -64,10 +67,30 @@ impl History {
             self.recent.push_back(Seen {
                 block: block.clone(),
                 certified: None,
+                certificates: 0,
             });
             self.recent.len() - 1
         });
         &mut self.recent[index]
+    }
+
+    /// Returns whether the replica has seen this type of QC for a block since its last restart.
+    pub(crate) fn has_certificate(&self, block: &Block, phase: Phase) -> bool {
+        let seen = self.recent.iter().rfind(|seen| seen.block.id == block.id);
+        seen.is_some_and(|seen| seen.certificates >> phase as u8 & 1 == 1)
+    }
+
+    /// Returns the recent blocks for which the replica has seen a QC since its last restart.
+    pub(crate) fn certified_since_restart(&self) -> impl Iterator<Item = &Rc<Block>> {
+        let certified = self.recent.iter().filter(|seen| seen.certificates != 0);
+        certified.map(|seen| &seen.block)
+    }
+
+    /// Records a restart. The blocks stay, because metrics cover the whole run.
+    pub(super) fn restart(&mut self) {
+        for seen in &mut self.recent {
+            seen.certificates = 0;
+        }
     }
 
     /// Whether it saw another block of the same view before this one.

@@ -58,6 +58,15 @@ impl Pacemaker {
         self.certificate.opens()
     }
 
+    /// Returns its view, if a timeout certificate has opened that view since the last restart and
+    /// the last execution.
+    pub(crate) const fn view_opened_by_timeouts(&self) -> Option<u32> {
+        match self.certificate {
+            Certificate::Timeouts(view, _) if self.failures > 0 => Some(view),
+            _ => None,
+        }
+    }
+
     /// How often the timeout has doubled: once for each failed leader whose turn is over [11].
     pub(crate) fn doublings(&self) -> u32 {
         (self.failures - u32::from(self.view() < self.after_failure)).min(MAX_DOUBLINGS)

@@ -46,7 +46,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 }
 
 /// What a replica did last, while it collects nothing.
-fn status(run: &Run<'_>, replica: &Replica) -> Text {
+pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
     let refused = replica.history.refused.as_ref();
     if let Some((_, lock)) = refused.filter(|it| it.0.view == replica.view) {
         let lock = block_name(run.world, lock);
@@ -103,7 +103,7 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
 }
 
 /// The end of its log, solid, and the uncommitted blocks of its newest branch.
-fn branch(run: &Run<'_>, replica: &Replica) -> Row {
+pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
     let (log, executed) = (&replica.log, replica.executed());
     let hidden = log.len().saturating_sub(SHOWN);
     let open = Vec::from_iter(newest(replica).branch_above(executed).take(SHOWN));

@@ -51,6 +51,7 @@ pub(crate) fn rebooted(before: &Replica, kept: DiskState) -> Replica {
         undo(&mut replica, lost);
     }
     let mut replica = persistent_part(replica);
+    replica.log.forget_quorums();
     replica.splits_clients = before.splits_clients;
     replica.rolled_back_to =
         (replica.last_executed < before.last_executed).then_some(replica.last_executed);

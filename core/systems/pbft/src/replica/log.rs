@@ -91,12 +91,34 @@ pub(crate) enum Stage {
     Committed,
 }
 
+/// The quorums that a replica has seen for a proposal, in the present view and since its last
+/// restart. Only observers read this.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Witnessed {
+    pub(crate) label: Label,
+    pub(crate) is_prepared: bool,
+    pub(crate) is_committed: bool,
+}
+
+impl Witnessed {
+    /// Returns the record of a proposal that has no quorum yet.
+    pub(crate) const fn proposal(label: Label) -> Self {
+        Self {
+            label,
+            is_prepared: false,
+            is_committed: false,
+        }
+    }
+}
+
 /// The protocol state of one sequence number.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slot {
     pub(crate) stage: Stage,
     /// The digest accepted in the current view and, for observers, the batch that it stands for.
     pub(crate) accepted: Option<(u64, Batch)>,
+    /// The quorums for the accepted proposal.
+    pub(crate) witnessed: Option<Witnessed>,
     pub(crate) prepares: Tally,
     pub(crate) commits: Tally,
     /// The prepared certificate of the highest view; it survives view changes (section 4.4).
@@ -134,6 +156,7 @@ impl Slot {
     fn leave_view(&mut self) {
         self.stage = Stage::Empty;
         self.accepted = None;
+        self.witnessed = None;
         self.prepares.clear();
         self.commits.clear();
     }
@@ -148,6 +171,8 @@ pub(crate) struct Log {
     window: u64,
     /// The slots from h + 1 on. They are allocated on demand, so that snapshots stay small.
     slots: Vec<Slot>,
+    /// The quorums of the slot at h, which a picture still shows after that slot is discarded.
+    discarded: Option<Witnessed>,
 }
 
 impl Log {
@@ -156,6 +181,7 @@ impl Log {
             low: 0,
             window,
             slots: Vec::new(),
+            discarded: None,
         }
     }
 
@@ -251,6 +277,7 @@ impl Log {
     /// Discards the slots up to a new stable checkpoint.
     pub(crate) fn collect_garbage(&mut self, stable: u64) {
         debug_assert!(stable >= self.low, "the low watermark never decreases");
+        self.discarded = self.witnessed(stable);
         let discarded = (stable.saturating_sub(self.low) as usize).min(self.slots.len());
         self.slots.drain(..discarded);
         self.low = stable;
@@ -259,6 +286,26 @@ impl Log {
     /// Discards the current view's votes and PRE-PREPAREs, and keeps certificates and batches.
     pub(crate) fn leave_view(&mut self) {
         self.slots.iter_mut().for_each(Slot::leave_view);
+        self.discarded = None;
+    }
+
+    /// Returns the quorums that the replica has seen for a sequence number in the present view.
+    pub(crate) fn witnessed(&self, sequence: u64) -> Option<Witnessed> {
+        if sequence == self.low {
+            self.discarded
+        } else {
+            self.get(sequence)?.witnessed
+        }
+    }
+
+    /// Forgets which quorums the replica has seen, at a restart. The votes themselves are on disk.
+    pub(crate) fn forget_quorums(&mut self) {
+        self.discarded = None;
+        for slot in &mut self.slots {
+            let unfinished = slot.accepted.is_some() && slot.committed.is_none();
+            let witnessed = slot.witnessed.filter(|_| unfinished);
+            slot.witnessed = witnessed.map(|witnessed| Witnessed::proposal(witnessed.label));
+        }
     }
 }
 

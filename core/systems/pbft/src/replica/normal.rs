@@ -5,7 +5,7 @@
 
 use super::Replica;
 use super::disk::Write;
-use super::log::{Slot, Stage};
+use super::log::{Slot, Stage, Witnessed};
 use crate::certificate::{Committed, Prepared};
 use crate::message::{Batch, Msg, digest};
 use crate::spec::stages::index::{COMMITTED, PREPARED};
@@ -89,6 +89,7 @@ impl Replica {
         if let Some(slot) = self.log.slot(label.sequence) {
             slot.accepted = Some((label.digest, batch));
             slot.stage = Stage::PrePrepared;
+            slot.witnessed = Some(Witnessed::proposal(label));
         }
     }
 
@@ -212,6 +213,8 @@ impl Replica {
             return;
         }
         slot.stage = Stage::Prepared;
+        let witnessed = slot.witnessed.get_or_insert(Witnessed::proposal(label));
+        witnessed.is_prepared = true;
         // A quorum of one needs no PREPARE at all.
         let nobody = Voters::default();
         let voters = slot.prepares.of(label.digest).unwrap_or(&nobody);
@@ -312,6 +315,8 @@ impl Replica {
             "committed-local implies prepared"
         );
         slot.stage = Stage::Committed;
+        let witnessed = slot.witnessed.get_or_insert(Witnessed::proposal(label));
+        witnessed.is_committed = true;
         let votes = slot.commits.count(label.digest);
         // After a view change a request commits again, and keeps its first certificate.
         if slot.committed.is_none()

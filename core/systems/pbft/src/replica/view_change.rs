@@ -186,6 +186,9 @@ impl Replica {
             for_this_view += u32::from(view == self.view);
             for_higher_views += u32::from(view > self.view);
         }
+        if for_this_view >= self.quorum() {
+            self.view_with_quorum = Some(self.view);
+        }
         if for_this_view >= self.quorum() && self.is_primary() {
             self.send_new_view(out);
         } else if for_this_view + for_higher_views >= self.quorum() && !self.awaiting_new_view {

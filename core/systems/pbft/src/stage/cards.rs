@@ -1,5 +1,6 @@
 //! The status cards that the visualization shows for replicas and clients.
 
+use super::rings::has_caught_up;
 use super::{Run, request_name};
 use crate::Pbft;
 use crate::kinds::{self, KINDS};
@@ -32,10 +33,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
     let Pbft::Replica(replica) = run.node(node) else {
         return client_principal(run.world, node);
     };
-    // A replica that has complained in vain, and has caught up since, is as far as the others.
-    let has_caught_up =
-        replica.last_executed > 0 && replica.pending.is_empty() && !replica.awaiting_new_view;
-    if !replica.active && !has_caught_up {
+    if !replica.active && !has_caught_up(replica) {
         let text = Text::from(t!("view change")).or(format!("→ v{}", replica.view));
         return Principal::plain(text.toned(Tone::Warn));
     }
@@ -102,7 +100,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         rows: vec![
             completed_prepares(run, node, replica)
                 .unwrap_or_else(|| vote_gauge(run.world, node, status)),
-            log(run, replica),
+            log(run, replica, AHEAD),
             timer,
         ],
         ..run.card(node)
@@ -152,7 +150,8 @@ fn last_executed(run: &Run<'_>, replica: &Replica) -> Text {
 }
 
 /// The recent slots: each has its sequence number and its request, and is solid once committed.
-fn log(run: &Run<'_>, replica: &Replica) -> Row {
+/// The row ends at most `ahead` slots after the last executed one.
+pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
     let low = replica.log.low_watermark();
     let hidden = replica.last_executed.saturating_sub(BEHIND).max(low);
     let mut cells = Vec::new();
@@ -163,7 +162,7 @@ fn log(run: &Run<'_>, replica: &Replica) -> Row {
             ..Cell::new(format!("≤{low}"), Hue::SLATE, Fill::Solid, description)
         });
     }
-    let last = replica.last_executed.max(low) + AHEAD;
+    let last = replica.last_executed.max(low) + ahead;
     for (sequence, slot) in (hidden + 1..=last).zip(replica.log.after(hidden)) {
         let mut cell = slot_cell(run, replica, sequence, slot);
         cell.key = Some(sequence);

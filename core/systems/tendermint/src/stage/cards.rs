@@ -45,7 +45,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
         central: up && validator.is_proposer(),
         rows: vec![
             progress(run, validator),
-            values(run, validator),
+            values(run, validator, BEHIND),
             timer,
             Row::line(t!("proposer: {proposer}", proposer)),
         ],
@@ -85,9 +85,9 @@ fn last_decided(run: &Run<'_>, validator: &Validator) -> Text {
     Text::from(t!("decided {value}", value)).or(format!("✓ {value}"))
 }
 
-/// The last decisions, which are solid, and then the lock.
-fn values(run: &Run<'_>, validator: &Validator) -> Row {
-    let more = validator.decisions.len().saturating_sub(BEHIND);
+/// The last `count` decisions, which are solid, and then the lock.
+pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row {
+    let more = validator.decisions.len().saturating_sub(count);
     let decided = validator.decisions.since(more).map(|it| {
         let proposal = it.proposal.body();
         Cell {

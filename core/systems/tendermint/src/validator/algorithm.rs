@@ -305,6 +305,7 @@ impl Validator {
         (self.locked, self.valid) = (None, None);
         self.previous = Some(Previous {
             log: std::mem::take(&mut self.log),
+            has_own_votes: true,
         });
         if let Some(held) = self.later.get(self.height) {
             self.log = held.clone();

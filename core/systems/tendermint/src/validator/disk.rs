@@ -4,10 +4,10 @@
 use super::{Step, Validator};
 use crate::flaw;
 use crate::log::Polka;
-use crate::message::VoteKind;
+use crate::message::{VoteKind, label};
 use crate::node::Node;
 use quorumscope_engine::model::omission::Fact;
-use quorumscope_engine::model::protocol::{Claim, DiskState, Out};
+use quorumscope_engine::model::protocol::{Claim, DiskState, Label, Out};
 use quorumscope_engine::skips;
 
 impl Validator {
@@ -26,7 +26,26 @@ impl Validator {
         };
         after.pending.clear();
         (after.awaits_polka, after.awaits_decision) = (false, false);
+        after.quorums_on_disk = after.quorums();
+        if let Some(previous) = &mut after.previous {
+            previous.has_own_votes = false;
+        }
         after
+    }
+
+    /// Returns every quorum of votes in the log of the current height.
+    fn quorums(&self) -> Vec<(VoteKind, Label)> {
+        let mut quorums = Vec::new();
+        for (number, round) in self.log.iter() {
+            for kind in [VoteKind::Prevote, VoteKind::Precommit] {
+                for (digest, voters) in round.votes(kind).iter() {
+                    if voters.count() >= self.quorum() {
+                        quorums.push((kind, label(self.height, number, digest)));
+                    }
+                }
+            }
+        }
+        quorums
     }
 
     /// The state in which it is about to start an earlier round of this height.

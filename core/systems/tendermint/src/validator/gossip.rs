@@ -147,6 +147,10 @@ impl Validator {
                 votes.merge(label.digest, &decided.voters);
             }
         }
+        let height = self.height;
         self.apply_rules(0..self.log.end(), out);
+        if let Some(previous) = self.previous.as_mut().filter(|_| self.height > height) {
+            previous.has_own_votes = false;
+        }
     }
 }
