@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { openPage } from './harness.mjs';
 
 test('the tally has the votes cast, and then those of the selected node', async () => {
-  const page = await openPage({ path: '?n=10&t=0.1&autoplay=0', fresh: true });
+  const page = await openPage({ path: '?protocol=paxos&n=16&t=0.03&autoplay=0', fresh: true });
   const told = (/** @type {RegExp} */ text) => page.getByLabel(text).or(page.getByText(text)).first().waitFor({ state: 'attached' });
   await told(/PREPARE votes cast, quorum 7 of 10; m1: \d+ votes/);
   await page.getByRole('button', { name: /^Replica 2/i }).first().press('Enter');

@@ -13,7 +13,7 @@
 //! Like the engine's registry, the module is in no layer: it holds types of `run`, `scene` and
 //! `view`, and they read it.
 
-use crate::run::conflict::{Conflict, Finder};
+use crate::run::conflict::{Conflict, Finder, false_messages};
 use crate::run::{node_panel as panel_data, tally};
 use crate::scene::picture::Picture;
 use crate::scene::{atlas, conflict, illustration, node_panel, quiet, schematic};
@@ -28,6 +28,7 @@ pub(crate) const IS_SPLIT: bool = cfg!(all(feature = "split", target_arch = "was
 #[derive(Clone, Copy)]
 pub(crate) struct Hooks {
     pub(crate) find_conflict: Option<Finder>,
+    pub(crate) find_false_messages: Option<false_messages::Finder>,
     pub(crate) conflict_painter: Option<&'static dyn conflict::Painter>,
     pub(crate) build_tally: Option<tally::Builder>,
     pub(crate) draw_tally: Option<node_panel::TallyPainter>,
@@ -47,6 +48,7 @@ pub(crate) struct Hooks {
 impl Hooks {
     const NONE: Self = Self {
         find_conflict: None,
+        find_false_messages: None,
         conflict_painter: None,
         build_tally: None,
         draw_tally: None,
@@ -80,6 +82,7 @@ impl Hooks {
 
     const fn with_conflicts(mut self) -> Self {
         self.find_conflict = Some(Conflict::find);
+        self.find_false_messages = Some(false_messages::find);
         self.conflict_painter = Some(&conflict::Conflicts);
         self
     }

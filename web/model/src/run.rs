@@ -24,6 +24,7 @@ pub mod plain;
 pub mod present;
 pub mod regions;
 pub mod request;
+pub mod rings;
 pub mod schematic;
 pub mod session;
 mod sides;

@@ -74,6 +74,8 @@ pub(crate) mod quiet;
 
 mod recent;
 
+mod ring;
+
 mod timer;
 mod token;
 

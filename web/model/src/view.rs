@@ -402,7 +402,8 @@ impl View {
     /// Whether the main run's votes are counted on the stage.
     pub(crate) fn shows_tally(&self) -> bool {
         let has_room = || self.ui.viewport.stage.0 > 0.0 && self.layout().tally.is_some();
-        self.present.has_votes() && (self.comparison.is_some() || has_room())
+        let may_be_compared = self.comparison.is_some() && !self.present.board.has_rings();
+        self.present.has_votes() && (may_be_compared || has_room())
     }
 
     /// The stage in words. A tally that is not shown is left out: it would be there only if an earlier

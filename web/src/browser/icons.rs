@@ -71,6 +71,23 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
     }
 }
 
+/// Returns the icon of a kind of message on a stage with rings, where a glyph has no letter. A vote
+/// stands in a ring like those around the nodes; `ring` says whether that is closed.
+pub fn glyph_icon(spec: &Spec, kind: u8, ring: Option<bool>) -> Html {
+    let (hue, kind) = style(spec, kind);
+    let radius = if ring.is_some() { 5.0 } else { 8.0 };
+    let colour = format!("var(--kind-{hue})");
+    html! {
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+            <polygon points={svg_points(&shape(kind), 12.0, radius)} fill={colour.clone()} />
+            if let Some(is_closed) = ring {
+                <circle cx="12" cy="12" r="9.55" fill="none" stroke={colour} stroke-width="2.8" transform="rotate(-75 12 12)"
+                    stroke-dasharray={(!is_closed).then_some("15 5")} />
+            }
+        </svg>
+    }
+}
+
 /// The icon of a message kind that is drawn as an arrow in its colour.
 pub fn arrow_icon(kind: u8) -> Html {
     let style = format!("color:var(--kind-{})", colour(kind));

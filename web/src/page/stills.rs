@@ -126,7 +126,10 @@ fn the_switcher_has_a_different_picture_of_each_systems_opening_run() {
         let present = opening(listed.name);
         let layout = Layout::without_headline(THUMBNAIL, &present);
         assert!(
-            !layout.cards.is_empty() || layout.panel.is_some() || layout.atlas.is_some(),
+            !layout.cards.is_empty()
+                || layout.has_rings
+                || layout.panel.is_some()
+                || layout.atlas.is_some(),
             "{}",
             listed.name
         );

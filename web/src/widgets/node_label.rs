@@ -8,8 +8,25 @@ use quorumscope_model::scene::cut;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 
-/// A node's accessible name: its card and its faults.
+/// A node's accessible name: its card, its faults, and the rings that have closed around it.
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
+    let label = card_label(view, actor, lag);
+    let is_faulty = !actor.status.honest && view.ui.allows(Fact::OtherNodes);
+    let is_drawn = view.ui.visibility().shows_node(actor.id) && actor.status.up && !is_faulty;
+    let rings = view.present.board.rings.nodes.get(actor.id.index());
+    let rounds = rings
+        .filter(|_| is_drawn)
+        .map_or(&[][..], |rings| &rings.rounds);
+    let closed = rounds.iter().filter(|ring| ring.is_closed);
+    let counts = Vec::from_iter(closed.map(|ring| ring.count().full));
+    if counts.is_empty() {
+        return label;
+    }
+    let quorums = t!("quorums reached: {counts}", counts = counts.join(", "));
+    format!("{label}; {quorums}")
+}
+
+fn card_label(view: &View, actor: &Actor, lag: u64) -> String {
     let Some(mut card) = view.card(actor.id) else {
         return summary_label(view, actor, lag);
     };

@@ -12,6 +12,9 @@ use quorumscope_engine::{t, text};
 const STAGE: &str =
     text!("{nodes}[, {down} of them down][, and {clients}]; {traffic|no messages in flight}.");
 
+/// How many Byzantine nodes have their lies described.
+const MAX_LIARS: usize = 3;
+
 /// Describes the stage in words, from one node's viewpoint if given.
 #[must_use]
 pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
@@ -67,12 +70,16 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
     for sentence in picture::of(present).map_or_else(Vec::new, |own| own.describe(present)) {
         text.extend([" ", &sentence]);
     }
+    for (liar, told) in present.board.false_messages.iter().take(MAX_LIARS) {
+        let tells = t!("tells {node}", node = told.recipients(&present.membership));
+        let liar = present.membership.short(*liar);
+        text = format!("{text} {liar}: {tells}: {}.", told.name.full);
+    }
     text + &describe_conflict(present).unwrap_or_default()
 }
 
 /// What the first Byzantine nodes tell whom, and the facts of a violation.
 fn describe_conflict(present: &Present) -> Option<String> {
-    const MAX_LIARS: usize = 3;
     let (conflict, membership) = (present.board.conflict.as_ref()?, &present.membership);
     let said = |node: NodeId| {
         let part = conflict.spoken(node, membership)?;

@@ -50,6 +50,8 @@ pub struct Wait {
     /// The wall time that the caption still needs.
     pub(crate) ms: f64,
     pub(crate) tempo: Tempo,
+    /// The part of that wall time in which the picture stands still, because a ring has just closed.
+    pub(crate) hold_ms: f64,
 }
 
 /// How time passes under a caption.
@@ -215,6 +217,11 @@ impl Clock {
         self.glide = None;
         match self.pace {
             Pace::Steady => {
+                if let Some(wait) = self.wait.as_mut().filter(|wait| wait.hold_ms > 0.0) {
+                    wait.hold_ms -= frame_ms;
+                    wait.ms -= frame_ms;
+                    return now;
+                }
                 if let Some(wait) = self
                     .wait
                     .as_mut()

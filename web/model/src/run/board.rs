@@ -3,10 +3,11 @@
 use crate::hooks;
 use crate::run::card_sizes::Partner;
 use crate::run::colours;
-use crate::run::conflict::Conflict;
+use crate::run::conflict::{Conflict, Told};
 use crate::run::names::Names;
 use crate::run::node_panel::Panel;
 use crate::run::present::{Actor, Present};
+use crate::run::rings::AllRings;
 use crate::run::schematic::Subject;
 use crate::run::staging::Staging;
 use crate::run::tally::Tally;
@@ -94,6 +95,11 @@ pub struct Board {
     pub cards: Vec<Card>,
     /// The principal value of each node; empty if the system has its own picture.
     pub principals: Vec<Principal>,
+    /// The votes that each node counts, if the system draws them as rings.
+    pub rings: AllRings,
+    /// The lies that each Byzantine node has told during the latest request, other than proposals
+    /// and votes. They are found only for a stage with rings.
+    pub false_messages: Vec<(NodeId, Told)>,
     /// For each node, the fraction that is left of its most urgent timeout.
     pub timeouts: Vec<Option<f32>>,
     /// The number of rows that each card shows while collapsed.
@@ -185,8 +191,7 @@ impl Board {
             ..Self::default()
         };
         if illustrate.is_none() {
-            board.principals =
-                Vec::from_iter(present.actors.iter().map(|it| visuals.principal(it.id)));
+            board.add_node_values(world, &*visuals, present);
         }
         let is_ring = arrangement.flow == Flow::Ring && illustrate.is_none();
         if arrangement.slots().count() <= MAX_CARDS
@@ -221,6 +226,28 @@ impl Board {
         board.arrangement = arrangement;
         board.add_colours_and_log_end(world, present, active.viewpoint.is_some());
         board
+    }
+
+    /// Adds what each node shows without a card: its value, its rings, and its lies.
+    fn add_node_values(&mut self, world: &dyn World, visuals: &dyn Visuals, present: &Present) {
+        self.rings = AllRings::new(visuals, present, self.conflict.as_ref());
+        self.principals = Vec::from_iter(present.actors.iter().map(|actor| {
+            match self.rings.nodes.get(actor.id.index()) {
+                Some(rings) if !rings.has_stored_values => rings.value.clone(),
+                _ => visuals.principal(actor.id),
+            }
+        }));
+        if let Some(find) = hooks::installed().find_false_messages
+            && self.has_rings()
+        {
+            self.false_messages = find(world, present);
+        }
+    }
+
+    /// Whether the nodes are round, with a ring for each round of votes, and have no cards.
+    #[must_use]
+    pub const fn has_rings(&self) -> bool {
+        !self.rings.kinds.is_empty()
     }
 
     /// Gives nodes the stage's names in the texts beside their cards.
@@ -309,6 +336,7 @@ impl Board {
             card.conceal();
         }
         self.principals.iter_mut().for_each(Principal::conceal);
+        self.rings.conceal();
         (self.is_concealed, self.schematic) = (true, None);
         self.headline.alert = None;
         (self.headline.figures).retain(|figure| !figure.value.observed);
@@ -375,33 +403,48 @@ fn with_given_name(mut card: Card, name: Option<&str>) -> Card {
     card
 }
 
-/// Adds a meter for a node's receive buffer and its router's queue, where they are bounded, and
-/// for its processor and its uplink, where they have a cost.
+/// Adds the meters of a node's queues. An overflow is the subject of its run, so the meter of a
+/// bounded queue comes first, where a cropped card keeps it.
 fn with_buffers(mut card: Card, actor: &Actor) -> Card {
-    let [processor, uplink] = actor.queues;
-    for (label, length) in [(t!("uplink"), uplink), (t!("inbox"), processor)] {
-        if let Some(length) = length {
-            let meter = Row::Meter {
-                label: label.into(),
-                level: Some(Actor::queue_level(length)),
-                tone: Tone::Active,
-                note: length.to_string().into(),
-            };
-            card.rows.insert(card.rows.len().min(1), meter);
-        }
+    for meter in device_meters(actor) {
+        card.rows.insert(card.rows.len().min(1), meter);
     }
-    for (label, (len, capacity)) in actor.buffers() {
-        let full = len >= capacity;
-        let meter = Row::Meter {
-            label: label.into(),
-            level: Some(len as f32 / capacity.max(1) as f32),
-            tone: if full { Tone::Bad } else { Tone::Active },
-            note: Text::from(format!("{len}/{capacity}")).bad_if(full),
-        };
-        // Its overflow is the subject, so a cropped card keeps it.
+    for meter in buffer_meters(actor) {
         card.rows.insert(0, meter);
     }
     card
+}
+
+/// Returns a meter for each queue of a node that is bounded or has a cost.
+pub(crate) fn queue_meters(actor: &Actor) -> Vec<Row> {
+    device_meters(actor).chain(buffer_meters(actor)).collect()
+}
+
+/// Returns the meters of a node's uplink and its processor, where they have a cost.
+fn device_meters(actor: &Actor) -> impl Iterator<Item = Row> + use<> {
+    let [processor, uplink] = actor.queues;
+    let queues = [(t!("uplink"), uplink), (t!("inbox"), processor)];
+    queues.into_iter().filter_map(|(label, length)| {
+        Some(Row::Meter {
+            label: label.into(),
+            level: Some(Actor::queue_level(length?)),
+            tone: Tone::Active,
+            note: length?.to_string().into(),
+        })
+    })
+}
+
+/// Returns the meters of a node's receive buffer and its router's queue, where they are bounded.
+fn buffer_meters(actor: &Actor) -> impl Iterator<Item = Row> + use<> {
+    actor.buffers().map(|(label, (length, capacity))| {
+        let is_full = length >= capacity;
+        Row::Meter {
+            label: label.into(),
+            level: Some(length as f32 / capacity.max(1) as f32),
+            tone: if is_full { Tone::Bad } else { Tone::Active },
+            note: Text::from(format!("{length}/{capacity}")).bad_if(is_full),
+        }
+    })
 }
 
 fn cells(row: &Row) -> &[Cell] {
@@ -476,7 +519,7 @@ impl Present {
         notes.extend(self.furthest_behind());
         let each = self.sample_stride * self.drawing_stride();
         if each > 1 && (!self.board.is_field() || self.board.labels.is_empty()) {
-            notes.push(t!("one stroke per {each} messages", each));
+            notes.push(t!("one mark per {each} messages", each));
         }
         notes.join(" · ")
     }

@@ -3,6 +3,7 @@
 
 mod callouts;
 pub(crate) mod facts;
+pub(crate) mod false_messages;
 mod statements;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -157,6 +158,9 @@ pub struct Conflict {
     pub replaces_rows: bool,
     /// The time of that violation.
     pub at: Time,
+    /// The position in the log that all nodes show, because they have violated agreement there or
+    /// the run is over. While this is `None`, each node shows what it is working on.
+    pub slot: Option<u64>,
 }
 
 impl Conflict {
@@ -191,6 +195,7 @@ impl Conflict {
         let decision = |index| (values.decision)(world, witness, index);
         let facts = [decision(0)?, decision(1)?];
         (self.is_pair, self.replaces_rows, self.at) = (true, true, witness.at);
+        self.slot = Some(witness.sequence);
         let pair = [facts[0].value, facts[1].value];
         self.set_pairs(world, values, &[values.fixed.unwrap_or(pair)]);
         for (&node, NodeDecision { value, text, votes }) in witness.nodes.iter().zip(facts) {
@@ -290,6 +295,7 @@ impl Conflict {
         if let Some((_, sequence)) = topic.filter(|_| violation.is_none()) {
             self.add_executions(log, present, sequence);
             self.is_settled = statements::is_over(world, present);
+            self.slot = self.is_settled.then_some(sequence);
         }
         Some(())
     }

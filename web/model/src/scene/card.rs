@@ -5,7 +5,8 @@ mod rows;
 mod status;
 mod traitor;
 
-pub(super) use rows::{bar, height_steps};
+pub(super) use cells::draw_cell;
+pub(super) use rows::{bar, draw as draw_row, height_steps};
 pub(super) use status::Status;
 
 use super::conflict::{self, TELLS_HEIGHT};
@@ -332,12 +333,9 @@ pub(super) fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Stat
         let ring = Some((Ink::Accent, 1.5));
         (scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, None, ring)).dashed();
     }
-    if let Some(left) = status.timeout {
-        timer::around(scene, place, CORNER, left);
-    }
     let (fill, edge) = match () {
         () if status.down => (Ink::Client, (Ink::Bad, 1.25)),
-        () if status.byzantine => (Ink::Traitor, (Ink::Traitor, 2.0)),
+        () if status.byzantine => (Ink::Traitor, (Ink::Observer, 1.5)),
         () if card.central => (Ink::Node, (Ink::Ink, 2.0)),
         () => (Ink::Node, (Ink::Edge, 1.0)),
     };
@@ -347,6 +345,11 @@ pub(super) fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Stat
     }
     if status.paused {
         node::pause_sign(scene, at(place.right() - 2.0, place.y), 7.0);
+    }
+    if let Some(left) = status.timeout {
+        let inset = if status.paused { 19.0 } else { 3.0 };
+        let corner = at(place.right() - inset, place.y - 1.0);
+        timer::pie(scene, corner, timer::RADIUS - 1.0, left);
     }
 }
 

@@ -2,6 +2,7 @@
 //! facts of a violation.
 
 mod facts;
+mod spokes;
 #[cfg(test)]
 mod tests;
 
@@ -40,8 +41,8 @@ pub(crate) trait Painter {
     fn wall(&self, lane: &Lane, present: &Present, layout: &Layout) -> Option<f32>;
     /// Small areas along the line of a partition.
     fn line_areas(&self, present: &Present, layout: &Layout) -> Vec<Rect>;
-    /// Draws the line of a partition and the facts of a violation, on the layers of the links, of
-    /// the nodes, and of what lies in front of the messages.
+    /// Draws the line of a partition, the lies and the facts of a violation, on the layers of the
+    /// links, of the nodes, and of what lies in front of the messages.
     fn causes(
         &self,
         layers: [&mut Scene; 3],
@@ -84,6 +85,9 @@ impl Painter for Conflicts {
         let name = partition::draw(below, present, layout, taken);
         let earlier = taken.len();
         facts::draw([below, nodes, front], present, (layout, view), taken);
+        if layout.has_rings {
+            spokes::draw(below, nodes, present, layout, view, taken);
+        }
         // Where a fact needs the room, no empty frame is left under it.
         let is_uncovered =
             |name: &Rect| !taken[earlier..].iter().any(|fact| fact.intersects(*name));

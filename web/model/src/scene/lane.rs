@@ -11,6 +11,10 @@ const BEND: f32 = 0.10;
 /// The curvature between cards, which leave less room.
 const CARD_BEND: f32 = 0.05;
 
+/// Between nodes with rings, a message stays close to the line of its link. The two directions of a
+/// link are at most this far apart.
+const MAX_CLEARANCE: f32 = 16.0;
+
 /// A quadratic curve.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Lane {
@@ -31,9 +35,11 @@ impl Lane {
         let from = a.at.lerp(b.at, (a.radius / distance).min(0.45));
         let to = b.at.lerp(a.at, (b.radius / distance).min(0.45));
         // Smaller nodes have smaller messages, which need less room to pass.
-        let bend = layout
-            .panel
-            .map_or(a.radius.min(b.radius) / distance, |_| BEND);
+        let mut clearance = a.radius.min(b.radius);
+        if layout.has_rings {
+            clearance = clearance.min(MAX_CLEARANCE);
+        }
+        let bend = layout.panel.map_or(clearance / distance, |_| BEND);
         Some(Self::bent(from, to, bend.min(BEND)))
     }
 

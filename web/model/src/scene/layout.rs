@@ -1,4 +1,4 @@
-//! Positions nodes on the stage: as cards if they fit, otherwise as dots.
+//! Positions the nodes on the stage: as round nodes with rings, as cards, or as dots.
 //!
 //! A layout is computed from the size of the stage and the `Present`, and remembers no earlier
 //! frame. So the painter, the pointer, the elements above the canvas and an exported picture can
@@ -8,13 +8,14 @@
 //!
 //! 1. The headline and the system's own panel take theirs.
 //! 2. The run's picture places the nodes itself if it fits, and nothing below applies.
-//! 3. `cards` tries the system's arrangement, as a ring or in tiers. Cards come first because they
-//!    show a node's state without a click. The two runs of a lesson's step get cards only if both
-//!    can, and in the same direction.
-//! 4. If no candidate fits, `dots` places small nodes by their roles. Dots give up room for the
+//! 3. A system that has rings of votes gets its nodes from `ellipse`, at every size.
+//! 4. For any other system, `cards` tries the system's arrangement, as a ring or in tiers. Cards
+//!    come first because they show a node's state without a click. The two runs of a lesson's step
+//!    get cards only if both can, and in the same direction.
+//! 5. If no candidate fits, `dots` places small nodes by their roles. Dots give up room for the
 //!    tally, and cards do not. That room depends on whether the system votes and not on whether a
 //!    tally exists yet, so no node moves when it appears.
-//! 5. The panel and the picture may then adjust the result, as by moving dots to their regions.
+//! 6. The picture may then adjust the result, as by moving dots to their regions.
 //!
 //! Pictures and panels are reached through `hooks`, so that their code stays out of the first
 //! download.
@@ -22,6 +23,8 @@
 mod cache;
 mod cards;
 pub(super) mod dots;
+mod ellipse;
+pub(super) mod notes;
 pub(super) mod regions;
 mod ring;
 mod tiers;
@@ -31,6 +34,7 @@ pub(super) use cards::GROWTH;
 pub use cards::Partner;
 pub(crate) use cards::SizeRequest;
 pub use dots::{shape, zoom};
+pub use notes::NotePlace;
 
 use super::atlas::Atlas;
 use super::{headline, node_panel, picture};
@@ -111,6 +115,10 @@ pub struct Layout {
     pub tally: Option<Rect>,
     /// The regions, if the nodes stand in theirs.
     pub atlas: Option<Atlas>,
+    /// Whether the nodes have rings of votes. The radius of a node then includes its rings.
+    pub has_rings: bool,
+    /// The room for the note beside each node with rings. The list is empty for other nodes.
+    pub notes: Vec<Option<NotePlace>>,
 }
 
 impl Layout {
@@ -132,41 +140,52 @@ impl Layout {
         }
         let panel = node_panel::own(present, None);
         let place = panel.and_then(|panel| panel.place(size, top, present.servers()));
-        let has_tally = top > 0.0
-            && present.has_votes()
-            && present.board.regions.is_none()
-            && !place.and(panel).is_some_and(node_panel::Content::has_tally);
-        let tally = node_panel::Place::of_tally(size, top, place).filter(|_| has_tally);
         let size = place.map_or(size, |place| place.nodes);
-        let mut empty = Self::empty(size, &present.membership);
-        empty.has_headline = top > 0.0;
-        if picture::place(present, &mut empty).is_some() {
-            return empty;
+        let mut layout = Self::empty(size, &present.membership);
+        layout.has_headline = top > 0.0;
+        if picture::place(present, &mut layout).is_some() {
+            return layout;
         }
-        let area = empty.area();
-        let mut layout = cards::layout(&present.board, area, empty).unwrap_or_else(|| {
-            let size = tally.map_or(size, |tally| tally.nodes);
+        let area = layout.area();
+        if present.board.has_rings() {
+            ellipse::place(&mut layout, &present.membership);
+        } else {
+            layout = layout.with_cards_or_dots(top, present);
+        }
+        layout.node_panel = place.map(|place| place.panel);
+        if let Some(picture) = picture::of(present) {
+            picture.rearrange(present, area, &mut layout);
+        }
+        // On a map, the nodes of a region stand too close together for notes.
+        if layout.has_rings && layout.atlas.is_none() {
+            layout.notes = notes::place(&layout, present);
+        }
+        layout
+    }
+
+    /// Fills an empty layout with cards, or with dots and the tally if cards do not fit.
+    fn with_cards_or_dots(self, top: f32, present: &Present) -> Self {
+        let has_tally = top > 0.0 && present.has_votes() && present.board.regions.is_none();
+        let tally = node_panel::Place::of_tally(self.size, top).filter(|_| has_tally);
+        let size = tally.map_or(self.size, |tally| tally.nodes);
+        let mut layout = cards::layout(&present.board, self.area(), self).unwrap_or_else(|| {
             let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
             dots.middle.y += top;
             // The nodes of a low stage take more height than it has, but their labels must not.
             let bottoms = dots.nodes.iter().map(|place| place.bounds().bottom());
             dots.size.1 = bottoms.fold(size.1, f32::max);
+            dots.tally = tally.map(|tally| tally.panel);
             dots
         });
         layout.has_headline = top > 0.0;
-        // Beside cards, the tally takes no room of theirs.
-        layout.tally = tally
-            .filter(|tally| layout.cards.is_empty() || tally.nodes == size)
-            .map(|tally| tally.panel);
-        if let Some((panel, place)) = panel.zip(place) {
-            layout.node_panel = Some(place.panel);
-            panel.arrange(&mut layout);
-        }
-        if let Some(picture) = picture::of(present) {
-            picture.rearrange(present, area, &mut layout);
-        }
         layout
+    }
+
+    /// Returns the room for a node's note, if it has any.
+    #[must_use]
+    pub fn note(&self, node: NodeId) -> Option<NotePlace> {
+        *self.notes.get(node.index())?
     }
 
     /// The room for nodes: below the headline, and within the margins.
@@ -205,6 +224,8 @@ impl Layout {
             node_panel: None,
             tally: None,
             atlas: None,
+            has_rings: false,
+            notes: Vec::new(),
         }
     }
 

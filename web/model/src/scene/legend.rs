@@ -2,12 +2,14 @@
 
 mod cards;
 mod conflicts;
+mod rings;
 
 use super::layout::{Layout, NodePlace};
 use super::node::SmallNode;
+use super::node::voter::Voter;
 use super::spacetime::marker_style;
 use super::stage_view::StageView;
-use super::{Ink, Mark, Scene, links, partition, svg, token, traffic};
+use super::{Ink, Mark, Scene, links, partition, stage, svg, token, traffic};
 use crate::geometry::{Point, at};
 use crate::run::present::{Flash, FlashKind, Present};
 use quorumscope_engine::analysis::space_time::Kind;
@@ -150,8 +152,11 @@ type NodeSetup = fn(&mut SmallNode<'_>);
 #[must_use]
 pub fn nodes(present: &Present) -> Vec<Entry> {
     let (spec, one) = (present.spec, present.membership.serving().0);
+    let has_rings = present.board.has_rings();
+    let values = VALUE_STATES.iter().filter(|_| !has_rings);
+    let states = values.chain(&COMMON_STATES);
     let mut all: Vec<(String, NodeSetup)> =
-        Vec::from_iter(COMMON_STATES.map(|(description, setup)| (t(description).into(), setup)));
+        Vec::from_iter(states.map(|(description, setup)| (t(description).into(), *setup)));
     if let Some(leader) = spec.words.leads {
         // Only in quorum-based systems does a round correspond to one leader's term.
         let description = match spec.words.round.filter(|_| spec.quorums.is_some()) {
@@ -167,9 +172,11 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         };
         all.push((description, |it| it.status.byzantine = true));
     }
+    let radius = if has_rings { rings::RADIUS } else { RADIUS };
     let sample = SmallNode {
-        place: layout_of(&[(at(SIZE.0 / 2.0, SIZE.1 / 2.0 + 3.0), RADIUS)]).nodes[0],
+        place: layout_of(&[(at(SIZE.0 / 2.0, SIZE.1 / 2.0 + 3.0), radius)]).nodes[0],
         name: present.membership.short(NodeId(0)),
+        voter: has_rings.then(Voter::default),
         ..SmallNode::default()
     };
     let draw = |(description, setup): (String, NodeSetup)| {
@@ -178,11 +185,13 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         node.draw(&mut scene);
         entry(scene, description)
     };
-    all.into_iter().map(draw).collect()
+    let mut entries = rings::entries(present, &sample);
+    entries.extend(all.into_iter().map(draw));
+    entries
 }
 
-/// States that any node can be in.
-const COMMON_STATES: [(&str, NodeSetup); 9] = [
+/// How a node without rings shows its value.
+const VALUE_STATES: [(&str, NodeSetup); 5] = [
     (text!("idle"), |_| ()),
     (text!("has a value, such as a proposal"), |it| {
         it.principal = Principal::new("", Hue::BLUE, 0.0);
@@ -196,6 +205,14 @@ const COMMON_STATES: [(&str, NodeSetup); 9] = [
     (text!("another colour and shape: another value"), |it| {
         it.principal = Principal::new("", Hue::ORANGE, 1.0);
     }),
+];
+
+/// States that any node can be in.
+const COMMON_STATES: [(&str, NodeSetup); 5] = [
+    (
+        text!("a running timer: when the pie is full, the node times out"),
+        |node| node.status.timeout = Some(0.35),
+    ),
     (text!("crashed"), |it| it.status.down = true),
     (text!("silenced: cannot send"), |it| it.status.silent = true),
     (text!("paused"), |node| node.status.paused = true),
@@ -225,7 +242,13 @@ pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     let faults = LINK_FAULTS.map(|(fault, description)| {
         let mut scene = Scene::default();
         let ends = (NodeId(0), NodeId(1));
-        links::draw_fault(&mut scene, &two_nodes(), ends, fault, &mut Vec::new());
+        links::draw_fault(
+            &mut scene,
+            &two_nodes(present),
+            ends,
+            fault,
+            &mut Vec::new(),
+        );
         entry(scene, t(description))
     });
     let messages = MESSAGE_STATES
@@ -233,8 +256,7 @@ pub fn links_and_messages(present: &Present) -> Vec<Entry> {
     let mut line = Scene::default();
     let ends = [at(SIZE.0 * 0.4, 6.0), at(SIZE.0 * 0.6, SIZE.1 - 6.0)];
     partition::draw_line(&mut line, &[ends]);
-    let description =
-        t!("a network partition; each node names its side, and a click on the line heals it");
+    let description = t!("a network partition; a click on the line heals it");
     let all = messages.into_iter().chain(faults);
     all.chain([entry(line, description)]).collect()
 }
@@ -258,7 +280,7 @@ type MessageSetup = fn(&mut Present, InFlight);
 
 const MESSAGE_STATES: [(&str, MessageSetup); 6] = [
     (
-        text!("a message in flight; its shape and letter show its type"),
+        text!("a message in flight; its shape shows its type"),
         |present, flight| {
             present.flights.push(flight);
         },
@@ -306,9 +328,16 @@ fn flash(present: &mut Present, what: FlashKind) {
 }
 
 /// Two nodes, one at each side.
-fn two_nodes() -> Layout {
+fn two_nodes(present: &Present) -> Layout {
     let y = SIZE.1 / 2.0;
-    layout_of(&[(at(2.0, y), 13.0), (at(SIZE.0 - 8.0, y), 13.0)])
+    let has_rings = present.board.has_rings();
+    // A glyph between nodes with rings has a size to match them.
+    let (outside, radius) = if has_rings { (10.0, 23.0) } else { (0.0, 13.0) };
+    let ends = [at(2.0 - outside, y), at(SIZE.0 - 8.0 + outside, y)];
+    Layout {
+        has_rings,
+        ..layout_of(&ends.map(|end| (end, radius)))
+    }
 }
 
 fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
@@ -342,9 +371,21 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
             lost: None,
         },
     );
-    let (layout, view, mut scene) = (two_nodes(), still_view(&present), Scene::default());
+    let layout = two_nodes(&present);
+    let view = still_view(&present);
+    let mut scene = Scene::default();
     traffic::ghosts(&mut scene, &present, &layout, &view);
-    let mut messages = token::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
+    let mut messages = Scene::default();
+    let mut layers = token::glyphs::Layers {
+        below: &mut scene,
+        messages: &mut messages,
+        front: &mut Scene::default(),
+    };
+    stage::draw_messages(&mut layers, &present, &layout, &view, &mut Vec::new());
+    // The sample is of no particular type, so it has no name.
+    if layout.has_rings {
+        messages.marks.retain(|mark| mark.text_bounds().is_none());
+    }
     scene.append(&mut messages);
     traffic::flashes(&mut scene, &present, (&layout, &view), &mut Vec::new());
     scene

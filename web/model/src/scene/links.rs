@@ -1,5 +1,7 @@
 //! Draws links and their faults. A fault is an arrow, because it may affect one direction only.
 
+pub(super) mod network;
+
 use super::lane::Lane;
 use super::layout::Layout;
 use super::measure::{SMALL, bounds};
@@ -127,7 +129,7 @@ fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
     others.map(|node| (hub, node)).collect()
 }
 
-/// Makes links selectable, and draws the working ones of a topology: declared links, a star, or
+/// Makes links selectable, and draws the working ones of a topology: declared links, or
 /// tiers that form a tree, or would without a redundant node. A mesh would say nothing.
 fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option<NodeId>) {
     let pairs = hub.map_or_else(|| pairs(present, layout), |it| star(it, present.servers()));
@@ -136,8 +138,9 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option
     let is_narrow =
         |tier: &Vec<Group>| tier.iter().map(|it| it.slots.len()).sum::<usize>() <= MAX_REDUNDANT;
     let is_chain = tiers.len() > 2 && tiers.windows(2).all(|pair| pair.iter().any(is_narrow));
+    // The links between nodes with rings lie under all else, so `network` has drawn them already.
     let is_topology =
-        hub.is_some() || links.is_some() || *flow != Flow::Ring && (is_tree || is_chain);
+        !layout.has_rings && (links.is_some() || *flow != Flow::Ring && (is_tree || is_chain));
     let alpha = match pairs.len() {
         41.. => 0.14,
         // In a schematic, the links are a part of the point.
@@ -290,9 +293,14 @@ pub(super) fn draw_fault(
         return;
     };
     let (ink, label) = fault_look(fault);
-    let path = scene.path(lane.up_to(1.0), None, Some((ink, 1.5)));
-    path.dashed().faded(0.75);
-    scene.path(lane.head(), None, Some((ink, 1.5))).faded(0.75);
+    if fault == LinkFaultKind::Cut && layout.has_rings {
+        network::draw_cut(scene, lane);
+        taken.push(Rect::from_center(lane.at(0.5), (22.0, 22.0)));
+    } else {
+        let path = scene.path(lane.up_to(1.0), None, Some((ink, 1.5)));
+        path.dashed().faded(0.75);
+        scene.path(lane.head(), None, Some((ink, 1.5))).faded(0.75);
+    }
     let place = |anchor| bounds(anchor, label, (SMALL, false), Align::Middle).inflate(3.0);
     let anchors = FAULT_LABEL_AT.map(|fraction| lane.at(fraction));
     let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));

@@ -1,7 +1,13 @@
-//! A node whose card does not fit. It keeps its principal value: colour and shape give the value,
-//! and the fill gives the progress. Its name and the value's text stay while they have room.
+//! Draws a node without a card. Colour and shape give its value, and its name and its label stay
+//! for as long as they have room.
+//!
+//! In a system that counts votes, every node has this form at every size: `voter` adds its rings, and
+//! `note` the text beside it. In any other system, a node takes this form where its card does not
+//! fit, and its fill gives its progress.
 
 mod labels;
+mod note;
+pub(super) mod voter;
 
 pub(super) use labels::last_received;
 
@@ -16,6 +22,7 @@ use crate::run::conflict::Look;
 use crate::run::present::{Actor, Present};
 use crate::ui::Target;
 use quorumscope_engine::model::stage::{Hue, Principal, Text};
+use voter::Voter;
 
 /// A smaller node is a dot, without a name.
 pub(super) const MIN_NAMED_RADIUS: f32 = 8.0;
@@ -32,6 +39,8 @@ pub(super) struct SmallNode<'a> {
     pub(super) is_client: bool,
     /// Whether its colour is no value, and so gives no shape.
     pub(super) is_round: bool,
+    /// Its votes, if the system draws them as rings.
+    pub(super) voter: Option<Voter<'a>>,
 }
 
 /// Draws all nodes in their small form, with the labels that have room.
@@ -44,11 +53,15 @@ pub(super) fn draw_all(
     let places = present.actors.iter().zip(&layout.nodes);
     let mut nodes =
         Vec::from_iter(places.map(|(actor, place)| SmallNode::of(present, actor, *place, view)));
+    let all_rings = present.board.rings.about(view.spotlight, present);
+    for ((node, actor), rings) in nodes.iter_mut().zip(&present.actors).zip(all_rings) {
+        node.add_votes(actor.id, rings, present, view);
+    }
     // The nodes of a role all have their letter, or none has.
     for (_, range) in present.membership.role_ranges() {
         let role = &mut nodes[usize::from(range.start)..usize::from(range.end)];
         let is_cut = |node: &SmallNode<'_>| {
-            fit_name(&node.name, node.place.radius).is_some_and(|fit| fit.0 != node.name)
+            fit_name(&node.name, node.name_radius()).is_some_and(|fit| fit.0 != node.name)
         };
         if role.last().is_some_and(is_cut) {
             for node in role.iter_mut().filter(|it| it.status.name.is_none()) {
@@ -64,13 +77,31 @@ pub(super) fn draw_all(
             Target::Node(actor.id),
         );
     }
+    let followed = voter::followed_server(present, view).filter(|_| layout.has_rings);
+    let mut labelled = Vec::new();
+    for (mut node, actor) in nodes.into_iter().zip(&present.actors) {
+        if let Some(place) = layout.note(actor.id) {
+            node.draw_note(scene, place, actor, present, view, taken);
+            continue;
+        }
+        let has_line =
+            followed == Some(actor.id) || node.voter.as_ref().is_some_and(|voter| voter.is_laptop);
+        let rings = node.voter.as_ref().and_then(|voter| voter.rings);
+        if let Some(rings) = rings.filter(|rings| has_line && !rings.has_stored_values)
+            && !node.status.down
+            && !node.status.byzantine
+        {
+            node.principal.text = rings.line();
+        }
+        labelled.push(node);
+    }
     // Across the line of a partition, a label would seem to belong to the other side.
     let start = taken.len();
     if let Some(painter) = super::conflict::painter().filter(|_| view.viewpoint.is_none()) {
         taken.append(&mut painter.line_areas(present, layout));
     }
     let line = start..taken.len();
-    labels::draw(scene, &nodes, layout, taken);
+    labels::draw(scene, &labelled, layout, taken);
     taken.drain(line);
 }
 
@@ -78,6 +109,7 @@ impl<'a> SmallNode<'a> {
     fn of(present: &'a Present, actor: &Actor, place: NodePlace, view: &StageView<'_>) -> Self {
         let (board, node) = (&present.board, actor.id);
         let mut status = Status::of(present, &[node], view);
+        // Rivals for leadership, such as Paxos proposers, have no crown.
         status.leads &=
             view.viewpoint.is_some() || board.card(node).is_none_or(|card| card.central);
         let mut principal = board
@@ -97,7 +129,7 @@ impl<'a> SmallNode<'a> {
         // While values conflict, a node shows its side of the conflict.
         if let Some(conflict) = status
             .conflict
-            .filter(|conflict| !conflict.is_fixed && principal.hue.is_some())
+            .filter(|conflict| !conflict.is_fixed && principal.hue.is_some() && !board.has_rings())
         {
             let text = &principal.text;
             let own = conflict
@@ -121,77 +153,117 @@ impl<'a> SmallNode<'a> {
             role: actor.letter,
             is_client: actor.client,
             is_round: false,
+            voter: None,
         }
     }
 
-    /// Draws it, and returns the area that it takes.
+    /// Draws the node, and returns the area that it takes.
     pub(super) fn draw(&self, scene: &mut Scene) -> Rect {
-        let (
-            status,
-            NodePlace {
-                at: middle, radius, ..
-            },
-        ) = (&self.status, self.place);
+        let status = &self.status;
+        let middle = self.place.at;
         let mut area = self.place.bounds();
+        let is_faulty = status.down || status.byzantine;
+        let voter = self.voter.as_ref().filter(|_| !is_faulty);
+        let reach = voter.map_or(self.body_radius(), |voter| self.reach(voter));
+        let halo = 4.0 + if voter.is_some() { reach } else { reach * 1.2 };
         if status.selected {
-            scene.disc(
-                middle,
-                radius * 1.2 + 4.0,
-                Some(Ink::Wash),
-                Some((Ink::Accent, 2.0)),
-            );
+            scene.disc(middle, halo, Some(Ink::Wash), Some((Ink::Accent, 2.0)));
         } else if status.involved {
             scene
-                .disc(middle, radius * 1.2 + 4.0, None, Some((Ink::Accent, 1.5)))
+                .disc(middle, halo, None, Some((Ink::Accent, 1.5)))
                 .dashed();
         }
-        if let Some(left) = status.timeout {
-            let (bounds, corner) = self.shape(0.0);
-            timer::around(scene, bounds, corner, left);
-        }
-        let ink = self.body(scene);
-        if let Some(hand) = self.principal.hand {
-            let (x, y) = on_circle(hand, radius * 0.85);
-            scene.line(middle, middle.offset(0.0, -radius), Ink::Observer, 1.0);
-            scene.line(
-                middle,
-                middle.offset(x, y),
-                Ink::Ink,
-                (radius / 6.0).clamp(1.0, 2.5),
-            );
-            // The number stands opposite the hand.
-            if let Some((name, _)) = fit_name(&self.name, radius * 0.6) {
-                scene.plain_text(
-                    middle.offset(0.0, -y.signum() * radius * 0.45),
-                    name,
-                    (SMALL, false),
-                    Ink::Muted,
-                );
-            }
-        } else if let Some((name, size)) = fit_name(&self.name, radius) {
-            scene.plain_text(middle, name, (size, !status.down), ink);
-        }
+        let ink = match voter {
+            Some(voter) => self.draw_voter(scene, voter),
+            None => self.body(scene),
+        };
+        self.draw_face(scene, ink);
+        let corner = middle.offset(0.85 * reach, -0.85 * reach);
+        let sign_radius = (self.place.radius * 0.45).clamp(2.5, timer::RADIUS);
         if status.paused {
-            let corner = middle.offset(0.85 * radius, -0.85 * radius);
-            pause_sign(scene, corner, (radius * 0.45).clamp(4.0, 8.0));
+            pause_sign(scene, corner, sign_radius.max(4.0));
+        } else if let Some(left) = status.timeout {
+            timer::pie(scene, corner, sign_radius, left);
         }
         if status.leads {
-            let scale = (radius / 18.0).clamp(0.55, 0.8);
-            crown(
-                scene,
-                middle.offset(0.0, -radius - 2.0 - 5.0 * scale),
-                scale,
-            );
-            (area.y, area.h) = (area.y - 16.0 * scale, area.h + 16.0 * scale);
+            let largest = if self.voter.is_some() { 1.0 } else { 0.8 };
+            let scale = (self.place.radius / 18.0).clamp(0.55, largest);
+            let top = if status.byzantine && self.voter.is_some() {
+                reach * 1.1
+            } else {
+                reach
+            };
+            crown(scene, middle.offset(0.0, -top - 2.0 - 5.0 * scale), scale);
+            area.y -= 16.0 * scale;
+            area.h += 16.0 * scale;
         }
         area
+    }
+
+    /// Draws what stands on the body: the node's name, a client's picture or a clock's hand.
+    fn draw_face(&self, scene: &mut Scene, ink: Ink) {
+        let middle = self.place.at;
+        let radius = self.name_radius();
+        if self.voter.as_ref().is_some_and(|voter| voter.is_laptop) {
+            voter::laptop(scene, middle, radius, ink);
+        } else if let Some(hand) = self.principal.hand {
+            let (x, y) = on_circle(hand, radius * 0.85);
+            scene.line(middle, middle.offset(0.0, -radius), Ink::Observer, 1.0);
+            let width = (radius / 6.0).clamp(1.0, 2.5);
+            scene.line(middle, middle.offset(x, y), Ink::Ink, width);
+            // The number stands opposite the hand.
+            if let Some((name, _)) = fit_name(&self.name, radius * 0.6) {
+                let anchor = middle.offset(0.0, -y.signum() * radius * 0.45);
+                scene.plain_text(anchor, name, (SMALL, false), Ink::Muted);
+            }
+        } else {
+            // The note beside the node has the whole of a long name.
+            let initial = self.name.chars().take(1).filter(|_| self.has_long_name());
+            let initial = String::from_iter(initial);
+            let name = if initial.is_empty() {
+                &self.name
+            } else {
+                &initial
+            };
+            if let Some((name, size)) = fit_name(name, radius) {
+                scene.plain_text(middle, name, (size, !self.status.down), ink);
+            }
+        }
+    }
+
+    /// Returns the radius of the body. A fault fills most of the room that the rings would take.
+    fn body_radius(&self) -> f32 {
+        if self.voter.is_none() {
+            return self.place.radius;
+        }
+        let correct = voter::body_radius(self.place, self.is_client);
+        if self.status.down || self.status.byzantine {
+            correct.max(self.place.radius * 0.82)
+        } else {
+            correct
+        }
+    }
+
+    /// Returns the radius of the room for the name. All nodes of a role have the same.
+    fn name_radius(&self) -> f32 {
+        if self.voter.is_none() {
+            return self.place.radius;
+        }
+        // A name may reach a little into the gap between the body and the first ring.
+        voter::body_radius(self.place, self.is_client) + 0.75
+    }
+
+    /// Returns whether the scenario has given a node with rings a name that its body cannot hold.
+    fn has_long_name(&self) -> bool {
+        let is_cut =
+            |name| fit_name(name, self.name_radius()).is_none_or(|(shown, _)| shown != name);
+        self.voter.is_some() && self.status.name.is_some_and(is_cut)
     }
 
     /// Its rounded box and the radius of the corners, for an outline of this width.
     fn shape(&self, line: f32) -> (Rect, f32) {
         // The shapes of two conflicting values are a square and a circle.
         let (half, roundness) = match self.principal.hue.filter(|_| !self.is_round) {
-            _ if self.status.byzantine => (1.1, 1.0),
             None if self.is_client => (0.95, 0.3),
             None | Some(Hue::ORANGE) => (1.0, 1.0),
             Some(Hue::BLUE) => (0.92, 0.2),
@@ -204,30 +276,31 @@ impl<'a> SmallNode<'a> {
 
     /// Draws its outline and its fill, and returns the colour of a text on them.
     fn body(&self, scene: &mut Scene) -> Ink {
-        let (
-            status,
-            NodePlace {
-                at: middle, radius, ..
-            },
-        ) = (&self.status, self.place);
+        let status = &self.status;
+        let middle = self.place.at;
+        let radius = self.body_radius();
         let line = (radius / 5.0).clamp(1.0, 2.5);
         if status.down {
+            let edge = Some((Ink::Bad, (radius / 12.0).clamp(1.0, 2.0)));
             scene
-                .disc(middle, radius, Some(Ink::Paper), Some((Ink::Edge, 1.0)))
+                .disc(middle, radius, Some(Ink::BadWash), edge)
                 .dashed();
             // The middle of the cross is left open for the name.
-            let gap = if radius < MIN_NAMED_RADIUS { 0.0 } else { 0.55 };
+            let gap = if radius < MIN_NAMED_RADIUS { 0.0 } else { 0.5 };
+            let width = (radius / 5.5).clamp(1.25, 4.5);
             for (x, y) in [(0.9, 0.9), (0.9, -0.9), (-0.9, 0.9), (-0.9, -0.9)] {
                 let end = middle.offset(x * radius, y * radius);
-                scene.line(middle.lerp(end, gap), end, Ink::Bad, line.min(2.0));
+                scene.line(middle.lerp(end, gap), end, Ink::Bad, width);
             }
-            return Ink::Muted;
+            return Ink::Ink;
         } else if status.byzantine {
             let spikes = star(if radius < MIN_NAMED_RADIUS { 8 } else { 14 }, 1.15, 0.9);
-            let edge = self
+            // The star is dark in both themes, so a dark background needs its edge.
+            let ink = self
                 .principal
                 .hue
-                .map(|hue| (Ink::Kind(colour(hue.0)), 1.5));
+                .map_or(Ink::Observer, |hue| Ink::Kind(colour(hue.0)));
+            let edge = Some((ink, (radius / 8.0).clamp(0.75, 1.5)));
             scene.polygon(middle, radius, &spikes, Some(Ink::Traitor), edge);
             return Ink::OnTraitor;
         }

@@ -120,6 +120,7 @@ pub fn free_place(
             .chain(layout.panel)
             .chain(layout.schematic)
             .chain(layout.tally)
+            .chain(layout.notes.iter().flatten().map(|note| note.area))
             .chain(labels.iter().map(|label| label.inflate(4.0)));
         !nodes.chain(others).any(|node| node.intersects(*place))
     });

@@ -43,12 +43,6 @@ const MIN_NODES: (f32, f32) = (160.0, 120.0);
 pub(crate) trait Content {
     /// Its place, if a stage has room for it below `top`. It must depend only on the scenario.
     fn place(&self, size: (f32, f32), top: f32, servers: usize) -> Option<Place>;
-    /// Whether it counts votes itself, so that it needs no tally beside it.
-    fn has_tally(&self) -> bool {
-        false
-    }
-    /// Corrects the places that the nodes got in the remaining room.
-    fn arrange(&self, _: &mut Layout) {}
     /// Draws it on the layer of the nodes.
     fn draw(&self, scene: &mut Scene, present: &Present, stage: (&Layout, &StageView<'_>));
     /// What its marks mean.
@@ -65,13 +59,8 @@ pub(crate) struct Place {
 }
 
 impl Place {
-    /// The place of the tally on a stage, of which `other` may have taken a part.
-    pub(super) fn of_tally(size: (f32, f32), top: f32, other: Option<Self>) -> Option<Self> {
-        let nodes @ (w, h) = other.map_or(size, |it| it.nodes);
-        if let Some(Self { panel, .. }) = other.filter(|_| w < size.0) {
-            let panel = rect(panel.x + PAD, top, panel.w - 2.0 * PAD, panel.y - top);
-            return (panel.h >= TALLY_HEIGHT).then_some(Self { nodes, panel });
-        }
+    /// The place of the tally, beside or below the nodes.
+    pub(super) fn of_tally((w, h): (f32, f32), top: f32) -> Option<Self> {
         let (width, rest) = (
             (w * 0.29).clamp(136.0, 250.0).floor(),
             h - TALLY_HEIGHT - MARGIN / 2.0,
@@ -87,16 +76,12 @@ impl Place {
         (nodes.0 >= MIN_NODES.0 && nodes.1 - top >= MIN_NODES.1).then_some(Self { nodes, panel })
     }
 
-    /// A panel of this height at the right of a low stage. It leaves room for the tally above it,
-    /// and where both do not fit, it gives way to the tally of more than a few servers.
+    /// A panel of this height at the right of a low stage, if that leaves the servers enough room.
     fn beside((w, h): (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
-        let (left, spare) = (
-            (w * 0.5 - 20.0).floor().max(MIN_NODES.0),
-            h - top - height - MARGIN / 2.0,
-        );
-        let is_shared = spare >= TALLY_HEIGHT && w >= ROOMY_WIDTH;
-        let y = top + if is_shared { spare } else { spare / 2.0 };
-        let fits = w >= MIN_WIDTH && h - top >= MIN_NODES.1 && (is_shared || servers <= 4);
+        let left = (w * 0.5 - 20.0).floor().max(MIN_NODES.0);
+        let y = top + (h - top - height - MARGIN / 2.0) / 2.0;
+        let has_width = w >= ROOMY_WIDTH || w >= MIN_WIDTH && servers <= 4;
+        let fits = has_width && h - top >= MIN_NODES.1;
         fits.then_some(Self {
             nodes: (left, h),
             // The nearest node's timer reaches beyond the room of the nodes.

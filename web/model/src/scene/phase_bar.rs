@@ -2,10 +2,13 @@
 //! above the still of a figure.
 
 use super::measure::{SMALL, abridged, width};
+use super::ring::{self, Track};
 use super::shapes::{shape, style};
 use super::{Ink, Scene, Seg};
 use crate::geometry::{Point, at, rect};
 use crate::run::present::Present;
+use quorumscope_engine::model::protocol::Label;
+use quorumscope_engine::model::stage::{Hue, Ring};
 use quorumscope_engine::t;
 use quorumscope_explain::phases::{PhaseState, Progress};
 use std::rc::Rc;
@@ -108,7 +111,7 @@ impl PhaseBar {
             scene.path(outline, Some(fill), None);
             let mut x = left + TIP + GAP;
             for (kind, _) in state.kinds(self.present.kinds).filter(|_| symbol > 0.0) {
-                self.draw_symbol(&mut scene, at(x, middle), kind);
+                self.draw_symbol(&mut scene, at(x, middle), kind, state);
                 x += SYMBOL;
             }
             let title = t(state.phase.title);
@@ -152,11 +155,27 @@ impl PhaseBar {
         symbols * SYMBOL + width(title, SMALL, true) + GAP + 2.0 * PADDING
     }
 
-    /// Draws the symbol of a kind of message from the middle of its left edge.
-    fn draw_symbol(&self, scene: &mut Scene, left: Point, kind: u8) {
+    /// Draws the symbol of a kind of message from the middle of its left edge. A vote stands in a
+    /// ring like those around the nodes, which is closed once the phase is over.
+    fn draw_symbol(&self, scene: &mut Scene, left: Point, kind: u8, state: &PhaseState) {
         let (hue, form) = style(self.present.spec, kind);
-        let (fill, edge) = (Some(Ink::Kind(hue)), Some((Ink::Raised, 1.0)));
-        scene.polygon(left.offset(5.5, 0.0), 5.5, &shape(form), fill, edge);
+        let centre = left.offset(5.5, 0.0);
+        let mut radius = 5.5;
+        let kind = &self.present.kinds[usize::from(kind)];
+        if self.present.board.rings.kinds.contains(&kind.name) {
+            let ring = Ring::new(kind, Label::default(), 3);
+            let ring = ring.with_votes(3, state.progress == Progress::Done);
+            let track = Track {
+                centre,
+                radius: 6.0,
+                width: 1.6,
+            };
+            scene.disc(centre, 7.5, Some(Ink::Raised), None);
+            ring::draw(scene, &ring, track, Hue(hue), false);
+            radius = 3.6;
+        }
+        let edge = Some((Ink::Raised, 1.0));
+        scene.polygon(centre, radius, &shape(form), Some(Ink::Kind(hue)), edge);
     }
 
     fn draw_phase(&self, scene: &mut Scene, corner: Point, state: &PhaseState, title: &str) {
@@ -165,7 +184,7 @@ impl PhaseBar {
         scene.rounded_rect(chip, 4.0, Some(fill), Some((edge, 1.0)));
         let (mut x, y) = (chip.x + PADDING, chip.center().y);
         for (kind, _) in state.kinds(self.present.kinds) {
-            self.draw_symbol(scene, at(x, y), kind);
+            self.draw_symbol(scene, at(x, y), kind, state);
             x += SYMBOL;
         }
         if !title.is_empty() {

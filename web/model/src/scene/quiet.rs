@@ -104,11 +104,21 @@ fn places(
         lit.extend(liars);
     }
     let lit = Vec::from_iter(lit.iter().filter_map(|node| layout.nodes.get(node.index())));
-    Vec::from_iter(layout.nodes.iter().map(|node| Place {
-        bounds: node.bounds(),
-        reach: node.card.map_or(NODE_REACH, |_| CARD_REACH),
-        is_quiet: lit.iter().all(|other| other.at != node.at),
-    }))
+    let mut places = Vec::new();
+    for (id, node) in (0..).map(NodeId).zip(&layout.nodes) {
+        let is_quiet = lit.iter().all(|other| other.at != node.at);
+        places.push(Place {
+            bounds: node.bounds(),
+            reach: node.card.map_or(NODE_REACH, |_| CARD_REACH),
+            is_quiet,
+        });
+        places.extend(layout.note(id).map(|note| Place {
+            bounds: note.area,
+            reach: 1.0,
+            is_quiet,
+        }));
+    }
+    places
 }
 
 impl Place {
@@ -171,7 +181,10 @@ fn add_pale(layer: &mut Scene, path: Mark) {
             Ink::Ink | Ink::Traitor => Ink::Edge,
             other => upright(other),
         };
-        let outline = layer.path(segs, None, Some((ink, width.min(1.5))));
+        // A ring of votes keeps its width, or its filled slots would look like empty ones.
+        let is_ring = fill.is_none() && matches!(ink, Ink::Kind(_));
+        let width = if is_ring { width } else { width.min(1.5) };
+        let outline = layer.path(segs, None, Some((ink, width)));
         outline.faded(alpha * LINE);
         if dash {
             outline.dashed();

@@ -60,9 +60,9 @@ impl Symbol {
                 ),
             ],
             Self::Timer => [
-                t!("Ring"),
+                t!("Pie"),
                 t!(
-                    "This node's timer. When the ring closes, the node times out: it retries, or suspects another node."
+                    "This is the node's timer. When the pie is full, the node times out: it retries, or suspects another node."
                 ),
             ],
             Self::Loss => [t!("Cross"), t!("A message was lost here.")],

@@ -3,7 +3,7 @@
 use super::layout::Layout;
 use super::picture::{self, Drawn};
 use super::stage_view::StageView;
-use super::token;
+use super::token::{self, glyphs::Layers};
 use super::{
     Ink, Mark, Scene, card, conflict, cut, headline, links, node, node_panel, schematic, traffic,
 };
@@ -29,9 +29,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     let texts = scene.marks.iter().chain(&top.marks);
     let mut taken: Vec<Rect> = texts.filter_map(Mark::text_bounds).collect();
     let mut front = Scene::default();
-    if let Some(picture) = picture::of(present) {
-        picture.backdrop([&mut scene, &mut front], layout, &mut taken);
-    }
+    draw_backdrop([&mut scene, &mut front], present, layout, view, &mut taken);
     let mut messages = Scene::default();
     let drawn = draw_nodes(
         [&mut scene, &mut messages, &mut top],
@@ -63,7 +61,12 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     }
     // Message labels have priority over link labels.
     if !drawn.messages {
-        messages = token::draw(&mut scene, present, (layout, view), &mut taken);
+        let mut layers = Layers {
+            below: &mut scene,
+            messages: &mut messages,
+            front: &mut top,
+        };
+        draw_messages(&mut layers, present, layout, view, &mut taken);
     }
     messages.append(&mut losses);
     taken.append(&mut crosses);
@@ -77,16 +80,50 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
     if !drawn.details {
         card::draw_expanded(&mut scene, present, layout, view);
     }
-    match view.stroke {
-        Some(Stroke {
-            from,
-            to,
-            from_node: pull,
-        }) if pull => links::draw_drag(&mut scene, from, to, layout),
-        Some(stroke) => cut::draw(&mut scene, stroke, layout),
-        None => {}
+    if let Some(stroke) = view.stroke {
+        draw_stroke(&mut scene, stroke, layout);
     }
     scene
+}
+
+/// Draws what lies under everything else: a map, and the links between nodes with rings.
+fn draw_backdrop(
+    [scene, front]: [&mut Scene; 2],
+    present: &Present,
+    layout: &Layout,
+    view: &StageView<'_>,
+    taken: &mut Vec<Rect>,
+) {
+    if let Some(picture) = picture::of(present) {
+        picture.backdrop([scene, front], layout, taken);
+    }
+    if layout.has_rings {
+        links::network::draw(scene, present, layout, view);
+    }
+}
+
+/// Draws the messages in flight, in the form that suits the nodes.
+pub(super) fn draw_messages(
+    layers: &mut Layers<'_>,
+    present: &Present,
+    layout: &Layout,
+    view: &StageView<'_>,
+    taken: &mut Vec<Rect>,
+) {
+    if layout.has_rings {
+        token::glyphs::draw(layers, present, layout, view, taken);
+    } else {
+        *layers.messages = token::draw(layers.below, present, (layout, view), taken);
+    }
+}
+
+/// Draws the line that the user is dragging: a link from a node, or else a cut through the network.
+fn draw_stroke(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
+    if stroke.from_node {
+        links::draw_drag(scene, stroke.from, stroke.to, layout);
+    } else {
+        cut::draw(scene, stroke, layout);
+    }
 }
 
 /// Draws the nodes as the run's picture, small nodes or cards, and the panel beside them.

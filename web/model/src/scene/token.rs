@@ -1,5 +1,7 @@
 //! Draws in-flight messages as labels, as glyphs or as a crowd, by their number. Texts never overlap.
 
+pub(super) mod glyphs;
+
 use super::lane::Lane;
 use super::layout::Layout;
 use super::measure::{SMALL, width};
@@ -46,6 +48,8 @@ struct Token<'a> {
     label: Option<(Rect, &'a str)>,
     /// Whether the glyph's letter can be drawn without overlap.
     has_letter: bool,
+    /// Where a vote is after it has left its lane for its slot in a ring.
+    landing: Option<Point>,
 }
 
 /// Draws the trails and the crowd, and returns the glyphs and labels as a layer. Labels avoid
@@ -278,6 +282,7 @@ impl<'a> Token<'a> {
             faint: false,
             label: None,
             has_letter: false,
+            landing: None,
         })
     }
 
@@ -298,7 +303,7 @@ impl<'a> Token<'a> {
     }
 
     fn position(&self) -> Point {
-        self.lane.at(self.fraction)
+        self.landing.unwrap_or_else(|| self.lane.at(self.fraction))
     }
 
     /// Positions the label between the edges of the sender and the recipient. On overlap,
@@ -406,7 +411,10 @@ impl<'a> Token<'a> {
             scene.hit_rect(bounds.inflate(3.0), target);
             return;
         }
-        let (centre, radius) = (self.position(), if self.faint { 4.5 } else { radius });
+        let (centre, radius) = (
+            self.position(),
+            if self.faint { radius.min(4.5) } else { radius },
+        );
         if lie {
             scene.sign(centre, Symbol::Lie);
             let edge = Some((Ink::Bad, 1.5));

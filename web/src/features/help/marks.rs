@@ -48,10 +48,17 @@ pub(super) fn marks(context: &PageContext) -> Html {
                 <h3>{ t!("On the stage: this system's figure") }</h3>
                 { legend_list(&shapes) }
             </div>
-            <h3>{ t!("On the stage: cards") }</h3>
-            { legend_list(&legend::cards()) }
-            <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>
-            { legend_list(&legend::nodes(present)) }
+            if present.board.has_rings() {
+                <h3>{ t!("On the stage: nodes and their votes") }</h3>
+                { legend_list(&legend::nodes(present)) }
+                <h3>{ t!("On the stage: the card of a selected node") }</h3>
+                { legend_list(&legend::cards()) }
+            } else {
+                <h3>{ t!("On the stage: cards") }</h3>
+                { legend_list(&legend::cards()) }
+                <h3>{ t!("On the stage: nodes as dots, where cards do not fit") }</h3>
+                { legend_list(&legend::nodes(present)) }
+            }
             <h3>{ t!("On the stage: messages and links") }</h3>
             { legend_list(&legend::links_and_messages(present)) }
             <h3>{ t!("On the stage: conflicting values and violations") }</h3>

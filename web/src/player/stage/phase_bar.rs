@@ -1,11 +1,12 @@
 //! The bar above the stage: the protocol's phases, the legend of other messages, and the verdict.
 
 use super::legend;
-use crate::browser::icons::message_icon;
+use crate::browser::icons::{glyph_icon, message_icon};
 use crate::widgets::PageContext;
 use crate::widgets::verdict::verdict;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::overview::Occurs;
+use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::t;
 use quorumscope_explain::phases::{PhaseState, Progress};
 use quorumscope_model::action::Navigation;
@@ -71,8 +72,17 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
     );
     let title = stories.join("\n");
     let current = (state.progress == Progress::Current).then_some("step");
+    let icon = |index: u8, kind: &Kind| {
+        let board = &view.present.board;
+        if !board.has_rings() {
+            return message_icon(view.present.spec, index, kind.letter);
+        }
+        let is_vote = board.rings.kinds.contains(&kind.name);
+        let is_closed = state.progress == Progress::Done;
+        glyph_icon(view.present.spec, index, is_vote.then_some(is_closed))
+    };
     let content = html! {
-        <><i>{ for kinds.map(|(index, kind)| message_icon(view.present.spec, index, kind.letter)) }</i><span>{ t(phase.title) }</span></>
+        <><i>{ for kinds.map(|(index, kind)| icon(index, kind)) }</i><span>{ t(phase.title) }</span></>
     };
     html! {
         <li key={phase.title} {class}>

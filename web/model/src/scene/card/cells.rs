@@ -160,11 +160,17 @@ fn look(cell: &Cell, style: &CardStyle<'_>) -> Option<Look> {
 }
 
 /// Draws one cell; `changed` is the opacity of its highlight.
-fn draw_cell(scene: &mut Scene, cell: &Cell, bounds: Rect, changed: f32, style: &CardStyle<'_>) {
+pub(in crate::scene) fn draw_cell(
+    scene: &mut Scene,
+    cell: &Cell,
+    bounds: Rect,
+    changed: f32,
+    style: &CardStyle<'_>,
+) {
     let down = style.status.down;
     let (look, inner) = (look(cell, style), bounds.inflate(-0.75));
     let hue = colour(look.map_or(cell.hue, Look::hue).0);
-    let corner = look.map_or(4.0, |look| look.corner(HEIGHT));
+    let corner = look.map_or(4.0, |look| look.corner(bounds.h));
     if changed > 0.0 {
         let ring = scene.rounded_rect(
             bounds.inflate(0.25),

@@ -64,7 +64,7 @@ pub(super) fn for_fact(rows: &[Row], mut room: f32) -> usize {
 }
 
 /// Draws a row at the top of `room` and returns its height; `None` if it does not fit.
-pub(super) fn draw(
+pub(in crate::scene) fn draw(
     scene: &mut Scene,
     (index, row): (usize, &Row),
     room: Rect,

@@ -12,7 +12,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Text, Tone};
 use quorumscope_engine::t;
 
-/// A figure has a ring only for a timeout of which less than this is left.
+/// A figure has a pie only for a timeout of which less than this is left.
 const ABOUT_TO_EXPIRE: f32 = 0.3;
 
 /// The protocol-independent indicators of a card.

@@ -79,7 +79,7 @@ pub(super) fn draw(
     let has_row = |fact: &Fact| {
         let mut slots = present.board.arrangement.slots().zip(&present.board.cards);
         let is_own = slots.any(|(slot, card)| slot.nodes == [fact.node] && !card.rows.is_empty());
-        is_own && !layout.cards.is_empty()
+        is_own && !layout.cards.is_empty() || layout.note(fact.node).is_some()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
         // On the arrow of an honest message, the sign would seem to mark a lie.
@@ -217,7 +217,7 @@ fn erase(layers: [&mut Scene; 3], area: Rect) {
     }
 }
 
-/// Joins two cards that show their facts themselves.
+/// Joins two nodes that show their facts themselves, on their cards or in their notes.
 fn join_cards(
     [scene, above]: [&mut Scene; 2],
     conflict: &Conflict,

@@ -6,6 +6,7 @@ use crate::run::conflict::tests::{at, attacked, preset};
 use crate::scene::signs::Sign;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
+use crate::scene::token::glyphs;
 use crate::scene::{Mark, Seg, picture};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
@@ -23,19 +24,21 @@ fn texts_in(scene: &Scene, area: Rect) -> Vec<&str> {
 }
 
 #[test]
-fn cards_show_who_is_told_what_and_the_two_facts() {
+fn spokes_show_who_is_told_what_and_notes_show_the_two_facts() {
     let present = at(&mut attacked(4, 2, "two-faced"), 300);
     let (layout, scene) = render(&present, STAGES[0]);
-    let on = |node: usize| texts_in(&scene, layout.nodes[node].bounds());
+    let is_on_spoke = |label: &str, traitor: usize, to: usize| {
+        let [start, end] = [traitor, to].map(|node| layout.nodes[node].at);
+        let detour =
+            |point: Point| start.distance(point) + point.distance(end) - start.distance(end);
+        let mut all = texts(&scene).into_iter();
+        all.any(|(text, _, area)| text == label && detour(area.center()) < 0.1)
+    };
     for traitor in [0, 1] {
-        assert!(
-            on(traitor).ends_with(&["tells R2", "m1", "tells R3", "no-op"]),
-            "{:?}",
-            on(traitor)
-        );
+        assert!(is_on_spoke("m1", traitor, 2) && is_on_spoke("no-op", traitor, 3));
     }
-    assert!(on(2).contains(&"executed 1: m1") && on(3).contains(&"executed 1: no-op"));
-    assert!(on(2).contains(&"COMMIT 3 of 3") && on(3).contains(&"COMMIT 3 of 3"));
+    let beside = |node: u16| texts_in(&scene, layout.note(NodeId(node)).unwrap().area);
+    assert!(beside(2).contains(&"executed 1: m1") && beside(3).contains(&"executed 1: no-op"));
     assert_eq!(count(&scene, Ink::Traitor), 2);
     let is_red_frame = |mark: &&Mark| matches!(mark, Mark::Path { segs, stroke: Some((Ink::Bad, _)), .. } if segs.len() == 5);
     assert_eq!(scene.marks.iter().find(is_red_frame), None);
@@ -98,9 +101,17 @@ fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
             Layout::of(STAGES[0], &present),
             StageView::still(present.now),
         );
-        let stage = (&layout, &view);
-        let glyphs =
-            crate::scene::token::draw(&mut Scene::default(), &present, stage, &mut Vec::new());
+        let mut glyphs = Scene::default();
+        let mut layers = glyphs::Layers {
+            below: &mut Scene::default(),
+            messages: &mut glyphs,
+            front: &mut Scene::default(),
+        };
+        let view = StageView {
+            is_resting: true,
+            ..view
+        };
+        glyphs::draw(&mut layers, &present, &layout, &view, &mut Vec::new());
         let Mark::Path { segs, fill, .. } = &glyphs.marks[0] else {
             panic!("no glyph");
         };

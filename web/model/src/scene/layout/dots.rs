@@ -12,7 +12,7 @@ use std::ops::Range;
 /// The maximum ratio of the ring's width to its height.
 const MAX_ASPECT: f32 = 2.6;
 /// How far above a node the tip of a crown is.
-const CROWN_HEIGHT: f32 = 15.0;
+pub(super) const CROWN_HEIGHT: f32 = 15.0;
 const MAX_RADIUS: f32 = 22.0;
 /// The longest row that never wraps.
 const MAX_UNWRAPPED: usize = 24;
@@ -226,7 +226,7 @@ fn radius(length: f32, nodes: usize) -> f32 {
     length / nodes.max(1) as f32 * 0.39
 }
 
-fn on_ring(turn: f32, middle: Point, radii: (f32, f32), radius: f32) -> NodePlace {
+pub(super) fn on_ring(turn: f32, middle: Point, radii: (f32, f32), radius: f32) -> NodePlace {
     let out = on_circle(turn, 1.0);
     NodePlace {
         at: middle.offset(out.0 * radii.0, out.1 * radii.1),
@@ -249,7 +249,7 @@ fn client(index: usize, count: usize, strip: f32, height: f32) -> NodePlace {
 }
 
 /// The angles, in turns, of `count` evenly spaced points on an ellipse, and its perimeter.
-fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
+pub(super) fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
     const SEGMENTS: usize = 720;
     let point = |segment: usize| {
         let (x, y) = on_circle(segment as f32 / SEGMENTS as f32, 1.0);

@@ -52,7 +52,7 @@ const SAMPLES: [(&str, CardSetup); 10] = [
         |card, _| card.rows = vec![Row::meter("", Some(0.6))],
     ),
     (
-        text!("a running timer: when the ring closes, the node times out"),
+        text!("a running timer: when the pie is full, the node times out"),
         |_, status| status.timeout = Some(0.35),
     ),
     (text!("a leader or a coordinator"), |card, status| {

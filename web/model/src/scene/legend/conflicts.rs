@@ -4,7 +4,7 @@ use super::super::Scene;
 use super::super::card::{CardStyle, Status, draw};
 use super::super::conflict::{Chip, note, unequal};
 use super::{Entry, SIZE, entry};
-use crate::geometry::{at, rect};
+use crate::geometry::{Point, at, rect};
 use crate::run::conflict::{Look, Told};
 use crate::run::present::Present;
 use quorumscope_engine::model::protocol::NodeId;
@@ -49,8 +49,13 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
             scene.polygon(glyph, 8.0, &look.glyph(), Some(look.ink()), None);
             all.push(entry(scene, t(description)));
         }
-        let description = t!("a Byzantine node's card shows which value it has sent to whom");
-        all.push(entry(traitor(present), description));
+        all.push(if present.board.has_rings() {
+            let description = t!("a spoke shows which value a Byzantine node has sent to whom");
+            entry(spoke(middle), description)
+        } else {
+            let description = t!("a Byzantine node's card shows which value it has sent to whom");
+            entry(traitor(present), description)
+        });
     }
     let mut scene = Scene::default();
     let fact = |scene: &mut Scene, name: &str, x| {
@@ -71,6 +76,15 @@ pub fn conflicts(present: &Present) -> Vec<Entry> {
     let description = t!("a fact that violates a property; its node need not be faulty");
     all.push(entry(scene, description));
     all
+}
+
+/// Returns a spoke with the label of the second value.
+fn spoke(middle: Point) -> Scene {
+    let mut scene = Scene::default();
+    let [start, end] = [-1.0, 1.0].map(|side| middle.offset(side * 36.0, side * 20.0));
+    scene.line(start, end, Look::Second.ink(), 3.0);
+    chip(&mut scene, 1, (middle.x - 14.0, middle.y - 10.0));
+    scene
 }
 
 /// The card of a node that sends two values to the last two servers.

@@ -32,33 +32,6 @@ impl Content for Chain {
             .or(beside.filter(|_| self.is_pipelined || size.0 >= ROOMY_WIDTH))
     }
 
-    /// Beside two rows of servers, the clients move to the middle, from where no card is in the way.
-    fn arrange(&self, layout: &mut Layout) {
-        let cards = |tier| {
-            layout
-                .nodes
-                .iter()
-                .filter_map(move |it| it.card.filter(|card| card.tier == tier))
-        };
-        let (top, bottom) = cards(1).fold((f32::MAX, 0.0_f32), |(top, bottom), it| {
-            (top.min(it.rect.y), bottom.max(it.rect.bottom()))
-        });
-        let has_two_rows =
-            cards(1).all(|card| card.rect.y < top + 1.0 || card.rect.bottom() > bottom - 1.0);
-        let is_left = cards(0).all(|client| cards(1).all(|card| client.rect.right() < card.rect.x));
-        let end = cards(0).fold(0.0_f32, |end, it| end.max(it.rect.bottom()));
-        let shift = ((bottom - end) / 2.0).floor();
-        if !has_two_rows || !is_left || shift <= 0.0 {
-            return;
-        }
-        for place in &mut layout.nodes {
-            if let Some(card) = place.card.as_mut().filter(|card| card.tier == 0) {
-                (card.rect.y, place.at.y) = (card.rect.y + shift, place.at.y + shift);
-                layout.cards[card.slot] = card.rect;
-            }
-        }
-    }
-
     fn draw(
         &self,
         scene: &mut Scene,

@@ -4,7 +4,6 @@
 mod tests;
 
 use super::marks::{PLAIN, STRONG, TITLE, write};
-use super::table::handover;
 use crate::geometry::{Rect, at, rect};
 use crate::run::conflict::Look;
 use crate::run::present::Present;
@@ -31,9 +30,6 @@ pub(super) fn draw(
     area: Rect,
     (present, view): (&Present, &StageView<'_>),
 ) {
-    if handover::draw(scene, tally, area, present).is_some() {
-        return;
-    }
     let height = ((area.h - HEAD) / 3.0 - WORDS)
         .clamp(HEIGHTS.0, HEIGHTS.1)
         .floor();

@@ -58,14 +58,14 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
                     let case = format!("{} of {nodes} at {ms} on {size:?}", spec.name);
                     assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
                     assert_eq!(layout.extent(), size, "{case}");
-                    let Some(panel) = layout.node_panel.or(layout.tally) else {
-                        assert!(size == THIRD || nodes > 4 && size == STAGES[1], "{case}");
+                    let Some(panel) = layout.node_panel else {
+                        assert!(
+                            size == THIRD || nodes > 7 || nodes > 4 && size == STAGES[1],
+                            "{case}"
+                        );
                         continue;
                     };
-                    assert!(
-                        layout.node_panel.is_none() || words(&layout, &scene).len() > 2,
-                        "{case}"
-                    );
+                    assert!(words(&layout, &scene).len() > 2, "{case}");
                     let is_clear = layout
                         .nodes
                         .iter()
@@ -111,7 +111,7 @@ fn without_room_for_the_panel_the_nodes_are_placed_as_without_one() {
 }
 
 #[test]
-fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
+fn on_a_phone_no_panel_leaves_two_faced_nodes_too_small_for_their_names() {
     // The stage of a figure of 390 by 400 pixels.
     const PHONE: (f32, f32) = (390.0, 232.0);
     let mut checked = Vec::new();
@@ -126,7 +126,10 @@ fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
         for ms in [0, 45, 85] {
             let (layout, scene) = render(&seek(&mut session, Time(ms * 1_000)), PHONE);
             let case = format!("{} at {ms}", preset.name);
-            assert!(!layout.cards.is_empty(), "{case}");
+            for server in &layout.nodes[..4] {
+                let is_named = texts(&scene).iter().any(|text| text.2.contains(server.at));
+                assert!(is_named, "{case}");
+            }
             assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
         }
         checked.push(preset.name);
@@ -135,7 +138,7 @@ fn on_a_phone_no_panel_displaces_the_cards_of_two_faced_nodes() {
 }
 
 #[test]
-fn on_a_desktop_no_message_of_a_client_crosses_a_card() {
+fn on_a_desktop_no_message_of_a_client_crosses_another_node() {
     for spec in systems() {
         let present = open(spec, r#""nodes": 4"#).present(Span::ZERO);
         let layout = Layout::of(STAGES[0], &present);
@@ -144,10 +147,8 @@ fn on_a_desktop_no_message_of_a_client_crosses_a_card() {
                 let lane = Lane::between(&layout, from, to).unwrap();
                 let mut points = (10..90_u8).map(|step| lane.at(f32::from(step) / 100.0));
                 let is_covered = |point| {
-                    layout
-                        .cards
-                        .iter()
-                        .any(|card| card.inflate(-2.0).contains(point))
+                    let mut nodes = layout.nodes.iter();
+                    nodes.any(|node| node.at.distance(point) < node.radius - 2.0)
                 };
                 assert!(!points.any(is_covered), "{}: {from} to {to}", spec.name);
             }

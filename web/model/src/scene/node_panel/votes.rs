@@ -33,16 +33,12 @@ const MAX_ROW: f32 = 32.0;
 /// The width of the voters' names, and the least and greatest width of a round.
 const NAMES: f32 = 28.0;
 const ROUND_WIDTHS: (f32, f32) = (98.0, 290.0);
-/// More voters have the tally instead.
+/// The rows of more voters would be too low to read. The rings of the nodes still count their votes.
 const MAX_VOTERS: usize = 7;
 /// The height of the table below the nodes.
 const STRIP: f32 = 100.0;
 
 impl Content for VoteTable {
-    fn has_tally(&self) -> bool {
-        true
-    }
-
     fn place(&self, (w, h): (f32, f32), top: f32, servers: usize) -> Option<Place> {
         if servers > MAX_VOTERS {
             return None;
@@ -113,12 +109,10 @@ impl Drawing<'_> {
         let is_shown = |node: NodeId| view.knows(node) && actors[node.index()].status.honest;
         for (node, value) in self.table.locks.iter().filter(|lock| is_shown(lock.0)) {
             let place = layout.nodes[node.index()];
-            let middle = match place.card {
-                Some(card) => at(card.rect.right() - 1.0, card.rect.bottom() - 4.0),
-                None if place.radius > PADLOCK_RADIUS => place.at.offset(0.0, place.radius + 2.0),
-                None => continue,
-            };
-            padlock(self.scene, middle, self.palette.hue(value));
+            if place.radius > PADLOCK_RADIUS {
+                let corner = place.at.offset(-0.8 * place.radius, 0.8 * place.radius);
+                padlock(self.scene, corner, self.palette.hue(value));
+            }
         }
     }
 

@@ -285,8 +285,13 @@ fn every_size_of_cluster_is_legible_and_only_small_ones_build_cards() {
             let (layout, scene) = render(&present, size);
             assert_eq!(problems(&layout, &scene), [""; 0], "{nodes} on {size:?}");
         }
-        let cards = !render(&present, STAGES[0]).0.cards.is_empty();
-        assert_eq!(cards, nodes < 8, "{nodes}");
+    }
+    for nodes in [3, 5, 10, 13] {
+        let document = format!(r#"{{ "protocol": "raft", "nodes": {nodes} }}"#);
+        let cards = render(&with_focus(&document, None, None), STAGES[0])
+            .0
+            .cards;
+        assert_eq!(cards.is_empty(), nodes >= 8, "{nodes}");
     }
 }
 
@@ -344,7 +349,7 @@ fn opening_runs_show_card_data_and_metrics() {
                     let is_named = texts.iter().any(|text| text.2.contains(place.at));
                     assert!(is_named, "{} on {size:?}: {place:?}", listed.name);
                 }
-            } else if board.is_field() || layout.has_pins() {
+            } else if board.is_field() || layout.has_pins() || layout.has_rings {
                 for (node, place) in (0..).map(NodeId).zip(&layout.nodes) {
                     assert!(
                         scene.hits(place.at).contains(&Target::Node(node)),
@@ -452,7 +457,13 @@ fn pointing_at_a_dot_opens_its_card_and_selecting_a_shared_card_opens_its_member
     assert!(!shows(&with_focus(many, None, None), "Replica 57"));
     assert!(shows(&with_focus(many, None, Some(57)), "Replica 57"));
     let (closed, open) = [None, Some(4)]
-        .map(|node| with_focus(r#"{ "clients": 4 }"#, node, None))
+        .map(|node| {
+            with_focus(
+                r#"{ "protocol": "raft", "nodes": 4, "clients": 4 }"#,
+                node,
+                None,
+            )
+        })
         .into();
     assert!(shows(&closed, "4 clients") && !shows(&closed, "Client 6"));
     assert!(!shows(&open, "4 clients") && shows(&open, "Client 6"));
@@ -493,8 +504,8 @@ fn an_arrival_highlights_the_cell_that_it_changed_and_no_other() {
 
 #[test]
 fn no_path_between_two_servers_crosses_a_card() {
-    for (protocol, nodes) in (2..=16).flat_map(|nodes| [("pbft", nodes), ("raft", nodes)]) {
-        let document = format!(r#"{{ "protocol": "{protocol}", "nodes": {nodes} }}"#);
+    for nodes in 2..=16 {
+        let document = format!(r#"{{ "protocol": "raft", "nodes": {nodes} }}"#);
         let present = with_focus(&document, None, None);
         for size in STAGES.into_iter().chain([(390.0, 270.0), (560.0, 330.0)]) {
             let layout = Layout::of(size, &present);

@@ -3,9 +3,9 @@
 mod narrow;
 mod pictures;
 mod quantities;
+mod rings;
 
 use super::super::Mark;
-use super::super::layout::dots::layout;
 use super::*;
 use crate::run::present::FlashKind;
 use crate::run::session::Session;
@@ -138,7 +138,7 @@ fn straggler_in_a_large_cluster_is_labelled() {
     let present = session.present(Span::ZERO);
     let max = present.actors[0].summary.done;
     assert!(max >= 2, "there is something to lag behind");
-    let scene = render(&present, &layout((640.0, 250.0), &present.membership));
+    let scene = render(&present, &Layout::of((640.0, 250.0), &present));
     assert!(has_text(&scene, "R57") && has_text(&scene, "crashed") && !has_text(&scene, "R56"));
 }
 

@@ -44,8 +44,8 @@ pub(crate) const fn colour(ink: Ink, theme: Theme) -> &'static str {
         (Ink::Observer, _) => "#c4a7ff",
         (Ink::Node, _) => "#1d2834",
         (Ink::Client, _) => "#26323e",
-        (Ink::Traitor, _) => "#ece2f7",
-        (Ink::OnTraitor, _) => "#1d1526",
+        (Ink::Traitor, _) => "#412a63",
+        (Ink::OnTraitor, _) => "#f3ecff",
         (Ink::Kind(kind), _) => DARK_KINDS[kind as usize % DARK_KINDS.len()],
         (Ink::OnKind(_), _) => "#10161d",
     }

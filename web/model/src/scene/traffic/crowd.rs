@@ -42,6 +42,16 @@ impl Crowd {
         }
     }
 
+    /// Returns a crowd of bare dots. With reduced motion, each dot lies on its whole path.
+    pub(in crate::scene) fn of_dots(messages: usize, reduced_motion: bool) -> Self {
+        Self {
+            radius: (19.0 / (messages.max(1) as f32).sqrt()).clamp(1.3, 3.0),
+            has_dots: true,
+            trail: (!reduced_motion).then_some(0.0),
+            paths: Vec::new(),
+        }
+    }
+
     /// Adds a message that has come this far, and returns its position.
     pub(in crate::scene) fn add(
         &mut self,
@@ -58,11 +68,18 @@ impl Crowd {
         let (_, trails, dots) = &mut self.paths[index];
         let head = lane.at(fraction);
         let r = self.radius * if style.is_faint { 0.7 } else { 1.0 };
-        trails.extend(match self.trail.map(|trail| (fraction - trail).max(0.0)) {
-            None => lane.part(0.0, 1.0),
-            Some(tail) if self.has_dots => lane.part(tail, fraction),
-            Some(tail) => [Seg::Move(lane.at(tail)), Seg::Line(head)],
-        });
+        match self.trail {
+            None => trails.extend(lane.part(0.0, 1.0)),
+            Some(0.0) => {}
+            Some(length) => {
+                let tail = (fraction - length).max(0.0);
+                trails.extend(if self.has_dots {
+                    lane.part(tail, fraction)
+                } else {
+                    [Seg::Move(lane.at(tail)), Seg::Line(head)]
+                });
+            }
+        }
         if self.has_dots && is_square {
             dots.push(Seg::Move(head.offset(r, r)));
             for (x, y) in [(-r, r), (-r, -r), (r, -r), (r, r)] {
@@ -84,14 +101,20 @@ impl Crowd {
         };
         for (style, trails, dots) in self.paths.into_iter().rev() {
             let weight = if style.is_faint { 0.35 } else { 1.0 };
-            let trails = scene.path(trails, None, Some((style.ink, width)));
-            trails.faded(alpha * weight);
-            if style.is_held {
-                trails.dashed();
+            if !trails.is_empty() {
+                let trails = scene.path(trails, None, Some((style.ink, width)));
+                trails.faded(alpha * weight);
+                if style.is_held {
+                    trails.dashed();
+                }
             }
             if self.has_dots {
                 let edge = style.is_lie.then_some((Ink::Bad, width));
-                scene.path(dots, Some(style.ink), edge).faded(weight);
+                // Bare dots are the background of the messages that are drawn in full.
+                let strength = if self.trail == Some(0.0) { 0.6 } else { 1.0 };
+                scene
+                    .path(dots, Some(style.ink), edge)
+                    .faded(weight * strength);
             }
         }
     }

@@ -43,6 +43,9 @@ const BEAT_MS: f64 = 1_500.0;
 /// The most wall time for which a beat that was read stays until the next, in milliseconds.
 const SEQUEL_MS: f64 = 700.0;
 
+/// For how long playback holds on the first ring that a phase closes, in milliseconds.
+const CLOSED_RING_MS: f64 = 600.0;
+
 /// Chooses the caption.
 pub struct Captions;
 
@@ -98,6 +101,8 @@ pub(crate) struct Captioner {
     violations: Rc<[Violation]>,
     /// How many of them were announced to screen readers.
     announced: usize,
+    /// How many phases of the first request had closed a ring, as of an instant.
+    closed_rings: (Time, usize),
 }
 
 impl Captioner {
@@ -292,6 +297,11 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
             .lesson_limits()
             .is_some_and(|limits| limits.halt.is_some());
     let wait = state.playback.wait();
+    let hold_ms = if has_closed_a_ring(state) {
+        CLOSED_RING_MS
+    } else {
+        wait.map_or(0.0, |wait| wait.hold_ms)
+    };
     let caption = match &state.track.features.captions.playing {
         Some(caption) if !is_paced => caption,
         _ => return state.playback.apply(Command::WaitFor(None)),
@@ -311,7 +321,33 @@ fn wait_for_caption(state: &mut State, previous: Option<&Caption>, passage_ms: O
         end: caption.during.end,
         ms: passage_ms.unwrap_or(ms),
         tempo: caption.tempo,
+        hold_ms,
     })));
+}
+
+/// Returns whether a phase of the first request has closed its first ring since the last call, on a
+/// page that shows the phases. Later requests repeat the picture, so they play without a hold.
+fn has_closed_a_ring(state: &mut State) -> bool {
+    let present = &state.track.present;
+    let closed = present
+        .board
+        .rings
+        .closed_for_first_request(present.servers());
+    let now = present.now;
+    let seen = &mut state.track.features.captions.closed_rings;
+    let (then, before) = *seen;
+    // After a seek backwards, the rings close again.
+    *seen = (
+        now,
+        if now < then {
+            closed
+        } else {
+            closed.max(before)
+        },
+    );
+    let shows_phases =
+        state.ui.allows(Fact::GlobalState) && !state.ui.mode.hidden.contains(&Part::Phases);
+    now >= then && closed > before && shows_phases
 }
 
 /// The wall time that a caption still needs, given the one before and what is left of its wait.

@@ -25,5 +25,8 @@ pub fn has_votes(state: &State) -> bool {
     is_shared
         || is_inspected
         || view.shows_tally()
-        || view.compared_runs().any(|run| run.present.has_votes())
+        || view.compared_runs().any(|run| {
+            let board = &run.present.board;
+            run.present.has_votes() && (!board.has_rings() || board.is_vote_table())
+        })
 }

@@ -128,3 +128,22 @@ fn every_experiment_rests_with_a_reason_within_40_seconds_of_playing_and_reading
         }
     }
 }
+
+#[test]
+fn playback_holds_on_the_closed_rings_of_the_first_request_if_the_phases_are_shown() {
+    for (query, expected) in [("", &[120, 160, 200][..]), ("&hide=phases", &[])] {
+        let mut page = Page::open(&format!("?latency=40{query}"));
+        let mut held = Vec::new();
+        while page.now() < Time(900_000) {
+            page.frame();
+            let wait = page.state.playback.wait();
+            held.extend(
+                wait.filter(|wait| wait.hold_ms > 0.0)
+                    .map(|_| page.now().0 / 1_000),
+            );
+        }
+        assert!(held.len() >= 4 * expected.len(), "{held:?}");
+        held.dedup();
+        assert_eq!(held, expected, "{query}");
+    }
+}

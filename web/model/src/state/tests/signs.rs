@@ -1,11 +1,12 @@
 //! Each sign on the stage means one thing.
 
 use super::*;
-use crate::action::{Navigation, Pointer};
+use crate::action::{Navigation, Pointer, UiAction};
 use crate::scene::signs::{Sign, Symbol};
 use crate::scene::stage::draw_stage;
 use crate::scene::{Mark, Scene};
-use crate::ui::Picture;
+use crate::ui::{Picture, Target};
+use quorumscope_engine::model::protocol::NodeId;
 
 impl Page {
     fn stage(&mut self) -> Scene {
@@ -59,18 +60,19 @@ fn a_log_that_lags_has_its_entries_where_the_others_have_them() {
     let document = json!({ "workload": { "requests": 7 }, "script": [{ "do": "crash", "node": 3, "at_ms": 2300 }] });
     let mut page = Page::open(&link_to(&document, &LinkExtras::default()));
     page.finish(Navigation::End);
-    let (scene, layout) = (page.stage(), page.state.view.layout());
-    let offset = |node: usize| {
-        let card = layout.nodes[node].bounds();
-        scene.marks.iter().find_map(|mark| match mark {
-            Mark::Text { text, at, .. } if text == "m4" && card.contains(*at) => {
-                Some((at.x - card.x).round())
-            }
-            _ => None,
-        })
-    };
-    assert!(offset(1).is_some());
-    assert_eq!(offset(1), offset(3));
+    let [running, crashed] = [1, 3].map(|node| {
+        page.finish(UiAction::Hover(Some(Target::Node(NodeId(node)))));
+        let scene = page.stage();
+        // The open card is drawn last.
+        let x_of = |wanted: &str| {
+            scene.marks.iter().rev().find_map(|mark| match mark {
+                Mark::Text { text, at, .. } if text == wanted => Some(at.x),
+                _ => None,
+            })
+        };
+        (x_of("m4").unwrap() - x_of(&format!("Replica {node}")).unwrap()).round()
+    });
+    assert_eq!(running, crashed);
 }
 
 #[test]

@@ -10,6 +10,7 @@ use crate::scene::layout::Layout;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::ui::Target;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
@@ -49,7 +50,7 @@ fn small_nodes_have_a_legible_tally_that_does_not_move_them() {
             let present = seek(&mut session, Time(ms * 1_000));
             for size in STAGES.into_iter().chain(FRAMES) {
                 let (layout, scene) = render(&present, size);
-                if !layout.cards.is_empty() {
+                if !layout.cards.is_empty() || layout.has_rings {
                     continue;
                 }
                 let case = format!("{} of {voters} at {ms} on {size:?}", spec.name);
@@ -193,11 +194,11 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
 fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
     for spec in voting_systems().filter(|system| system.node_panel.is_some()) {
         let present = seek(&mut Session::open(&Scenario::of(spec)), Time(300_000));
-        let counts = super::super::own(&present, None).unwrap().has_tally();
         for size in FRAMES {
             let (layout, scene) = render(&present, size);
-            let has_votes = layout.tally.is_some() || !layout.cards.is_empty();
-            assert!(layout.node_panel.is_some() || counts && has_votes);
+            // A chain has no other picture, while the rings count the votes of a table too.
+            let is_chain = matches!(spec.node_panel, Some(NodePanel::Chain(_)));
+            assert!(layout.has_rings && (layout.node_panel.is_some() || !is_chain));
             assert_eq!(problems(&layout, &scene), [""; 0], "{}", spec.name);
         }
     }

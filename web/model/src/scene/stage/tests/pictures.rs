@@ -67,7 +67,7 @@ fn a_second_traitor_renames_no_node() {
     for traitors in 0..=2 {
         let present = at(&mut attacked(4, traitors, "two-faced"), 30);
         let scene = render(&present, STAGES[0]).1;
-        assert_eq!(count(&scene, "Replica 1"), 1, "{traitors}");
+        assert_eq!(count(&scene, "R1"), 1, "{traitors}");
         assert_eq!(count(&scene, "Byzantine"), traitors as usize);
     }
 }

@@ -35,7 +35,7 @@ fn the_kind_of_drawing_and_the_votes_stay_over_the_range_of_n() {
                 session.advance(Time(100_000), &mut || true);
                 let present = session.present(Span::ZERO);
                 let layout = Layout::of(size, &present);
-                let has_votes = layout.tally.or(layout.node_panel).is_some();
+                let has_votes = layout.has_rings || layout.tally.is_some();
                 assert_eq!(has_votes, present.has_votes(), "{}, {n}", preset.name);
                 let scene = draw_stage(&present, &layout, &StageView::still(present.now));
                 let name = present.names().title(&[present.actors[1].id]).full;

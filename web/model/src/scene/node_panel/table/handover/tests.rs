@@ -7,7 +7,7 @@ use crate::run::session::Session;
 use crate::run::staging::Staging;
 use crate::scene::Scene;
 use crate::scene::node_panel::view_change_picture;
-use crate::scene::stage::legibility::{STAGES, problems, render, seek, text_problems, texts};
+use crate::scene::stage::legibility::{render, seek, text_problems, texts};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Source;
 use quorumscope_engine::model::protocol::NodeId;
@@ -157,7 +157,6 @@ fn changes(scenario: &Scenario) -> Vec<Time> {
 fn it_is_legible_in_figures_beside_small_nodes_and_in_the_inspector() {
     let presets = ["hidden-certificate", "without-commit", "lying-new-view"].map(preset);
     let larger = [7, 16, 31].map(|n| with_servers(&presets[0], n));
-    let mut beside_nodes = 0;
     for scenario in presets.iter().chain(&larger) {
         let (mut figure, mut page) = (table(scenario), Session::open(scenario));
         for at in changes(scenario) {
@@ -171,14 +170,6 @@ fn it_is_legible_in_figures_beside_small_nodes_and_in_the_inspector() {
             let (scene, words) = view_change_picture(&present, size).unwrap();
             assert_eq!(words, description(&present));
             assert_eq!(text_problems(&scene, size), [""; 0], "{at}");
-            for size in STAGES {
-                let (layout, scene) = render(&present, size);
-                if layout.tally.is_some() {
-                    assert_eq!(problems(&layout, &scene), [""; 0], "{at}, {size:?}");
-                    beside_nodes += usize::from(has_text(&scene, "Reports"));
-                }
-            }
         }
     }
-    assert!(beside_nodes > 0);
 }

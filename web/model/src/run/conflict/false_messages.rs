@@ -1,0 +1,71 @@
+//! Finds the lies that are neither a proposal nor a vote, such as a false reply.
+//!
+//! A false proposal or vote states a value that conflicts with another, so the conflict already
+//! knows who was told what. Any other lie would be visible only while its message is in flight.
+
+use super::{Look, Told};
+use crate::run::present::Present;
+use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::t;
+use quorumscope_engine::trace::{EventKind, Transit, event_index};
+use quorumscope_engine::world::World;
+
+/// How many events are searched for the start of the latest request. They are read in every frame.
+const WINDOW: usize = 4_000;
+
+/// Finds the false messages of an instant.
+pub(crate) type Finder = fn(&dyn World, &Present) -> Vec<(NodeId, Told)>;
+
+/// Returns each Byzantine node's false messages to correct nodes since the latest request began,
+/// by their kind. An exercise has removed the faults from `present`, so it gets none.
+pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, Told)> {
+    let mut found: Vec<(NodeId, Told)> = Vec::new();
+    let Some(values) = present
+        .spec
+        .values
+        .filter(|_| present.byzantine_count() > 0)
+    else {
+        return found;
+    };
+    let log = world.event_log();
+    let past = log.events[..event_index(&log.events, present.events)].iter();
+    let delivered = past
+        .rev()
+        .take(WINDOW)
+        .take_while(|event| !matches!(event.kind, EventKind::Requested { .. }))
+        .filter_map(|event| match &event.kind {
+            EventKind::Delivered(transit) => Some(transit),
+            _ => None,
+        });
+    let is_honest = |node: NodeId| present.actors[node.index()].status.honest;
+    let is_lie = |transit: &&Transit| {
+        transit.forged
+            && !is_honest(transit.from)
+            && is_honest(transit.to)
+            && (values.stated)(log, transit.kind, transit.label).is_none()
+    };
+    let in_flight = present.flights.iter().map(|flight| &flight.transit);
+    for transit in delivered.chain(in_flight).filter(is_lie) {
+        let key = (transit.from, u64::from(transit.kind));
+        let place = found.partition_point(|(from, told)| (*from, told.value) < key);
+        if found
+            .get(place)
+            .is_none_or(|(from, told)| (*from, told.value) != key)
+        {
+            let kind = present.kinds[usize::from(transit.kind)].title;
+            let told = Told {
+                look: Look::Other,
+                name: Text::from(t!("false {kind}", kind)).or(t!("lie")),
+                to: Vec::new(),
+                value: key.1,
+            };
+            found.insert(place, (transit.from, told));
+        }
+        let recipients = &mut found[place].1.to;
+        if let Err(place) = recipients.binary_search(&transit.to) {
+            recipients.insert(place, transit.to);
+        }
+    }
+    found
+}

@@ -1,0 +1,157 @@
+//! Draws what a Byzantine node has told whom, as labelled spokes that stay after the messages have
+//! arrived.
+//!
+//! A lie is over in one message delay, but its effect lasts for the whole request. The spokes let a
+//! reader see at any later instant why two correct nodes hold different values.
+
+use super::{CHIP, Chip, note};
+use crate::geometry::{Point, Rect};
+use crate::run::conflict::Told;
+use crate::run::present::Present;
+use crate::scene::layout::Layout;
+use crate::scene::stage_view::StageView;
+use crate::scene::token::is_free;
+use crate::scene::{Ink, Scene};
+use crate::ui::Target;
+use quorumscope_engine::model::protocol::NodeId;
+
+/// With more spokes than this, only one traitor has its spokes drawn.
+const MAX_SPOKES: usize = 6;
+/// A value that was told to more nodes than this has one label for all its spokes.
+const MAX_LABELS: usize = 3;
+/// The fractions of a spoke at which its label may stand, the best first.
+const LABEL_AT: [f32; 7] = [0.45, 0.33, 0.57, 0.68, 0.24, 0.78, 0.86];
+const MAX_LABEL_WIDTH: f32 = 130.0;
+
+/// One thing that a traitor has told some nodes.
+struct Statement<'a> {
+    from: NodeId,
+    told: &'a Told,
+    /// Whether it is a proposal or a vote, which has the look of its value. Any other lie is red.
+    is_value: bool,
+}
+
+/// Draws the spokes on the layer `below` the messages, and their labels `above` them.
+pub(super) fn draw(
+    below: &mut Scene,
+    above: &mut Scene,
+    present: &Present,
+    layout: &Layout,
+    view: &StageView<'_>,
+    taken: &mut Vec<Rect>,
+) {
+    let statements = shown_statements(present, view);
+    let count: usize = statements
+        .iter()
+        .map(|statement| statement.told.to.len())
+        .sum();
+    let width = (14.0 / count.max(1) as f32).clamp(0.8, 3.0);
+    for (index, statement) in statements.iter().enumerate() {
+        let told = statement.told;
+        let ink = if statement.is_value {
+            told.look.ink()
+        } else {
+            Ink::Bad
+        };
+        let ends = |to: NodeId| {
+            // A node that was told several things has parallel spokes.
+            let reaches = |other: &&Statement<'_>| {
+                other.from == statement.from && other.told.to.contains(&to)
+            };
+            let before = statements[..index].iter().filter(reaches).count() as f32;
+            let all = statements.iter().filter(reaches).count() as f32;
+            let shift = (before - (all - 1.0) / 2.0) * (width + 2.0);
+            spoke(layout, statement.from, to, shift)
+        };
+        for to in &told.to {
+            let [start, end] = ends(*to);
+            below.line(start, end, ink, width);
+        }
+        // The middle recipients come first, so that a single label stands amid its spokes.
+        let (first, second) = told.to.split_at(told.to.len() / 2);
+        let mut wanted = if told.to.len() <= MAX_LABELS {
+            told.to.len()
+        } else {
+            1
+        };
+        for to in second.iter().chain(first) {
+            if wanted > 0
+                && let Some(area) = write_label(above, statement, ends(*to), layout, taken)
+            {
+                above.hit_rect(area, Target::Link(statement.from, *to));
+                wanted -= 1;
+            }
+        }
+    }
+}
+
+/// Returns what all running traitors have told, or what one of them has if that would be too much.
+fn shown_statements<'a>(present: &'a Present, view: &StageView<'_>) -> Vec<Statement<'a>> {
+    let board = &present.board;
+    let mut all = Vec::new();
+    for actor in &present.actors {
+        if actor.status.honest || !actor.status.up {
+            continue;
+        }
+        let values = board
+            .conflict
+            .iter()
+            .flat_map(|conflict| conflict.tells(actor.id));
+        let lies = board
+            .false_messages
+            .iter()
+            .filter(|(from, _)| *from == actor.id);
+        let both = values.map(|told| (told, true));
+        for (told, is_value) in both.chain(lies.map(|(_, told)| (told, false))) {
+            all.push(Statement {
+                from: actor.id,
+                told,
+                is_value,
+            });
+        }
+    }
+    let count: usize = all.iter().map(|statement| statement.told.to.len()).sum();
+    if count > MAX_SPOKES {
+        // The selected traitor comes first, and then the first one that tells the most stories.
+        let rank = |own: &[Statement<'_>]| (view.focus.node == Some(own[0].from), own.len());
+        let traitors = all.chunk_by(|one, next| one.from == next.from);
+        let chosen = traitors
+            .rev()
+            .max_by_key(|own| rank(own))
+            .map(|own| own[0].from);
+        all.retain(|statement| Some(statement.from) == chosen);
+    }
+    all
+}
+
+/// Returns the ends of the line between the centres of two nodes, moved sideways by `shift` pixels.
+fn spoke(layout: &Layout, from: NodeId, to: NodeId, shift: f32) -> [Point; 2] {
+    let start = layout.nodes[from.index()].at;
+    let end = layout.nodes[to.index()].at;
+    let scale = shift / start.distance(end).max(1.0);
+    [start, end].map(|point| point.offset((start.y - end.y) * scale, (end.x - start.x) * scale))
+}
+
+/// Writes the label of a spoke where it covers nothing, and returns its area.
+fn write_label(
+    scene: &mut Scene,
+    statement: &Statement<'_>,
+    ends: [Point; 2],
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) -> Option<Rect> {
+    let told = statement.told;
+    let chip = Chip::new(told.look, &told.name, MAX_LABEL_WIDTH);
+    let size = (chip.width(), CHIP);
+    let areas = LABEL_AT.map(|along| Rect::from_center(ends[0].lerp(ends[1], along), size));
+    let area = areas
+        .into_iter()
+        .find(|area| is_free(area.inflate(1.0), layout, taken))?;
+    if statement.is_value {
+        chip.draw(scene, area);
+    } else {
+        note(scene, &told.name, area, 1.0);
+    }
+    taken.push(area);
+    Some(area)
+}

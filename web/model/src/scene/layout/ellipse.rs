@@ -1,0 +1,123 @@
+//! Lays out the nodes of a system that has rings of votes.
+//!
+//! The servers stand at equal distances on an ellipse, which is as large as the stage allows, so
+//! that messages have a long way to travel. The clients stand at the left, in the corners that the
+//! ellipse leaves free or else in a column of their own. The radius of a place includes the rings.
+
+use super::dots::{CROWN_HEIGHT, even_turns, on_ring};
+use super::{Layout, NodePlace};
+use crate::geometry::{Rect, at, rect};
+use quorumscope_engine::model::membership::Membership;
+use quorumscope_engine::model::stage::Rings;
+
+const MAX_RADIUS: f32 = 31.0;
+const MIN_RADIUS: f32 = 1.5;
+/// The room for the text beside the leftmost and the rightmost server.
+const TEXT_ROOM: f32 = 118.0;
+/// A narrower stage has no room for text at the sides of the ellipse.
+const MIN_ROOMY_WIDTH: f32 = 540.0;
+/// The greatest ratio of the ellipse's width to its height, for a few servers and for a crowd.
+const MAX_ASPECTS: [f32; 2] = [2.0, 2.4];
+/// The least distance between a client in a corner and a server.
+const CLIENT_GAP: f32 = 22.0;
+const MARGIN: f32 = 5.0;
+
+/// Places the nodes of an empty layout.
+pub(super) fn place(layout: &mut Layout, membership: &Membership) {
+    let area = layout.area().inflate(super::MARGIN - MARGIN);
+    let servers = usize::from(membership.servers());
+    let clients = layout.nodes.len() - servers;
+    layout.has_rings = true;
+    if clients <= 2 {
+        place_servers(layout, servers, area, 0.0);
+        if place_in_corners(layout, servers, area) {
+            return;
+        }
+    }
+    let strip = (area.w * 0.13).clamp(44.0, 100.0);
+    place_servers(layout, servers, area, strip);
+    place_in_column(layout, servers, rect(area.x, area.y, strip, area.h));
+}
+
+/// Places the servers in an area, of which the clients take a `strip` at the left.
+fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32) {
+    let is_crowd = count > Rings::MAX_SERVERS_WITH_CELLS.into();
+    let is_roomy = area.w - strip >= MIN_ROOMY_WIDTH;
+    let side = if is_roomy { TEXT_ROOM } else { 0.0 };
+    // A wide stage moves the ellipse away from the client in its corner.
+    let spare = ((area.w - MIN_ROOMY_WIDTH) * 0.36).clamp(0.0, 84.0);
+    let left = if is_crowd {
+        side.max(strip)
+    } else {
+        side + strip.max(spare)
+    };
+    let width = area.w - left - side;
+    let radii_for = |radius: f32| {
+        let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
+        let ry = ((area.h - crown) / 2.0 - radius).max(24.0);
+        let rx = (width / 2.0 - radius).max(24.0);
+        (
+            rx.min(ry * MAX_ASPECTS[usize::from(is_crowd)]),
+            ry.min(rx * 1.3),
+        )
+    };
+    let largest = (area.h * 0.1).min(area.w * 0.075).clamp(10.0, MAX_RADIUS);
+    // The nodes' size and the ellipse's length depend on each other, and two rounds settle them.
+    let mut radius = largest;
+    for _ in 0..2 {
+        let (rx, ry) = radii_for(radius);
+        let spacing = even_turns(rx, ry, 1).1 / count.max(1) as f32;
+        let share = if is_crowd { 0.43 } else { 0.34 };
+        radius = (spacing * share).clamp(MIN_RADIUS, largest);
+    }
+    let radii = radii_for(radius);
+    let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
+    layout.middle = at(area.x + left + width / 2.0, area.center().y + crown / 2.0);
+    layout.radii = radii;
+    let (turns, _) = even_turns(radii.0, radii.1, count);
+    for (place, turn) in layout.nodes.iter_mut().zip(turns) {
+        *place = on_ring(turn, layout.middle, radii, radius);
+    }
+}
+
+/// Puts one or two clients into the left corners. Returns false if a server is in the way.
+fn place_in_corners(layout: &mut Layout, servers: usize, area: Rect) -> bool {
+    let radius = client_radius(area);
+    let is_roomy = area.w >= MIN_ROOMY_WIDTH;
+    // On a wide stage, a client's text stands centred below it.
+    let x = area.x + if is_roomy { 48.0 } else { radius + 2.0 };
+    let inset = radius + if is_roomy { area.h * 0.03 } else { 2.0 };
+    let (ring, clients) = layout.nodes.split_at_mut(servers);
+    let corners = [area.y + inset, area.bottom() - inset];
+    clients.iter_mut().zip(corners).all(|(client, y)| {
+        *client = NodePlace {
+            at: at(x, y),
+            radius,
+            outward: (0.0, 1.0),
+            card: None,
+        };
+        let is_clear = |server: &NodePlace| {
+            server.at.distance(client.at) > server.radius + radius + CLIENT_GAP
+        };
+        ring.iter().all(is_clear)
+    })
+}
+
+fn place_in_column(layout: &mut Layout, servers: usize, strip: Rect) {
+    let largest = client_radius(layout.area());
+    let clients = &mut layout.nodes[servers..];
+    let pitch = strip.h / clients.len().max(1) as f32;
+    let radius = (pitch.min(strip.w) * 0.42).clamp(MIN_RADIUS, largest);
+    for (index, client) in clients.iter_mut().enumerate() {
+        *client = NodePlace {
+            at: at(strip.center().x, strip.y + pitch * (index as f32 + 0.5)),
+            radius,
+            outward: (0.0, 1.0),
+            card: None,
+        };
+    }
+}
+
+fn client_radius(area: Rect) -> f32 {
+    (area.h * 0.075).min(area.w * 0.055).clamp(13.0, 23.0)
+}

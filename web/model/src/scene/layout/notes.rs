@@ -1,0 +1,173 @@
+//! Finds room for the note beside each round node: its line of text, and the end of its log.
+//!
+//! A note gets its room once, whatever it says later, so that no text jumps during a run. All
+//! servers get the same number of rows. Where the stage is too crowded for that, they all lose a
+//! row, and finally the whole note.
+
+use super::dots::CROWN_HEIGHT;
+use super::{Layout, NodePlace};
+use crate::geometry::{Rect, rect};
+use crate::run::board::queue_meters;
+use crate::run::present::Present;
+use crate::scene::Align;
+use quorumscope_engine::model::stage::Rings;
+
+/// The height of each row of a note.
+pub(in crate::scene) const ROW_HEIGHT: f32 = 19.0;
+/// The widths that a note tries in turn.
+const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
+/// The distance between a node and its note.
+const GAP: f32 = 6.0;
+/// With more clients than this, none has a note.
+const MAX_CLIENTS: usize = 4;
+
+/// The room for a node's note.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct NotePlace {
+    /// The area of all its rows.
+    pub area: Rect,
+    /// How the rows are aligned, so that they stay next to the node.
+    pub align: Align,
+}
+
+impl NotePlace {
+    /// Returns how many rows the note has room for.
+    pub(in crate::scene) fn rows(self) -> usize {
+        (self.area.h / ROW_HEIGHT + 0.5) as usize
+    }
+}
+
+/// Returns the place of each node's note, in the order of the nodes.
+pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>> {
+    let (servers, clients) = layout.nodes.split_at(present.servers());
+    let mut taken = Vec::from_iter(servers.iter().map(|server| {
+        let top = server.bounds().y - CROWN_HEIGHT;
+        rect(server.at.x - 12.0, top, 24.0, CROWN_HEIGHT)
+    }));
+    let mut place_all = |nodes: &[NodePlace], most_rows: usize| {
+        let mut levels = (1..=most_rows).rev();
+        let found = levels.find_map(|rows| place_group(nodes, rows, layout, &taken));
+        taken.extend(found.iter().flatten().map(|note| note.area));
+        match found {
+            Some(notes) => notes.into_iter().map(Some).collect(),
+            None => vec![None; nodes.len()],
+        }
+    };
+    let has_names = present.membership.given_names().next().is_some();
+    let mut rings = present.board.rings.nodes.iter();
+    let stores_values = rings.any(|rings| rings.has_stored_values);
+    let has_title = has_names || clients.len() == 1;
+    let client_rows = if clients.len() <= MAX_CLIENTS {
+        1 + usize::from(has_title) + usize::from(stores_values)
+    } else {
+        0
+    };
+    let mut actors = present.actors.iter();
+    let has_meters = actors.any(|actor| !queue_meters(actor).is_empty());
+    let server_rows = if servers.len() <= Rings::MAX_SERVERS_WITH_CELLS.into() {
+        2 + usize::from(has_names) + usize::from(has_meters)
+    } else {
+        0
+    };
+    let client_notes = place_all(clients, client_rows);
+    let mut notes = place_all(servers, server_rows);
+    notes.extend(client_notes);
+    notes
+}
+
+/// Returns a note of so many rows for each of the nodes, or `None` unless all of them have room.
+fn place_group(
+    nodes: &[NodePlace],
+    rows: usize,
+    layout: &Layout,
+    taken: &[Rect],
+) -> Option<Vec<NotePlace>> {
+    let stage = layout.area().inflate(super::MARGIN - 2.0);
+    let mut notes: Vec<NotePlace> = Vec::new();
+    for node in nodes {
+        let is_free = |note: &NotePlace| {
+            let area = note.area;
+            let placed = notes.iter().map(|other| &other.area);
+            area.clamp_to(stage) == area
+                && taken
+                    .iter()
+                    .chain(placed)
+                    .all(|other| other.gap(area) >= 2.0)
+                && layout
+                    .nodes
+                    .iter()
+                    .all(|other| other.bounds().gap(area) >= 2.0)
+        };
+        let height = ROW_HEIGHT * rows as f32;
+        // A whole line in a worse position says more than an abbreviated one in the best.
+        let (roomy, narrow) = WIDTHS.split_at(WIDTHS.len() - 1);
+        let mut tries = [roomy, narrow].into_iter().flat_map(|widths| {
+            positions(*node).into_iter().flat_map(move |position| {
+                let sizes = widths.iter().map(move |width| (*width, height));
+                sizes.map(move |size| position.place(*node, size, stage))
+            })
+        });
+        let found = tries.find(is_free)?;
+        notes.push(found);
+    }
+    Some(notes)
+}
+
+/// Where a note stands, relative to its node.
+#[derive(Clone, Copy)]
+enum Position {
+    /// At the left (-1) or the right (1), and moved down by some pixels.
+    Side(f32, f32),
+    Below,
+    Above,
+}
+
+/// Returns the positions for a node's note, the best first. The best are outside the ellipse.
+fn positions(node: NodePlace) -> [Position; 6] {
+    use Position::{Above, Below, Side};
+    let (x, y) = node.outward;
+    let side = if x < -0.05 { -1.0 } else { 1.0 };
+    let (outer, inner) = if y < -0.05 {
+        (Above, Below)
+    } else {
+        (Below, Above)
+    };
+    let beside = [y * 8.0, 0.0, y * 22.0].map(|down| Side(side, down));
+    if x.abs() > 0.05 {
+        [beside[0], beside[1], beside[2], outer, inner, inner]
+    } else if y > 0.0 {
+        [Below, beside[1], beside[0], Side(-side, 0.0), Above, Above]
+    } else {
+        [beside[0], beside[1], Side(-side, 0.0), outer, inner, inner]
+    }
+}
+
+impl Position {
+    fn place(self, node: NodePlace, size: (f32, f32), stage: Rect) -> NotePlace {
+        let reach = node.radius + GAP;
+        let (width, height) = size;
+        let down = match self {
+            Self::Side(side, down) => {
+                let middle = node.at.offset(side * (reach + width / 2.0), down);
+                let mut area = Rect::from_center(middle, size);
+                area.y = area.clamp_to(stage).y;
+                let align = if side < 0.0 { Align::End } else { Align::Start };
+                return NotePlace { area, align };
+            }
+            Self::Below => reach - 3.0 + height / 2.0,
+            Self::Above => -(reach + CROWN_HEIGHT + height / 2.0),
+        };
+        let mut area = Rect::from_center(node.at.offset(0.0, down), size);
+        let shift = area.clamp_to(stage).x - area.x;
+        area.x += shift;
+        // At the edge of the stage, a centred text would stand beside its node and not under it.
+        let align = if shift > width / 6.0 {
+            Align::Start
+        } else if shift < -width / 6.0 {
+            Align::End
+        } else {
+            Align::Middle
+        };
+        NotePlace { area, align }
+    }
+}

@@ -1,0 +1,212 @@
+//! Draws the note beside a round node: one line of text and the end of its log, without a box.
+//!
+//! A note has only the rows that have something to say. If it has room for fewer than those, it
+//! keeps the most important: a part in a violation, a fault, a queue, and the stored values.
+
+use super::SmallNode;
+use super::voter::Voter;
+use crate::geometry::{Rect, at, rect};
+use crate::run::board::queue_meters;
+use crate::run::conflict::Fact;
+use crate::run::present::{Actor, Present};
+use crate::scene::card::{self, CardStyle};
+use crate::scene::layout::notes::{NotePlace, ROW_HEIGHT};
+use crate::scene::measure::{SMALL, abridged, width};
+use crate::scene::pen::Pen;
+use crate::scene::stage_view::StageView;
+use crate::scene::{Align, Ink, Scene, conflict};
+use quorumscope_engine::model::stage::{Cell, Fill, Hue, Rings, Row, Text};
+use quorumscope_engine::t;
+
+const LINE: Pen = Pen::new(12.0, true, Ink::Ink);
+const CELL_HEIGHT: f32 = 17.0;
+const CELL_GAP: f32 = 3.0;
+/// A queue's meter is no wider than this, so that it stays next to its node.
+const MAX_METER_WIDTH: f32 = 112.0;
+
+/// One row of a note.
+enum NoteRow<'a> {
+    Line(Pen, Text),
+    Fact(&'a Fact),
+    Cells(&'a Rings),
+    Meter(Row),
+}
+
+impl<'a> SmallNode<'a> {
+    /// Draws the node's note in its place, and adds the areas that it has used to `taken`.
+    pub(super) fn draw_note(
+        &self,
+        scene: &mut Scene,
+        place: NotePlace,
+        actor: &Actor,
+        present: &Present,
+        view: &StageView<'_>,
+        taken: &mut Vec<Rect>,
+    ) {
+        let Some(voter) = &self.voter else { return };
+        let mut rows = self.note_rows(voter, actor, present, view);
+        while rows.len() > place.rows() {
+            let least = (0..rows.len()).min_by_key(|index| rows[*index].0);
+            rows.remove(least.unwrap_or(0));
+        }
+        // A note above its node hangs from the bottom of its room, so that it stays near the node.
+        let is_above = place.area.bottom() < self.place.at.y - self.place.radius;
+        let unused = (place.rows() - rows.len()) as f32 * ROW_HEIGHT;
+        let top = place.area.y + if is_above { unused } else { 0.0 };
+        let style = CardStyle {
+            status: self.status.clone(),
+            full_width: true,
+            changed: &|_, _| 0.0,
+        };
+        for (index, (_, row)) in rows.into_iter().enumerate() {
+            let y = top + ROW_HEIGHT * index as f32;
+            let room = rect(place.area.x, y, place.area.w, ROW_HEIGHT);
+            taken.extend(row.draw(scene, room, place.align, &style, view));
+        }
+    }
+
+    /// Returns the rows from top to bottom, each after its importance.
+    fn note_rows(
+        &self,
+        voter: &Voter<'a>,
+        actor: &Actor,
+        present: &Present,
+        view: &StageView<'_>,
+    ) -> Vec<(u8, NoteRow<'a>)> {
+        let status = &self.status;
+        let mut rows = Vec::new();
+        if voter.is_laptop || self.has_long_name() {
+            let title = present.names().title(&[actor.id]);
+            let importance = if voter.is_laptop { 1 } else { 6 };
+            rows.push((importance, NoteRow::Line(LINE, title)));
+        }
+        let Some(rings) = voter.rings else {
+            rows.push((2, NoteRow::Line(Pen::NOTE, voter.heard.clone())));
+            return rows;
+        };
+        // The line of a partition shows the sides, and a minority's count of votes says more.
+        let side = status
+            .side
+            .map(|side| t!("side {side}", side = crate::scene::cut::letter(side)));
+        let mut faults = status.tags.iter();
+        if let Some(fault) = faults.find(|tag| Some(&tag.full) != side.as_ref()) {
+            rows.push((7, NoteRow::Line(LINE, fault.clone())));
+        }
+        if status.down {
+            return rows;
+        }
+        let line = rings.line();
+        // A traitor's count of votes means nothing, and a false answer is known only to the observer.
+        let has_line = if line.observed {
+            view.viewpoint.is_none()
+        } else {
+            !status.byzantine && !line.is_empty()
+        };
+        if let Some(fact) = status.fact {
+            rows.push((8, NoteRow::Fact(fact)));
+        } else if has_line {
+            let pen = if self.is_client { Pen::LINE } else { LINE };
+            let importance = if line.observed { 8 } else { 3 };
+            rows.push((importance, NoteRow::Line(pen, line)));
+        }
+        if !rings.cells.is_empty() && (rings.has_stored_values || !status.byzantine) {
+            let importance = if rings.has_stored_values { 4 } else { 0 };
+            rows.push((importance, NoteRow::Cells(rings)));
+        }
+        let meters = queue_meters(actor).into_iter();
+        rows.extend(meters.map(|meter| (5, NoteRow::Meter(meter))));
+        rows
+    }
+}
+
+impl NoteRow<'_> {
+    /// Draws the row in its room, and returns the area that it has used.
+    fn draw(
+        self,
+        scene: &mut Scene,
+        room: Rect,
+        align: Align,
+        style: &CardStyle<'_>,
+        view: &StageView<'_>,
+    ) -> Option<Rect> {
+        match self {
+            Self::Line(pen, text) => {
+                let shortened = || {
+                    let name = abridged(style.status.name?, (pen.size, pen.bold), room.w)?;
+                    (Some(&*text.full) == style.status.name).then(|| pen.measure(&text, &name))
+                };
+                let fitted = pen.shrink(&text, room.w).or_else(shortened)?;
+                let used = aligned(room, fitted.width, align);
+                let x = match align {
+                    Align::Start => used.x,
+                    Align::Middle => used.center().x,
+                    Align::End => used.right(),
+                };
+                fitted.draw(scene, at(x, room.center().y), align);
+                Some(used)
+            }
+            Self::Fact(fact) => {
+                let wanted = width(&fact.text.full, LINE.size, true) + 14.0;
+                let used = aligned(room, wanted.min(room.w), align);
+                conflict::painter()?.fact(scene, fact, used.inflate(-0.5));
+                Some(used)
+            }
+            Self::Cells(rings) => draw_cells(scene, rings, room, align, style, view),
+            Self::Meter(meter) => {
+                let used = aligned(room, room.w.min(MAX_METER_WIDTH), align);
+                card::draw_row(scene, (0, &meter), used, style)?;
+                Some(used)
+            }
+        }
+    }
+}
+
+/// Returns the part of a row that a content of this width takes.
+fn aligned(room: Rect, width: f32, align: Align) -> Rect {
+    let share = match align {
+        Align::Start => 0.0,
+        Align::Middle => 0.5,
+        Align::End => 1.0,
+    };
+    rect(room.x + (room.w - width) * share, room.y, width, room.h)
+}
+
+/// Draws the cells that fit: the newest entries of a log, or the first stored values.
+fn draw_cells(
+    scene: &mut Scene,
+    rings: &Rings,
+    room: Rect,
+    align: Align,
+    style: &CardStyle<'_>,
+    view: &StageView<'_>,
+) -> Option<Rect> {
+    let cell_width = |cell: &Cell| (width(&cell.text.full, SMALL, true) + 9.0).min(room.w);
+    let total = |cells: &[Cell]| {
+        let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
+        widths.sum::<f32>() - CELL_GAP
+    };
+    let mut cells = &rings.cells[..];
+    while total(cells) > room.w + 0.01 {
+        let (_, rest) = if rings.has_stored_values {
+            cells.split_last()?
+        } else {
+            cells.split_first()?
+        };
+        cells = rest;
+    }
+    let used = aligned(room, total(cells), align);
+    let mut x = used.x;
+    for cell in cells {
+        let mut cell = cell.clone();
+        // Earlier entries are grey, so that the request under way is the only one with a colour.
+        let is_earlier = cell.fill == Fill::Solid && cell.key != Some(rings.slot);
+        if is_earlier && !rings.has_stored_values {
+            cell.hue = Hue::SLATE;
+        }
+        cell.flag.take_if(|_| view.viewpoint.is_some());
+        let bounds = rect(x, room.y + 1.0, cell_width(&cell), CELL_HEIGHT);
+        card::draw_cell(scene, &cell, bounds, 0.0, style);
+        x += bounds.w + CELL_GAP;
+    }
+    Some(used)
+}

@@ -1,0 +1,89 @@
+//! Draws a round of votes as a ring, which has one slot for each vote that a node needs.
+//!
+//! A vote fills the next slot, clockwise from the top. At the quorum the gaps between the slots
+//! close, so a reader sees who has a quorum without counting or reading.
+
+use super::shapes::on_circle;
+use super::{Ink, Scene, Seg};
+use crate::geometry::Point;
+use quorumscope_engine::model::stage::{Hue, Ring};
+use std::f32::consts::TAU;
+
+/// More slots than this cannot be counted at a glance, so a larger quorum is one growing arc.
+const MAX_SLOTS: u32 = 7;
+/// A thinner ring has no room for the outline of its empty slots, or for the dots of a second value.
+const MIN_DETAILED_WIDTH: f32 = 2.0;
+
+/// The circle on which a ring lies.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Track {
+    pub(super) centre: Point,
+    /// The radius at the middle of the ring's line.
+    pub(super) radius: f32,
+    /// The width of a filled slot.
+    pub(super) width: f32,
+}
+
+impl Track {
+    /// Returns the point that a vote flies to if it is the one with this index, from 0.
+    pub(super) fn slot(self, index: u32, needed: u32) -> Point {
+        self.point((index as f32 + 0.5) / needed.max(1) as f32)
+    }
+
+    fn point(self, turn: f32) -> Point {
+        let (x, y) = on_circle(turn, self.radius);
+        self.centre.offset(x, y)
+    }
+
+    /// Returns the arc between two angles in turns, shortened by `inset` pixels at each end.
+    fn arc(self, from: f32, to: f32, inset: f32) -> [Seg; 2] {
+        let inset = (inset / (TAU * self.radius)).min((to - from) * 0.49);
+        let start = from + inset;
+        let angle = |turn: f32| (turn - 0.25) * TAU;
+        let arc = Seg::Arc(self.centre, self.radius, angle(start), angle(to - inset));
+        [Seg::Move(self.point(start)), arc]
+    }
+}
+
+/// Draws a ring in the colour of its value. The second of two conflicting values `is_dotted`, so
+/// that the two differ in more than colour.
+pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_dotted: bool) {
+    let needed = ring.needed.max(1);
+    let turn = |slots: u32| slots as f32 / needed as f32;
+    let arcs = |first: u32, end: u32, inset: f32| -> Vec<Seg> {
+        if needed <= MAX_SLOTS {
+            let slots = first..end;
+            Vec::from_iter(slots.flat_map(|slot| track.arc(turn(slot), turn(slot + 1), inset)))
+        } else {
+            track.arc(turn(first), turn(end), inset).into()
+        }
+    };
+    let is_detailed = track.width >= MIN_DETAILED_WIDTH;
+    if ring.held < needed && is_detailed {
+        let empty = arcs(ring.held, needed, track.width * 0.55);
+        scene.path(empty, None, Some((Ink::Edge, 1.0)));
+    }
+    if ring.held == 0 {
+        return;
+    }
+    let filled = if ring.is_closed {
+        vec![Seg::Arc(track.centre, track.radius, 0.0, TAU)]
+    } else {
+        // The round end of a line reaches half its width into the gap.
+        arcs(0, ring.held, track.width * 1.05)
+    };
+    // A light colour alone has too little contrast with the background.
+    if is_detailed && matches!(hue, Hue::YELLOW | Hue::SKY | Hue::ORANGE) {
+        scene.path(filled.clone(), None, Some((Ink::Edge, track.width + 1.0)));
+    }
+    scene.path(filled, None, Some((Ink::Kind(hue.0), track.width)));
+    if is_dotted && is_detailed {
+        let step = needed.div_ceil(MAX_SLOTS) as usize;
+        let dots = (0..ring.held).step_by(step).flat_map(|slot| {
+            let middle = track.slot(slot, needed);
+            [Seg::Move(middle), Seg::Line(middle.offset(0.01, 0.0))]
+        });
+        let ink = Ink::OnKind(hue.0);
+        scene.path(dots.collect(), None, Some((ink, track.width * 0.5)));
+    }
+}

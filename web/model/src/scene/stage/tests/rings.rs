@@ -1,0 +1,263 @@
+//! The stage of a system with rings shows its quorums, its network and its faults.
+
+use super::*;
+use crate::geometry::Point;
+use crate::run::conflict::Look;
+use crate::run::exercise::Concealment;
+use crate::run::spotlight::Spotlight;
+use crate::scene::Seg;
+use crate::scene::lane::Lane;
+use crate::scene::node::voter::track;
+use crate::scene::signs::{Sign, Symbol};
+use crate::scene::stage::legibility::{self, NARROW_FRAME, STAGES, covered, problems, seek, texts};
+use crate::ui::Target;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::spec::Spec;
+use quorumscope_systems as systems;
+use serde_json::{Value, json};
+
+fn systems_with_rings() -> Vec<&'static Spec> {
+    let has_rings = |spec: &&'static Spec| {
+        let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
+        present.board.has_rings()
+    };
+    let all = Vec::from_iter(systems::known().into_iter().filter(has_rings));
+    assert!(all.len() >= 3);
+    all
+}
+
+/// Opens a scenario with a constant latency of 40 ms.
+fn open(mut document: Value) -> Session {
+    document["latency"] = json!({ "model": "constant", "ms": 40 });
+    Session::open(&Scenario::from_value(&document).unwrap())
+}
+
+fn at_ms(session: &mut Session, ms: u64) -> Present {
+    seek(session, Time(ms * 1_000))
+}
+
+/// Returns how many closed rings are drawn around each node.
+fn closed_rings(layout: &Layout, scene: &Scene) -> Vec<usize> {
+    let is_around = |mark: &Mark, node: Point| match mark {
+        Mark::Path {
+            segs,
+            fill: None,
+            stroke: Some((Ink::Kind(_), _)),
+            ..
+        } => matches!(segs[..], [Seg::Arc(centre, ..)] if centre == node),
+        _ => false,
+    };
+    let count = |node: Point| {
+        scene
+            .marks
+            .iter()
+            .filter(|mark| is_around(mark, node))
+            .count()
+    };
+    layout.nodes.iter().map(|node| count(node.at)).collect()
+}
+
+/// Returns the nodes at the ends of the straight lines in a colour.
+fn lines(layout: &Layout, scene: &Scene, ink: Ink) -> Vec<(u16, u16)> {
+    let node_at = |point: Point| {
+        let index = layout
+            .nodes
+            .iter()
+            .position(|node| node.at.distance(point) < 6.0);
+        index.map(|index| index as u16)
+    };
+    let paths = scene.marks.iter().filter_map(|mark| match mark {
+        Mark::Path { segs, stroke, .. } if stroke.is_some_and(|(own, _)| own == ink) => Some(segs),
+        _ => None,
+    });
+    let pairs = paths.flat_map(|segs| segs.chunks(2));
+    Vec::from_iter(pairs.filter_map(|pair| match *pair {
+        [Seg::Move(start), Seg::Line(end)] => node_at(start).zip(node_at(end)),
+        _ => None,
+    }))
+}
+
+fn count(scene: &Scene, wanted: &str) -> usize {
+    texts(scene)
+        .iter()
+        .filter(|(text, ..)| *text == wanted)
+        .count()
+}
+
+#[test]
+fn the_opening_run_closes_one_ring_after_the_other_and_keeps_them_closed() {
+    let mut session = open(json!({}));
+    for (ms, replicas, client, line) in [
+        (20, 0, 0, "REPLY 0 of 2"),
+        (100, 0, 0, "PREPARE 2 of 3"),
+        (140, 1, 0, "COMMIT 1 of 3"),
+        (180, 2, 0, "Executed m1"),
+        (200, 2, 1, "REPLY 2 of 2"),
+        (480, 2, 1, "REPLY 2 of 2"),
+    ] {
+        let (layout, scene) = legibility::render(&at_ms(&mut session, ms), STAGES[0]);
+        let expected = [replicas, replicas, replicas, replicas, client];
+        assert_eq!(closed_rings(&layout, &scene), expected, "at {ms} ms");
+        assert!(has_text(&scene, line), "{line} at {ms} ms");
+    }
+}
+
+#[test]
+fn servers_are_evenly_spaced_and_legible_at_every_size() {
+    for spec in systems_with_rings() {
+        for nodes in [4, 6, 7, 10, 16, 31, 100] {
+            let mut session = open(json!({ "protocol": spec.name, "nodes": nodes }));
+            let present = at_ms(&mut session, 115);
+            for size in STAGES.into_iter().chain([NARROW_FRAME]) {
+                let case = format!("{} with {nodes} on {size:?}", spec.name);
+                let (layout, scene) = legibility::render(&present, size);
+                assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
+                assert_eq!(covered(&layout, &scene), [""; 0], "{case}");
+                assert!(layout.cards.is_empty() && layout.tally.is_none(), "{case}");
+                let servers = &layout.nodes[..nodes];
+                let gaps = (0..nodes)
+                    .map(|index| servers[index].at.distance(servers[(index + 1) % nodes].at));
+                let shortest = gaps.clone().fold(f32::MAX, f32::min);
+                assert!(gaps.fold(0.0, f32::max) < shortest * 1.45, "{case}");
+                assert!(shortest > 2.0 * servers[0].radius, "{case}");
+            }
+        }
+    }
+}
+
+#[test]
+fn messages_have_a_long_way_and_a_phone_has_nodes_as_large_as_a_figure() {
+    let present = at_ms(&mut open(json!({})), 0);
+    let [desktop, figure, phone] = STAGES.map(|size| Layout::of(size, &present));
+    assert!(phone.nodes[0].radius >= figure.nodes[0].radius);
+    for from in (0..5).map(NodeId) {
+        for to in (0..from.0).map(NodeId) {
+            let lane = Lane::between(&desktop, from, to).unwrap();
+            // The desktop's stage is zoomed by a quarter, which makes this 190 px.
+            assert!(
+                lane.at(0.0).distance(lane.at(1.0)) >= 152.0,
+                "{from} to {to}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_broadcast_is_named_once_at_every_size_of_cluster() {
+    for nodes in [4, 7, 16, 31] {
+        let present = at_ms(&mut open(json!({ "nodes": nodes })), 64);
+        let (_, scene) = legibility::render(&present, STAGES[0]);
+        assert_eq!(count(&scene, "PRE-PREPARE m1"), 1, "{nodes}");
+    }
+}
+
+#[test]
+fn in_a_crowd_only_the_messages_to_one_server_have_tails() {
+    let present = at_ms(&mut open(json!({ "nodes": 16 })), 140);
+    let (_, scene) = legibility::render(&present, STAGES[0]);
+    let is_tail = |mark: &&Mark| {
+        matches!(mark, Mark::Path { segs, stroke: None, .. }
+            if matches!(segs[..], [Seg::Move(_), Seg::Line(_), Seg::Line(_), Seg::Close]))
+    };
+    assert_eq!(scene.marks.iter().filter(is_tail).count(), 15);
+    assert_eq!(count(&scene, "COMMIT 1 of 11"), 1);
+}
+
+#[test]
+fn a_vote_flies_into_the_next_free_slot() {
+    let present = seek(&mut open(json!({})), Time(159_990));
+    let (layout, scene) = legibility::render(&present, STAGES[0]);
+    let commits = track(layout.nodes[1], false, 1, 2);
+    for slot in [1, 2] {
+        let mut regions = scene.hit_regions.iter();
+        assert!(regions.any(|region| {
+            matches!(region.target, Target::Message(_, NodeId(1)))
+                && region.at.distance(commits.slot(slot, 3)) < 2.0
+        }));
+    }
+}
+
+#[test]
+fn a_crashed_node_loses_its_links_and_its_rings() {
+    for spec in systems_with_rings() {
+        let script = json!([{ "at_ms": 450, "do": "crash", "node": 2 }]);
+        let mut session = open(json!({ "protocol": spec.name, "script": script }));
+        for (ms, is_up) in [(449, true), (451, false)] {
+            let (layout, scene) = legibility::render(&at_ms(&mut session, ms), STAGES[0]);
+            let links = lines(&layout, &scene, Ink::Edge);
+            let is_linked = links.iter().any(|(from, to)| *from == 2 || *to == 2);
+            let has_rings = closed_rings(&layout, &scene)[2] > 0;
+            assert_eq!([is_linked, has_rings], [is_up; 2], "{} at {ms}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn a_lie_in_one_message_stays_drawn_unless_an_exercise_hides_it() {
+    let lie = |kind: &str, to: u16, choice: &str| {
+        let dictate =
+            json!({ "do": "dictate", "from": 3, "to": to, "kinds": [kind], "choice": choice });
+        open(json!({ "workload": { "requests": 1 }, "script": [dictate] }))
+    };
+    for (kind, to, choice, ink) in [
+        ("commit", 1, "other-digest", Look::Second.ink()),
+        ("reply", 4, "false-result", Ink::Bad),
+    ] {
+        let mut session = lie(kind, to, choice);
+        let (layout, scene) = legibility::render(&at_ms(&mut session, 400), STAGES[0]);
+        assert_eq!(lines(&layout, &scene, ink), [(3, to)], "{kind}");
+        session.conceal(Concealment::Secret);
+        let (layout, scene) = legibility::render(&session.present(Span::ZERO), STAGES[0]);
+        assert_eq!(lines(&layout, &scene, ink), [], "{kind}");
+    }
+}
+
+#[test]
+fn a_nodes_own_view_has_no_rings_of_others() {
+    let present = at_ms(&mut open(json!({})), 180);
+    let layout = Layout::of(STAGES[0], &present);
+    let view = StageView {
+        viewpoint: Some((NodeId(1), &[])),
+        ..StageView::still(present.now)
+    };
+    let scene = draw_stage(&present, &layout, &view);
+    assert_eq!(closed_rings(&layout, &scene), [0, 2, 0, 0, 0]);
+}
+
+#[test]
+fn a_sentence_about_a_later_request_gets_the_rings_of_that_request() {
+    let script = json!([{ "at_ms": 0, "do": "request", "node": 4 }, { "at_ms": 50, "do": "request", "node": 5 }]);
+    let document = json!({ "clients": 2, "workload": { "requests": 0 }, "script": script });
+    let present = at_ms(&mut open(document), 145);
+    let transits = present.flights.iter().map(|flight| flight.transit);
+    let later = transits.filter(|transit| transit.label.sequence == 2);
+    let sentence = Spotlight {
+        nodes: Vec::new(),
+        messages: later.map(|transit| transit.message).collect(),
+    };
+    let slot = |sentence| present.board.rings.about(sentence, &present)[1].slot;
+    assert_eq!([slot(None), slot(Some(&sentence))], [1, 2]);
+}
+
+#[test]
+fn a_timeout_has_a_pie_only_after_a_quarter_of_its_time() {
+    let mut seen = [0; 2];
+    for spec in systems::known() {
+        let mut session = Session::open(&Scenario::of(spec));
+        for ms in [5, 60, 130] {
+            let present = at_ms(&mut session, ms);
+            let mut timeouts = present.board.timeouts.iter().flatten();
+            let is_due = timeouts.any(|left| *left <= 0.75);
+            let (layout, scene) = legibility::render(&present, STAGES[0]);
+            let has_pie = scene
+                .signs()
+                .any(|(_, sign)| sign == Sign::Symbol(Symbol::Timer));
+            // A system's own picture may give a node a meter of its own.
+            if layout.panel.is_none() && layout.schematic.is_none() {
+                assert_eq!(has_pie, is_due, "{} at {ms}", spec.name);
+                seen[usize::from(is_due)] += 1;
+            }
+        }
+    }
+    assert!(seen[0] > 3 && seen[1] > 3, "{seen:?}");
+}

@@ -1,0 +1,288 @@
+//! Draws the messages between round nodes. Each is a glyph with a tail.
+//!
+//! The glyph has the shape of its kind and the colour of its value. A vote that its recipient is
+//! waiting for leaves its link at the last moment, and flies into the slot that it will fill. The
+//! copies of a broadcast share one name. When there are too many messages to follow, those to one
+//! server stay glyphs, and the others become dots.
+
+use super::{Token, is_free, label_of, sample, spread, token_hue};
+use crate::geometry::{Point, Rect, at};
+use crate::run::conflict::Look;
+use crate::run::present::Present;
+use crate::scene::layout::Layout;
+use crate::scene::measure::{SMALL, width};
+use crate::scene::node::voter::{followed_server, track};
+use crate::scene::stage_view::StageView;
+use crate::scene::traffic::crowd::Crowd;
+use crate::scene::{Align, Ink, Mark, Scene, Seg, conflict};
+use crate::ui::Target;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::model::stage::Rings;
+use quorumscope_engine::t;
+
+/// More messages than this are a crowd, unless they are no more than one broadcast.
+const MAX_GLYPHS: usize = 24;
+/// Even a single broadcast is a crowd if it has more copies than this.
+const MAX_BROADCAST: usize = 128;
+/// How many different names are written at most.
+const MAX_NAMES: usize = 4;
+/// Routine messages, such as gossip, are named only while at most this many messages are in flight.
+const MAX_NAMED_ROUTINE: usize = 5;
+/// The fraction of its path at which a vote turns towards its slot.
+const TURN: f32 = 0.8;
+/// The length of a tail, in radii of its glyph.
+const TAIL: f32 = 5.5;
+
+/// The layers of the stage that messages are drawn on.
+pub(in crate::scene) struct Layers<'a> {
+    /// Below the other messages: tails and dots.
+    pub(in crate::scene) below: &'a mut Scene,
+    /// Below the nodes: glyphs and names.
+    pub(in crate::scene) messages: &'a mut Scene,
+    /// Above the nodes: the votes that are landing on a ring.
+    pub(in crate::scene) front: &'a mut Scene,
+}
+
+/// Draws all messages in flight. Their names avoid `taken`, and are added to it.
+pub(in crate::scene) fn draw(
+    layers: &mut Layers<'_>,
+    present: &Present,
+    layout: &Layout,
+    view: &StageView<'_>,
+    taken: &mut Vec<Rect>,
+) {
+    let (indices, mut tokens) = sort_out_crowd(layers, present, layout, view);
+    let node_radius = layout.nodes.first().map_or(0.0, |node| node.radius);
+    let radius = (node_radius * 0.3).clamp(3.0, 7.0);
+    if view.is_resting {
+        spread(&mut tokens, radius, taken);
+    }
+    let rings = present.board.rings.about(view.spotlight, present);
+    let conflict = conflict::shown(present, view);
+    // The most important messages come first, so they are drawn last.
+    for (index, token) in indices.iter().zip(&mut tokens).rev() {
+        let approach = token.aim_at_slot(*index, rings, present, layout, view);
+        token.draw_tail(layers.below, view, radius, approach);
+        let first = layers.messages.marks.len();
+        let size = radius * (1.0 - 0.4 * approach);
+        token.draw(layers.messages, present, view, size);
+        let look = conflict.and_then(|conflict| *conflict.flights.get(*index)?);
+        if look == Some(Look::Second) && !token.faint {
+            let dot = Some(Ink::OnKind(token.hue));
+            layers
+                .messages
+                .disc(token.position(), size * 0.26, dot, None);
+        }
+        if approach > 0.0 {
+            layers
+                .front
+                .marks
+                .extend(layers.messages.marks.drain(first..));
+        }
+    }
+    let side = 2.2 * radius;
+    let glyphs = tokens
+        .iter()
+        .map(|token| Rect::from_center(token.position(), (side, side)));
+    taken.extend(glyphs);
+    let mut named: Vec<&str> = Vec::new();
+    for (index, token) in indices.iter().zip(&tokens) {
+        let label = label_of(present, *index).map(|label| &label.text);
+        let kind = t(present.kinds[usize::from(token.flight.transit.kind)].title);
+        let forms = label.map_or([kind, ""], |text| [&*text.full, &*text.short]);
+        let is_worth_it = !token.faint || !view.is_figure && tokens.len() <= MAX_NAMED_ROUTINE;
+        if is_worth_it && named.len() < MAX_NAMES && !named.contains(&forms[0]) {
+            // Another copy may have room for the whole name, so only the last takes the short one.
+            let is_same = |other: &usize| label_of(present, *other).map(|own| &own.text) == label;
+            let is_last = indices.iter().rfind(|other| is_same(other)) == Some(index);
+            let mut texts = forms.into_iter().take(1 + usize::from(is_last));
+            if texts.any(|text| token.write_name(layers.messages, text, radius, layout, taken)) {
+                named.push(forms[0]);
+            }
+        }
+    }
+}
+
+/// Draws the messages that are only dots. Returns the others with their indices among the flights,
+/// the most important first.
+fn sort_out_crowd<'a>(
+    layers: &mut Layers<'_>,
+    present: &'a Present,
+    layout: &Layout,
+    view: &StageView<'_>,
+) -> (Vec<usize>, Vec<Token<'a>>) {
+    let flights = &present.flights;
+    let is_faint = |index: usize| {
+        let is_routine = label_of(present, index).is_some_and(|label| label.faint);
+        let is_aside = conflict::is_aside(present, view, index);
+        view.is_faint(&flights[index].transit, is_routine || is_aside)
+    };
+    let (shown, stride) = sample(present, view);
+    let all = shown.len() * stride;
+    let notable = shown.iter().filter(|index| !is_faint(**index)).count() * stride;
+    let max_glyphs = present.servers().clamp(MAX_GLYPHS, MAX_BROADCAST);
+    let followed = followed_server(present, view).filter(|_| present.servers() <= MAX_BROADCAST);
+    let conflict = conflict::shown(present, view);
+    let mut crowd = Crowd::of_dots(all, view.reduced_motion && !view.is_resting);
+    let mut indices = Vec::new();
+    let mut tokens = Vec::new();
+    for (faint, count) in [(false, notable), (true, all)] {
+        for &index in shown.iter().filter(|index| is_faint(**index) == faint) {
+            let hue = token_hue(present, conflict, index);
+            let Some(mut token) = Token::new(&flights[index], hue, present, (layout, view)) else {
+                continue;
+            };
+            token.faint = faint;
+            let transit = &flights[index].transit;
+            let is_followed = !faint && followed == Some(transit.to);
+            if count <= max_glyphs || is_followed || view.focus.is_copy(transit) {
+                token.fraction = token.lane.inset(token.fraction, 4.0);
+                indices.push(index);
+                tokens.push(token);
+                continue;
+            }
+            let look = conflict.and_then(|conflict| *conflict.flights.get(index)?);
+            let head = token.join(&mut crowd, view, look);
+            if stride == 1 {
+                let target = Target::Message(transit.message, transit.to);
+                layers.messages.hit_disc(head, 12.0, target);
+            }
+        }
+    }
+    crowd.draw(layers.below);
+    (indices, tokens)
+}
+
+/// Returns the vector of length 1 from one point towards another.
+fn direction(from: Point, to: Point) -> Point {
+    let length = from.distance(to).max(0.001);
+    at((to.x - from.x) / length, (to.y - from.y) / length)
+}
+
+impl Token<'_> {
+    /// Moves a vote that is about to arrive towards its slot. Returns how far it has turned, from 0
+    /// for a message that stays on its link to 1 for a vote that is in its slot.
+    fn aim_at_slot(
+        &mut self,
+        index: usize,
+        rings: &[Rings],
+        present: &Present,
+        layout: &Layout,
+        view: &StageView<'_>,
+    ) -> f32 {
+        let transit = self.flight.transit;
+        let recipient = &present.actors[transit.to.index()];
+        let is_arriving = self.flight.lost.is_none() && !self.flight.waits;
+        let shows_rings = recipient.status.up && recipient.status.honest && view.knows(transit.to);
+        if self.fraction <= TURN || !is_arriving || !shows_rings || view.is_resting {
+            return 0.0;
+        }
+        let rounds = &rings[transit.to.index()].rounds;
+        let kind = present.kinds[usize::from(transit.kind)].name;
+        let mut candidates = rounds.iter();
+        let found =
+            candidates.position(|ring| ring.kind.name == kind && ring.awaits(transit.label));
+        let Some(round) = found else { return 0.0 };
+        // The flights are in the order of their arrival, unless they are too many to be sorted.
+        let earlier = present.flights[..index].iter().filter(|other| {
+            other.transit.to == transit.to
+                && other.transit.kind == transit.kind
+                && other.transit.label == transit.label
+                && other.lost.is_none()
+        });
+        let slot = rounds[round].held + earlier.count() as u32;
+        if slot >= rounds[round].needed {
+            return 0.0;
+        }
+        let place = layout.nodes[transit.to.index()];
+        let track = track(place, recipient.client, round, rounds.len());
+        let goal = direction(place.at, track.slot(slot, rounds[round].needed));
+        let on_link = self.lane.at(self.fraction);
+        let start = direction(place.at, on_link);
+        // The vote goes around the node, by way of the direction halfway between the two. The small
+        // turn chooses a side if they are opposite.
+        let sum = at(
+            start.x + goal.x + start.y * 0.01,
+            start.y + goal.y - start.x * 0.01,
+        );
+        let halfway = direction(at(0.0, 0.0), sum);
+        let approach = ((self.fraction - TURN) / (0.96 - TURN)).min(1.0);
+        let curve = start
+            .lerp(halfway, approach)
+            .lerp(halfway.lerp(goal, approach), approach);
+        let heading = direction(at(0.0, 0.0), curve);
+        let distance = on_link.distance(place.at) * (1.0 - approach) + track.radius * approach;
+        self.landing = Some(place.at.offset(heading.x * distance, heading.y * distance));
+        approach
+    }
+
+    /// Draws the tail, which shows the direction. A message that does not move has its path instead.
+    fn draw_tail(&self, scene: &mut Scene, view: &StageView<'_>, radius: f32, approach: f32) {
+        if view.reduced_motion || self.flight.arrives_at == Time::NEVER {
+            return self.trail(scene, view);
+        }
+        let head = self.position();
+        let length = self.lane.at(0.0).distance(self.lane.at(1.0)).max(1.0);
+        let back = (self.fraction - TAIL * radius * (1.0 - approach) / length).max(0.0);
+        let tip = self.lane.at(back).lerp(head, approach);
+        let along = direction(tip, head);
+        let half = radius * if self.faint { 0.25 } else { 0.5 };
+        let outline = vec![
+            Seg::Move(tip),
+            Seg::Line(head.offset(-along.y * half, along.x * half)),
+            Seg::Line(head.offset(along.y * half, -along.x * half)),
+            Seg::Close,
+        ];
+        let tail = scene.path(outline, Some(Ink::Kind(self.hue)), None);
+        tail.faded(if self.faint { 0.25 } else { 0.6 });
+    }
+
+    /// Writes a name beside the glyph, off its path. Returns false if there is no room.
+    fn write_name(
+        &self,
+        scene: &mut Scene,
+        text: &str,
+        radius: f32,
+        layout: &Layout,
+        taken: &mut Vec<Rect>,
+    ) -> bool {
+        let size = (width(text, SMALL, !self.faint) + 2.0, SMALL + 3.0);
+        let sideways = radius * 1.3 + 2.0 + size.0 / 2.0;
+        let upwards = radius * 1.3 + 2.0 + size.1 / 2.0;
+        let along = direction(self.lane.at(0.0), self.lane.at(1.0));
+        let mut shifts = vec![
+            (0.0, -upwards),
+            (0.0, upwards),
+            (sideways, 0.0),
+            (-sideways, 0.0),
+        ];
+        if along.y.abs() > 0.8 {
+            shifts.rotate_left(2);
+        }
+        // Next to a node, the name fits only if it reaches away from that node.
+        for x in [size.0 / 2.0, -size.0 / 2.0] {
+            shifts.extend([(x, -upwards), (x, upwards)]);
+        }
+        let position = self.position();
+        let mut areas = shifts
+            .into_iter()
+            .map(|(x, y)| Rect::from_center(position.offset(x, y), size));
+        let Some(area) = areas.find(|area| !text.is_empty() && is_free(*area, layout, taken))
+        else {
+            return false;
+        };
+        scene.marks.push(Mark::Text {
+            at: area.center(),
+            text: text.into(),
+            size: SMALL,
+            ink: if self.faint { Ink::Muted } else { Ink::Ink },
+            bold: !self.faint,
+            align: Align::Middle,
+            halo: true,
+        });
+        let transit = self.flight.transit;
+        scene.hit_rect(area, Target::Message(transit.message, transit.to));
+        taken.push(area);
+        true
+    }
+}
