@@ -206,6 +206,9 @@ fn a_bad_class_list_is_refused_with_its_cause() {
             "Name,ID\nAda,1.00231E+05\n",
             "row 2: a spreadsheet has changed the id",
         ),
+        ("Name;ID\nAda;100.231\n", "changed the id into 100.231"),
+        ("Name;ID\nAda;1 002 311\n", "changed the id into 1 002 311"),
+        ("Name;ID\nAda;100’231\n", "changed the id into 100’231"),
         ("Name,ID\n", "list.csv lists no student"),
         (
             "Ada\nBob\nAda\n",

@@ -191,6 +191,43 @@ fn a_file_with_an_invalid_byte_names_nobody_and_says_where_it_is() {
 }
 
 #[test]
+fn a_declared_charset_is_used_in_a_mail_and_in_a_page() {
+    let [code, ..] = codes();
+    for (label, bytes, name) in [
+        ("GB2312", &b"\xd1\xa7\xc9\xfa"[..], "学生"),
+        ("Shift_JIS", b"\x8a\x77\x90\xb6", "学生"),
+        ("windows-1250", b"\xa3ukasz", "Łukasz"),
+    ] {
+        let expected = [format!("s@uni.example|{name}|Ada Brook")];
+        let sender = format!("=?{label}?B?{}?= <s@uni.example>", STANDARD.encode(bytes));
+        let mail = format!("From: {sender}\r\nContent-Type: text/plain\r\n\r\n{code}\r\n");
+        assert_eq!(found("a.eml", mail), expected);
+        for declaration in [
+            format!("<meta charset='{label}'>"),
+            format!("<META http-equiv=Content-Type content=\"text/html; charset={label}\">"),
+        ] {
+            let start = format!("<html>{declaration}<table><tr><th>Name<th>Email<th>Code<tr><td>");
+            let end = format!("<td>s@uni.example<td>{code}</table>");
+            let page = [start.as_bytes(), bytes, end.as_bytes()].concat();
+            assert_eq!(found("a.html", page), expected, "{declaration}");
+        }
+    }
+    assert_unreadable(b"<meta charset=utf-8><p>M\xfcller", "not UTF-8");
+}
+
+#[test]
+fn a_letter_in_another_encoding_matters_only_where_it_names_a_student() {
+    let [code, ..] = codes();
+    let file = |start: &[u8]| [start, code.as_bytes()].concat();
+    for start in [&b"Viele Gr\xfc\xdfe\r\n"[..], b"meine L\xf6sung: "] {
+        assert_eq!(found("s100231.txt", file(start)), ["s100231||Ada Brook"]);
+    }
+    for start in [&b"s101 \xa3ukasz Nowak: "[..], b"ID,L\xf6sung\ns101,"] {
+        assert_unreadable(file(start), "not UTF-8");
+    }
+}
+
+#[test]
 fn html_is_read_as_its_text_and_its_tables() {
     let rows = class()
         .replace(',', "</p></td>\n<td><p>")

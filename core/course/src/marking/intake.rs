@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 mod archive;
 mod delimited;
+mod encoding;
 mod headings;
 mod html;
 mod id_column;
@@ -28,6 +29,7 @@ mod table;
 
 pub use record::{Ambiguity, Column};
 pub use roster::{ClassList, Listed};
+pub(crate) use roster::{is_mangled, mangled_id};
 
 /// Finds the entries in the rows of a file.
 type Finder = fn(&str, &[table::Row]) -> Vec<Submission>;
@@ -161,7 +163,7 @@ impl Reader {
             .to_owned()),
             _ if bytes.len() > MAX_TEXT_MB << 20 => Err(too_large()),
             _ if mail::is_mail(file, bytes) => Ok(mail::read(self, file, bytes)),
-            _ => encoded_text(self.finder, file, bytes),
+            _ => encoding::read(self.finder, file, bytes),
         };
         self.depth -= 1;
         found.unwrap_or_else(|cause| vec![Submission::unreadable(file, cause)])
@@ -173,17 +175,6 @@ fn too_large() -> String {
         "the file is larger than {most} MB: split it",
         most = MAX_TEXT_MB
     )
-}
-
-fn encoded_text(finder: Finder, file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
-    match source::decode(bytes) {
-        Ok(decoded) => text(finder, file, &decoded),
-        Err(_) if source::is_binary(bytes) => Err(t!(
-            "the file is not a text, a workbook or a zip archive, so no code can be read from it"
-        )
-        .to_owned()),
-        Err(problem) => Err(problem.to_string()),
-    }
 }
 
 fn text(finder: Finder, file: &str, text: &str) -> Result<Vec<Submission>, String> {

@@ -10,6 +10,17 @@ pub(super) fn is_page(text: &str) -> bool {
     tag(text.trim_start()).is_some()
 }
 
+/// The charset that a `meta` element names, in either of its forms, if the text is a page.
+pub(super) fn declared_charset(head: &str) -> Option<String> {
+    let head = is_page(head).then(|| head.to_ascii_lowercase())?;
+    head.split("<meta").skip(1).find_map(|rest| {
+        let (_, value) = rest.split('>').next()?.split_once("charset")?;
+        let value = value.trim_start().strip_prefix('=')?;
+        let mut words = value.split(|sign: char| sign.is_whitespace() || "\"';/".contains(sign));
+        words.find(|word| !word.is_empty()).map(String::from)
+    })
+}
+
 /// The text of a page.
 pub(super) fn text(html: &str) -> String {
     convert(html, false)

@@ -55,12 +55,7 @@ impl ClassList {
                 continue;
             }
             if is_mangled(&learner.id) {
-                let (from, some) = (place(&entry), learner.id);
-                return Err(t!(
-                    "{from}: a spreadsheet has changed the id into {some}: export the list again, with the ids as text",
-                    from,
-                    some
-                ));
+                return Err(mangled_id(&place(&entry), &learner.id));
             }
             let name = learner.id.is_empty().then_some(&learner.name);
             let name = name.map(|name| name.to_lowercase()).unwrap_or_default();
@@ -115,10 +110,31 @@ fn learner(entry: &Submission) -> Learner {
 }
 
 /// Whether a spreadsheet has formatted an identifier as a number, or replaced it by an error.
-fn is_mangled(id: &str) -> bool {
+pub(crate) fn is_mangled(id: &str) -> bool {
     let is_number = id.replace(',', "").parse::<f64>().is_ok();
     let is_error = id.starts_with('#') && (id.ends_with(['!', '?']) || id == "#N/A");
-    is_error || is_number && (id.contains(['+', ',']) && !id.starts_with('+') || id.ends_with(".0"))
+    let has_decimals = id.ends_with(".0") || id.ends_with(".00");
+    let has_sign = id.contains(['+', ',']) && !id.starts_with('+');
+    is_error || is_number && (has_sign || has_decimals) || is_grouped(id)
+}
+
+/// Whether a text is a number with thousands separators, such as `100.231`.
+fn is_grouped(text: &str) -> bool {
+    let groups = Vec::from_iter(text.split(['.', ' ', '\u{a0}', '\u{202f}', '\'', '’']));
+    groups.len() > 1
+        && !text.starts_with('0')
+        && (1..=3).contains(&groups[0].len())
+        && groups[1..].iter().all(|group| group.len() == 3)
+        && groups.concat().bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// The error about the identifier `some` at the place `from`, which a spreadsheet has changed.
+pub(crate) fn mangled_id(from: &str, some: &str) -> String {
+    t!(
+        "{from}: a spreadsheet has changed the id into {some}: export the list again, with the ids as text",
+        from,
+        some
+    )
 }
 
 fn is_mail(text: &str) -> bool {
