@@ -25,7 +25,8 @@ pub struct Progress {
     pub course: String,
     /// The result of each step, by its identifier.
     pub steps: LiteMap<String, Record>,
-    /// The typed answers, in words, as a number or as an accusation, by step; version 0.3.0 kept them by chapter.
+    /// The typed answers, by step: words, a number, an accusation or the selected events. Version
+    /// 0.3.0 kept them by chapter.
     pub words: LiteMap<String, String>,
 }
 
@@ -163,6 +164,15 @@ impl Progress {
         if reached && run.is_some() {
             record.run = run;
         }
+    }
+
+    /// Records an attempt to select an event. The first right selection is kept as `events`, the
+    /// numbers of the selected events, so that marking can grade it by the key.
+    pub fn record_selection(&mut self, step: &str, events: &str, right: bool) {
+        if right && !self.words.contains_key(step) {
+            self.words.insert(step.into(), events.into());
+        }
+        self.record_attempt(step, right, None);
     }
 
     fn record(&mut self, name: &str) -> &mut Record {

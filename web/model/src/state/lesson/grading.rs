@@ -458,11 +458,11 @@ pub(crate) fn submit_event(state: &mut State) {
         sends || event == Some(id)
     };
     let reader = state.track.session.reader();
+    let events: Vec<String> = reader.event_log(|run| {
+        let matching = run.events.iter().filter(|event| is_selected(run, event.id));
+        matching.map(|event| event.id.to_string()).collect()
+    });
     if step.withheld {
-        let events: Vec<String> = reader.event_log(|run| {
-            let matching = run.events.iter().filter(|event| is_selected(run, event.id));
-            matching.map(|it| it.id.to_string()).collect()
-        });
         edited::record_answer(state, &step, &|progress| {
             progress.record_number(&step.name, &events.join(" "), false);
         });
@@ -473,7 +473,7 @@ pub(crate) fn submit_event(state: &mut State) {
     }
     let right = reader.event_log(|run| outcome.right_selections().any(|id| is_selected(run, id)));
     edited::record_answer(state, &step, &|progress| {
-        progress.record_attempt(&step.name, right, None);
+        progress.record_selection(&step.name, &events.join(" "), right);
     });
     if right {
         staging::show_result(state, Phase::Reached(None), None);

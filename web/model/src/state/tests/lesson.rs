@@ -270,10 +270,11 @@ fn a_selection_is_right_on_the_row_of_the_event_and_on_that_of_its_rule() {
             crate::ui::Target::Event(rule),
         )));
         page.finish(Change::Study(CourseAction::SubmitEvent));
-        matches!(
-            page.state.ui.place.study.as_ref().unwrap().phase,
-            Phase::Reached(_)
-        )
+        let study = page.state.ui.place.study.as_ref().unwrap();
+        let is_reached = matches!(study.phase, Phase::Reached(_));
+        let recorded = study.progress.typed("test.point").map(String::from);
+        assert_eq!(recorded, is_reached.then(|| rule.to_string()));
+        is_reached
     };
     assert_eq!([is_right(0), is_right(1)], [true, false]);
 }
