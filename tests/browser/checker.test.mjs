@@ -58,6 +58,12 @@ const FILES = {
     `Participant 5,Student B,,3.00,${CODES[0].slice(1)},-`,
     `Participant 6,Student C,,3.00,${CODES[2].slice(1).toUpperCase()},-`,
   ].join('\n'),
+  'graded.csv': [
+    'ID,Vollständiger Name,Bewertung,Bestwertung,Texteingabe online,Zuletzt geändert (Bewertung)',
+    `Teilnehmer/in5,Student B,"80,00","100,00",${CODES[0]},"Montag, 1. März 2027, 10:05"`,
+  ].join('\n'),
+  'later/week3.md': LESSON.replace('id: week3', 'id: week4'),
+  'later/responses.csv': `Name;ID number;Response\nStudent B;s1010;#r=${pack({ version: 1, engine: ENGINE, who: 'Student B', steps: { 'week4.two': { first: 3, tries: 1 } } })}`,
   'empty.txt': '',
 };
 for (const [path, text] of Object.entries(FILES)) {
@@ -135,8 +141,44 @@ test('a grading worksheet is filled in, without the student whose code is damage
   await choose(page, ['worksheet.csv', 'week3.md']);
   await page.locator('.checker-problems').getByText(/row 3 \(Student C\): the code is damaged/).waitFor();
   await page.getByText('erase an earlier mark: Student C').waitFor();
-  await page.getByLabel('Form of the gradebook').selectOption('moodle-worksheet');
-  await equalsCommand(page, 'gradebook.csv', 'worksheet.csv', ['--gradebook', '--lms', 'moodle-worksheet']);
+  assert.equal(await page.getByLabel('Form of the gradebook').inputValue(), 'moodle-worksheet');
+  await equalsCommand(page, 'gradebook.csv', 'worksheet.csv', ['--gradebook']);
+});
+
+test('an existing grade is replaced only on request, and the request does not outlast its files', async () => {
+  const page = await open();
+  await choose(page, ['graded.csv', 'week3.md']);
+  await page.getByText('keeps the grade 80,00').waitFor();
+  assert.equal(await page.getByRole('link', { name: 'Download the gradebook' }).count(), 0);
+  const replace = page.getByLabel('Replace the grades that the worksheet already has');
+  await replace.check();
+  await page.getByText('from 80,00 to 66,67').waitFor();
+  await accessible(page, 'dialog[open]');
+  await equalsCommand(page, 'gradebook.csv', 'graded.csv', ['--gradebook', '--replace-grades']);
+  await choose(page, ['graded.csv']);
+  await page.getByText('keeps the grade 80,00').waitFor();
+  assert.equal(await replace.isChecked(), false);
+});
+
+test('two weeks with equal file names are both marked, and equal ids are refused', async () => {
+  const page = await open(`?checker${fragment(LESSON.replace('id: week3', 'id: unset'))}`);
+  await choose(page, ['responses.csv', 'week3.md', 'later/responses.csv', 'later/week3.md']);
+  await button(page, 'Total out of 6').waitFor();
+  assert.deepEqual(await page.locator('.student .total').allInnerTexts(), ['3', '3', '1', '–']);
+  await button(page, 'Student B').click();
+  assert.equal(await page.getByRole('cell', { name: '(4) All are answered', exact: true }).count(), 2);
+  await equalsCommand(page, 'gradebook.csv', 'responses.csv', [join(folder, 'later/responses.csv'), '--lesson', join(folder, 'later/week3.md'), '--gradebook']);
+  await choose(page, ['class/forged.md']);
+  await status(page, 'week3.md and forged.md are different lessons with the same id');
+});
+
+test('an open lesson that no code is for gets no column', async () => {
+  const page = await open(`?checker${fragment(LESSON)}`);
+  const steps = { 'a-team.3': { first: 0, right: true, tries: 1 } };
+  await page.getByLabel('Or paste result codes').fill(`#r=${pack({ version: 1, engine: ENGINE, who: 'Student B', steps })}`);
+  await button(page, 'Check codes').click();
+  await status(page, 'One student was marked.');
+  assert.deepEqual(await page.locator('.student .points').allInnerTexts(), ['1', '1']);
 });
 
 test('the table sorts, and a student unfolds into steps with a link to the run', async () => {
@@ -254,7 +296,8 @@ test('only what is named is marked, a step of another version waits for a decisi
   await writeFile(join(folder, 'lab.txt'), `#r=${pack({ version: 1, engine: '0.7.1', who: 'Student B', course: '', steps })}`);
   await choose(page, ['lab.txt', 'week3.md']);
   await page.locator('.flags').getByText('the code has no step of what is marked').waitFor();
-  await equalsCommand(page, 'gradebook.csv', 'lab.txt', ['--gradebook']);
+  await page.getByText('Nobody can be graded').waitFor();
+  assert.equal(await page.getByLabel('Form of the gradebook').count(), 0);
 
   const only = page.getByLabel('Chapters or labs to mark');
   await only.fill('lab-nothing');

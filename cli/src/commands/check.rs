@@ -8,8 +8,10 @@ mod table;
 use super::workers::Threads;
 use super::{Outcome, interrupt, lesson, limits, output, print, style, wildcards};
 use quorumscope_course::code::{Finding, Marker};
-use quorumscope_course::curriculum::Bundle;
-use quorumscope_course::gradebook::{Flag, Gradebook, Lms, Mark, Marking};
+use quorumscope_course::curriculum::{Bundle, MARK};
+use quorumscope_course::gradebook::{
+    DuplicateLesson, Flag, Gradebook, LessonFile, Lms, Mark, Marking,
+};
 use quorumscope_course::intake::{Content, Submission};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -22,7 +24,7 @@ pub(crate) struct Args {
     /// A lesson or course file of your own that the codes are for; may be repeated
     #[arg(long, value_name = "FILE")]
     lesson: Vec<String>,
-    /// What to mark, such as raft,paxos,lab-echo or labs; by default your lessons, or else all work in the codes, which for a gradebook must be in one chapter
+    /// What to mark, such as raft,paxos,lab-echo or labs; by default those of your lessons in which a code has work, or else all work in the codes, which for a gradebook must be in one chapter
     #[arg(long, value_name = "NAMES")]
     only: Vec<String>,
     /// Your course keyword: flag codes with another or none, and check all seeds against it
@@ -44,6 +46,9 @@ pub(crate) struct Args {
     /// Give no point for a step that fails but was made by another version, instead of leaving its student out
     #[arg(long, requires = "gradebook", conflicts_with = "csv")]
     import_other_versions: bool,
+    /// Replace the grades that a Moodle grading worksheet already has, instead of leaving their students out
+    #[arg(long, requires = "gradebook", conflicts_with = "csv")]
+    replace_grades: bool,
     /// Write the students' programs to this new or empty folder
     #[arg(long, value_name = "FOLDER")]
     programs: Option<PathBuf>,
@@ -69,6 +74,9 @@ impl Args {
         let mut book = replays::mark(marking, bundles, found.submissions, self.threads.count());
         if self.import_other_versions {
             book.import_other_versions();
+        }
+        if self.replace_grades {
+            book.replace_grades();
         }
         let is_written = folder.is_none_or(|folder| programs::write(&book, folder));
         self.report(&book, &mut marker)?;
@@ -104,10 +112,25 @@ impl Args {
             return Err("--only is empty: name a chapter or a lab, or leave it out".into());
         }
         let (mut bundles, mut lessons) = (Vec::new(), Vec::new());
-        for file in &wildcards::all(&self.lesson) {
+        let names = wildcards::all(&self.lesson);
+        for file in &names {
             let bundle = lesson::files::bundle(file)?;
             lessons.push(lesson::files::parse(file, &bundle)?);
             bundles.push(bundle);
+        }
+        let files = names.iter().zip(&bundles).zip(&lessons);
+        let files = files.map(|((name, bundle), curriculum)| LessonFile {
+            // A link would fill the screen.
+            name: if name.contains(MARK) {
+                &bundle.main
+            } else {
+                name
+            },
+            bundle,
+            curriculum,
+        });
+        if let Some(duplicate) = DuplicateLesson::find(files) {
+            return Err(format!("--lesson: {duplicate}"));
         }
         let mut marking = Marking::new(&lessons, self.keyword.as_deref());
         let selected = marking.select(&self.only.join(","));
@@ -127,6 +150,7 @@ impl Args {
             warnings.push("Use --only NAMES.".into());
         }
         if self.gradebook {
+            warnings.extend(book.format_error(lms));
             if !warnings.is_empty() {
                 return Err(warnings.join(" "));
             }
@@ -158,8 +182,8 @@ impl Args {
                 "to import them without a point for that step, add --import-other-versions",
             );
         }
-        if self.lms.is_none() && book.has_worksheet() {
-            style::warn("to upload the marks as a grading worksheet, add --lms moodle-worksheet");
+        if lms == Lms::MoodleWorksheet && book.has_existing_grades() && !self.replace_grades {
+            style::warn("to replace the grades that the worksheet has, add --replace-grades");
         }
     }
 }

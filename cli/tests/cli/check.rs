@@ -1,8 +1,11 @@
 //! An instructor marks a class on the command line.
 
+mod claims;
 mod identity;
 mod imports;
 mod programs;
+mod weeks;
+mod worksheets;
 
 use quorumscope_course::code;
 use quorumscope_course::lesson::{Lesson, TEMPLATE};

@@ -41,6 +41,8 @@ mod laws;
 mod lessons;
 mod light_load;
 mod liveness;
+#[cfg(test)]
+mod marking;
 mod omissions;
 mod outcomes;
 mod plurals;

@@ -3,7 +3,7 @@
 use crate::commands::style::plain;
 use console::{Alignment, measure_text_width, pad_str};
 use quorumscope_course::code::{Finding, Marker};
-use quorumscope_course::gradebook::{Gradebook, Student, place};
+use quorumscope_course::gradebook::{Gradebook, Student};
 use quorumscope_model::narration::answer;
 use std::io::{self, Write};
 
@@ -24,8 +24,7 @@ pub(super) fn write(book: &Gradebook, marker: &mut Marker, out: &mut dyn Write) 
             Some(total) => format!("{total} of {}", book.possible()),
             None => "-".into(),
         };
-        let from = place(&student.submission);
-        totals.push([student.name().into(), id.into(), total, from]);
+        totals.push([student.name().into(), id.into(), total, student.places()]);
     }
     aligned(&steps, out)?;
     writeln!(out)?;
@@ -56,7 +55,7 @@ fn answers(student: &Student, marker: &mut Marker) -> Vec<String> {
         let step = marker
             .step(&mark.step)
             .filter(|_| mark.finding != Finding::OtherVersion);
-        let words = step.and_then(|step| answer::in_words(&step, student.progress()?));
+        let words = step.and_then(|step| answer::in_words(&step, student.progress_for(mark)?));
         let answer = words.as_ref().unwrap_or(&mark.typed);
         format!("{} on {}: {answer}", student.label(), mark.step)
     });

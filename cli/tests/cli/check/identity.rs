@@ -9,7 +9,12 @@ fn download(test: &str, entries: &[(&str, &str)]) -> Checked {
     let file = |(path, who): &(&str, &str)| (format!("in/{path}"), solved(who, "ds27", 10));
     let files: Vec<_> = entries.iter().map(file).collect();
     let files: Vec<_> = files.iter().map(|(a, b)| (&**a, &**b)).collect();
-    check(test, &files, &[&["in"], &FLAGS[..]].concat())
+    // A path from Canvas would select its format, which has no total.
+    check(
+        test,
+        &files,
+        &[&["in", "--lms", "moodle"], &FLAGS[..]].concat(),
+    )
 }
 
 /// Marks a table in which each name and id has a solved goal under a typed name and id.

@@ -4,19 +4,19 @@ use super::{CLASS, Checked, check, check_codes, line, student};
 use quorumscope_course::intake::{Ambiguity, Content, read};
 
 /// Replaces `$A`, `$B` and `$C` by codes without their `#`, which earn 3, 2 and 2 of 6 points.
-fn filled(table: &str) -> String {
+pub(super) fn filled(table: &str) -> String {
     let codes = ["$A", "$B", "$C"].into_iter().zip(CLASS.lines());
     codes.fold(table.into(), |text, (name, code)| {
         text.replace(name, &code[1..])
     })
 }
 
-fn gradebook(test: &str, table: &str, flags: &[&str]) -> Checked {
+pub(super) fn gradebook(test: &str, table: &str, flags: &[&str]) -> Checked {
     check_codes(test, &filled(table), &[&["--gradebook"], flags].concat())
 }
 
 #[track_caller]
-fn assert_says(book: &Checked, status: i32, text: &str) {
+pub(super) fn assert_says(book: &Checked, status: i32, text: &str) {
     assert!(book.errors.contains(text), "{}", book.errors);
     assert_eq!(book.status, status, "{}", book.errors);
 }
@@ -46,7 +46,7 @@ fn the_number_of_a_forms_response_is_no_id() {
     let head = "ID,Start time,Completion time,Email,Your number,Code";
     let table = format!("{head}\n41,,,a@x.example,,$A\n42,,,a@x.example,,$A\n");
     let book = gradebook("forms", &table, &["--lms", "canvas"]);
-    assert_eq!(book.column("ID"), [""]);
+    assert_eq!(book.column("ID"), ["", ""]);
     let [a, b] = ["A [7001]", "B [7002]"].map(|who| line(&student(who, "")));
     let table = format!("{head}\n1,,,anonymous,7001,{a}2,,,anonymous,7002,{b}");
     let book = gradebook("forms", &table, &[]);
@@ -90,14 +90,14 @@ fn canvas_gets_its_own_ids_and_sections() {
         ("in/学生_LATE_72_555123_code.txt", &*b),
     ];
     let book = check("canvas", &files, &["in", "--gradebook"]);
-    assert_eq!(book.column("ID"), ["71", "72"]);
-    assert_eq!(book.column("SIS User ID"), ["", ""]);
+    assert_eq!(book.column("ID"), ["", "71", "72"]);
+    assert_eq!(book.column("SIS User ID"), [""; 3]);
     let book = gradebook(
         "canvas",
         "name,id,sis_id,section,code\nA,71,s1,Monday,$A\n",
         &[],
     );
-    assert_eq!(book.column("Section"), ["Monday"]);
+    assert_eq!(book.column("Section"), ["", "Monday"]);
     let book = gradebook("canvas", "ID,Code\n71,$A\n", &["--lms", "canvas"]);
     assert_says(&book, 0, "Canvas takes the column ID");
 }
@@ -113,7 +113,7 @@ fn both_kinds_of_canvas_quiz_are_recognized() {
         ("name,id,section,section_id,4711: Code\nA,71,DS,7,$A\n", ""),
     ] {
         let book = gradebook("quizzes", table, &[]);
-        let row = format!("\nA,71,{sis_id},,DS,3,3,\r\n");
+        let row = format!("\nA,71,{sis_id},,DS,3,\r\n");
         assert!(book.out.starts_with("Student,ID,"), "{}", book.out);
         assert!(book.out.ends_with(&row), "{}", book.out);
         assert_eq!(book.errors, "");
@@ -128,7 +128,7 @@ fn brightspace_gets_student_numbers_and_never_those_of_its_folders() {
         &[],
     );
     assert!(book.out.starts_with("OrgDefinedId,Username,"));
-    let end = ",Total Points Grade,End-of-Line Indicator\r\n007,sa,3,3,#\r\n";
+    let end = " Points Grade <Numeric MaxPoints:6>,End-of-Line Indicator\r\n007,sa,3,#\r\n";
     assert!(book.out.ends_with(end), "{}", book.out);
     let code = filled("$A");
     let files = [("in/511-9004 - Student A - Mar 1, 2027 915 AM/a.txt", &*code)];
@@ -144,38 +144,35 @@ fn brightspace_gets_student_numbers_and_never_those_of_its_folders() {
 }
 
 #[test]
-fn a_worksheet_is_filled_in_and_no_form_erases_a_mark() {
-    let table = "Identifier,Grade,Maximum Grade,Online text,Last modified (grade),Feedback comments\n\
-        Participant 5,,10.00,$A,-,\nParticipant 6,1.00,10.00,$B,1 March 2027,- late\n\
-        Participant 7,4.00,10.00,,1 March 2027,\n";
-    let flags = ["--lms", "moodle-worksheet"];
-    let book = gradebook("worksheet", table, &flags);
-    assert_eq!(
-        book.out,
-        "Identifier,Grade,Maximum Grade,Last modified (grade)\r\n\
-         Participant 5,5,10.00,\r\nParticipant 6,3.33,10.00,1 March 2027\r\n"
-    );
-    assert_says(
-        &book,
-        0,
-        "a different grade for Jörg Müßig (Participant 6).",
-    );
-    for lms in ["moodle", "canvas", "brightspace"] {
-        let book = gradebook("worksheet", table, &["--lms", lms]);
-        assert_eq!(book.out.lines().count(), 3);
+fn no_form_erases_a_mark() {
+    let table = "Identifier,Grade,Maximum Grade,Online text,Last modified (grade)\n\
+        Participant 5,,10.00,$A,-\nParticipant 7,4.00,10.00,,1 March 2027\n";
+    for lms in ["moodle", "canvas", "brightspace", "moodle-worksheet"] {
+        let book = gradebook("erases", table, &["--lms", lms]);
+        assert!(book.out.contains("Participant 5") && !book.out.contains("Participant 7"));
         assert_says(&book, 0, "erase an earlier mark: Participant 7.");
     }
-    assert_says(&gradebook("worksheet", "$A", &flags), 2, "no input is");
 }
 
 #[test]
-fn a_worksheet_keeps_a_higher_grade_and_its_decimal_sign() {
-    let table = "Identifier;Grade;Maximum Grade;Online text;Last modified (grade)\n\
-        Participant 5;80,00;100,00;$B;-\nParticipant 6;;100,00;$B;-\n";
-    let book = gradebook("higher", table, &["--lms", "moodle-worksheet"]);
-    let rows = Vec::from_iter(book.out.lines().skip(1));
-    assert_eq!(rows, [r#"Participant 6,"33,33","100,00","#]);
-    assert_says(&book, 0, "a higher grade: Jörg Müßig (Participant 5).");
+fn ids_that_a_spreadsheet_has_changed_give_no_gradebook() {
+    for id in ["100.231", "1.00231E+11"] {
+        let book = gradebook("mangled", &format!("ID number;Code\n{id};$A\n"), &[]);
+        assert_says(
+            &book,
+            2,
+            &format!("row 2: a spreadsheet has changed the id into {id}"),
+        );
+        assert_eq!(book.out, "");
+    }
+    let table = format!(
+        "ID number;Code\n12.345.678;{}",
+        line(&student("A [12.345.678]", ""))
+    );
+    assert_eq!(
+        gradebook("mangled", &table, &[]).column("ID number"),
+        ["12.345.678"]
+    );
 }
 
 #[test]

@@ -89,11 +89,10 @@ fn only_what_was_set_is_marked_and_counted() {
         assert!(book.errors.contains("what is marked: Lab."));
     }
     let book = check_lab("only", &codes, &["--gradebook"]);
-    assert_eq!(book.column("Total"), ["0"; 4]);
-    assert_eq!(book.column("Flags"), [flag, flag, flag, last]);
+    assert!(book.out.is_empty() && book.errors.contains("Nobody can be graded"));
     let book = check_lab("only", &codes, &["--gradebook", "--only", "quick,4,labs"]);
     assert_eq!(book.column("Total"), ["3", "2", "2", "0"]);
-    assert_eq!(book.column("Quick (out of 1)"), ["0"; 4]);
+    assert_eq!(book.column("Quick (out of 1)"), [""; 4]);
     assert_eq!(book.status, 1, "the lab is tested");
     let book = check_codes("only", &codes, &["--gradebook"]);
     assert!(book.out.is_empty() && book.errors.contains("Use --only"));

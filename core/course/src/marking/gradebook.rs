@@ -3,6 +3,8 @@
 //! A [`Marking`] takes one submission at a time, so that its caller can show progress and load
 //! systems in between. What needs the whole class is decided in [`Marking::finish`].
 
+mod best;
+mod columns;
 mod copies;
 mod flag;
 mod identity;
@@ -13,6 +15,7 @@ mod names;
 mod programs;
 mod replays;
 mod selection;
+mod setup;
 pub(crate) mod sheets;
 #[cfg(test)]
 mod tests;
@@ -23,11 +26,13 @@ pub use copies::SharedRun;
 pub use flag::Flag;
 pub use replays::Replay;
 pub use selection::UnknownLesson;
+pub use setup::{DuplicateLesson, LessonFile};
 pub use sheets::Lms;
 
 use crate::assignment::Learner;
 use crate::code::{Finding, Marker, ReplayKey};
 use crate::curriculum::Curriculum;
+use crate::intake::record::Record as Row;
 use crate::intake::{Content, Submission};
 use crate::lesson::{Evaluation, Lesson, Task};
 use crate::library;
@@ -36,12 +41,14 @@ use quorumscope_engine::t;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The marks of a class.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Gradebook {
-    /// The lessons that were set; if none is named, the built-in ones in which some student has a step.
+    /// The lessons that [`Marking::select`] names. If it names none, these are the instructor's
+    /// lessons, or else the built-in ones, in which some student has a step.
     pub chapters: Vec<Chapter>,
     /// The students, in the order in which they first appear.
     pub students: Vec<Student>,
@@ -49,9 +56,13 @@ pub struct Gradebook {
     pub shared_runs: Vec<SharedRun>,
     /// Whether a student with a step that was made by another version is imported.
     imports_other_versions: bool,
+    /// Whether the grades that a worksheet already has are replaced.
+    replaces_grades: bool,
+    /// Whether the input has the worksheets of more than one Moodle assignment.
+    has_several_assignments: bool,
     /// The title of a marked lesson that is the students' copy, without its key.
     keyless: Option<String>,
-    /// Whether the instructor gave a keyword that no code of a class has.
+    /// Whether the instructor gave a keyword that no code of some lesson has.
     lacks_keyword: bool,
     /// Whether no lesson was named, and the codes have work in several.
     is_mixed: bool,
@@ -73,12 +84,16 @@ pub struct Chapter {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Student {
-    /// The submission that is graded, if the student made several.
+    /// The first of the [submissions that count](Self::submissions), which identifies the student.
     pub submission: Submission,
-    /// The result of each step in the submission, ordered by step name.
+    /// The result of each step, from the best code for its lesson, ordered by step name.
     pub marks: Vec<Mark>,
     /// What the instructor should look at.
     pub flags: Vec<Flag>,
+    /// The submissions that count for the lessons in which `submission` is not the best.
+    further: Vec<Submission>,
+    /// The student's rows in all grading worksheets, with or without a code.
+    worksheet_rows: Vec<Arc<Row>>,
 }
 
 /// The result of one step.
@@ -95,6 +110,10 @@ pub struct Mark {
     pub tries: u32,
     /// The number or the words that the student typed; may be empty.
     pub typed: String,
+    /// The identifier of the step's lesson.
+    lesson: String,
+    /// The index of its code among [`Student::submissions`].
+    source: usize,
 }
 
 /// The key by which submissions are grouped into students.
@@ -118,6 +137,8 @@ pub struct Marking {
     curricula: Vec<Curriculum>,
     /// The lessons that are marked; if there are none, all are.
     selected: Vec<Rc<Lesson>>,
+    /// Whether the instructor has named those lessons with [`Self::select`].
+    is_named: bool,
     /// The replays that were handed out to other threads.
     handed_out: BTreeSet<ReplayKey>,
     /// The marked submissions of each student.
@@ -128,7 +149,8 @@ pub struct Marking {
 impl Marking {
     /// Starts with the instructor's own lessons, if any, and the keyword that codes must have.
     ///
-    /// If there are such lessons, only they are marked, unless [`Self::select`] names others.
+    /// If there are such lessons, only they are marked, unless [`Self::select`] names others. A
+    /// lesson replaces an earlier one with its identifier: see [`DuplicateLesson`].
     #[must_use]
     pub fn new(curricula: &[Curriculum], keyword: Option<&str>) -> Self {
         let mut marking = Self {
@@ -171,6 +193,7 @@ impl Marking {
         }
         let (marks, flags) = match &submission.content {
             Content::Code(progress, engine) => self.mark(progress, engine),
+            Content::Missing if submission.is_draft() => (Vec::new(), vec![Flag::Draft]),
             Content::Missing => (Vec::new(), vec![Flag::NoCode]),
             Content::Unreadable(cause) => {
                 let flag = Flag::Unreadable(place(&submission), cause.clone());
@@ -192,7 +215,7 @@ impl Marking {
     fn enter(&mut self, mut submission: Submission, marks: Vec<Mark>, mut flags: Vec<Flag>) {
         let next = self.students.len();
         let owner = self.adopt_id(&mut submission);
-        let id = submission.id.as_deref().map_or("", str::trim);
+        let id = submission.lasting_id().map_or("", str::trim);
         let identity = match (id, progress_of(&submission)) {
             ("", None) => Identity::Alone(next),
             ("", Some(code)) => {
@@ -207,9 +230,11 @@ impl Marking {
             self.students.push(Vec::new());
         }
         self.students[index].push(Student {
+            worksheet_rows: Vec::from_iter(submission.worksheet_row().cloned()),
             submission,
             marks,
             flags,
+            further: Vec::new(),
         });
     }
 
@@ -223,39 +248,41 @@ impl Marking {
         names::differ(owner.name(), &learner.name).then(|| owner.label())
     }
 
-    /// Selects each student's best submission, and flags copied work and conflicting ids.
+    /// Selects the best code for each student and lesson, and flags copied work and conflicting ids.
     #[must_use]
     pub fn finish(mut self) -> Gradebook {
         identity::review(&mut self.students, &mut self.marker);
-        let students = std::mem::take(&mut self.students).into_iter();
-        let mut students: Vec<Student> = students.filter_map(counted).collect();
-        copies::flag_codes(&mut students);
-        identity::flag_shared_ids(&mut students);
-        let shared_runs = copies::flag_runs(&mut students, &mut self.marker);
-        let is_other = |flag: &Flag| matches!(flag, Flag::NoKeyword | Flag::OtherKeyword(_));
-        let marked = || students.iter().filter(|student| student.is_marked());
-        let lacks_keyword =
-            marked().count() > 1 && marked().all(|student| student.flags.iter().any(is_other));
+        let lessons = self.lessons_set();
+        let chapters = Vec::from_iter(lessons.iter().map(|lesson| Chapter::of(lesson)));
+        let has_several_assignments = worksheet::has_several_assignments(&self.students);
+        let mut best = best::Codes::select(self.students, &chapters);
+        copies::flag_codes(&mut best.codes);
+        identity::flag_shared_ids(&mut best.codes, &best.owners);
+        let mut shared_runs = copies::flag_runs(&mut best.codes, &mut self.marker);
+        for index in shared_runs.iter_mut().flat_map(|run| &mut run.students) {
+            *index = best.owners[*index];
+        }
+        let lacks_keyword = keywords::is_lacking(&best.codes, &chapters);
         if self.keyword.is_none() {
-            keywords::flag_differing(&mut students);
+            keywords::flag_differing(&mut best.codes);
         }
-        let is_unnamed = self.selected.is_empty();
-        let mut lessons = self.selected;
-        if is_unnamed {
-            lessons = selection::worked_on(&students);
+        let mut students = best.into_students();
+        let is_mixed = self.selected.is_empty() && lessons.len() > 1;
+        if !is_mixed {
+            best::flag_missing_lessons(&mut students, &chapters);
         }
-        let is_keyless = |it: &&Rc<Lesson>| it.steps.iter().any(|step| step.withheld);
+        let mut keyless = lessons.iter();
+        let keyless = keyless.find(|lesson| lesson.steps.iter().any(|step| step.withheld));
         Gradebook {
-            keyless: lessons
-                .iter()
-                .find(is_keyless)
-                .map(|lesson| lesson.title.clone()),
-            chapters: lessons.iter().map(|lesson| Chapter::of(lesson)).collect(),
+            keyless: keyless.map(|lesson| lesson.title.clone()),
+            chapters,
             students,
             shared_runs,
             imports_other_versions: false,
+            replaces_grades: false,
+            has_several_assignments,
             lacks_keyword,
-            is_mixed: is_unnamed && lessons.len() > 1,
+            is_mixed,
         }
     }
 }
@@ -295,42 +322,6 @@ const fn progress_of(submission: &Submission) -> Option<&Progress> {
     }
 }
 
-/// Whether a step's name is one of the lesson with this identifier.
-fn is_in(step: &str, lesson: &str) -> bool {
-    let rest = step.strip_prefix(lesson);
-    rest.is_some_and(|rest| rest.starts_with('.'))
-}
-
-/// Selects the student's submission to grade: the one with the most points, the last on a tie. One
-/// that is not marked comes first, since it may be the best.
-fn counted(all: Vec<Student>) -> Option<Student> {
-    let rank = |student: &&Student| {
-        let is_something = student.submission.content != Content::Missing;
-        let points = student.marks.iter().filter(|mark| mark.right == Some(true));
-        let has_code = student.progress().is_some();
-        (has_code, is_something, !student.is_marked(), points.count())
-    };
-    let mut best = all.iter().max_by_key(rank)?.clone();
-    let (mut codes, mut are_equal) = (Vec::new(), true);
-    for other in all {
-        if other.progress().is_some() {
-            are_equal &= other.progress() == best.progress();
-            codes.push(place(&other.submission));
-        } else if other.submission.content != Content::Missing
-            && other.submission != best.submission
-        {
-            best.flags.extend(other.flags);
-        }
-    }
-    if codes.len() > 1 && best.is_marked() {
-        best.flags.push(match are_equal {
-            true => Flag::Repeated(flag::list(codes.iter().cloned(), codes.len())),
-            false => Flag::SeveralCodes(codes.len(), place(&best.submission)),
-        });
-    }
-    Some(best)
-}
-
 impl Chapter {
     fn of(lesson: &Lesson) -> Self {
         let steps = lesson.steps.iter();
@@ -368,7 +359,31 @@ impl Mark {
 }
 
 impl Student {
-    /// The progress in the graded submission, if it has a readable result code.
+    /// The submissions that count: the best one for each lesson, each listed once.
+    pub fn submissions(&self) -> impl Iterator<Item = &Submission> {
+        std::iter::once(&self.submission).chain(&self.further)
+    }
+
+    /// The places of the submissions that count, as one text.
+    #[must_use]
+    pub fn places(&self) -> String {
+        Vec::from_iter(self.submissions().map(place)).join(" & ")
+    }
+
+    /// The submission that one of the student's marks comes from.
+    #[must_use]
+    pub fn submission_for(&self, mark: &Mark) -> &Submission {
+        let source = self.submissions().nth(mark.source);
+        source.unwrap_or(&self.submission)
+    }
+
+    /// The progress that one of the student's marks comes from.
+    #[must_use]
+    pub fn progress_for(&self, mark: &Mark) -> Option<&Progress> {
+        progress_of(self.submission_for(mark))
+    }
+
+    /// The progress in [`Self::submission`], if it has a readable result code.
     #[must_use]
     pub const fn progress(&self) -> Option<&Progress> {
         progress_of(&self.submission)
@@ -416,12 +431,32 @@ impl Student {
         self.progress().is_some() && !self.flags.contains(&Flag::NotMarked)
     }
 
-    /// The points in a chapter; `None` unless the student [is marked](Self::is_marked).
+    /// The points in a chapter. There are none, rather than 0, if the student [is not
+    /// marked](Self::is_marked), or has handed in work for other chapters only.
     #[must_use]
     pub fn points(&self, chapter: &Chapter) -> Option<usize> {
-        let earns = |mark: &&Mark| mark.right == Some(true) && is_in(&mark.step, &chapter.id);
-        let earned = self.marks.iter().filter(earns).count();
-        self.is_marked().then(|| earned.min(chapter.limit()))
+        let marks = self.marks_in(&chapter.id);
+        let earned = marks.filter(|mark| mark.right == Some(true)).count();
+        let has_points = self.has_work_in(&chapter.id) || self.has_only_unknown_steps();
+        (self.is_marked() && has_points).then(|| earned.min(chapter.limit()))
+    }
+
+    fn marks_in(&self, lesson: &str) -> impl Iterator<Item = &Mark> {
+        self.marks.iter().filter(move |mark| mark.lesson == lesson)
+    }
+
+    fn has_work_in(&self, lesson: &str) -> bool {
+        self.marks_in(lesson).next().is_some()
+    }
+
+    fn has_only_unknown_steps(&self) -> bool {
+        let mut marks = self.marks.iter();
+        marks.all(|mark| mark.finding == Finding::Unknown)
+    }
+
+    fn has_other_version(&self) -> bool {
+        let mut marks = self.marks.iter();
+        marks.any(|mark| mark.finding == Finding::OtherVersion)
     }
 }
 

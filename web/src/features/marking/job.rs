@@ -9,7 +9,7 @@ use crate::browser::window::{Deadline, deadline, document};
 use crate::browser::{parts, tasks};
 use quorumscope_course::code::Marker;
 use quorumscope_course::curriculum::Curriculum;
-use quorumscope_course::gradebook::{Gradebook, Marking, UnknownLesson};
+use quorumscope_course::gradebook::{Gradebook, Marking};
 use quorumscope_course::intake::{Content, Submission};
 use quorumscope_course::lesson::{Step, Task, fingerprint};
 use quorumscope_engine::text::language::Translator;
@@ -35,7 +35,8 @@ pub(super) struct Job {
 
 /// Why a job marks nobody.
 pub(super) enum Refusal {
-    Lesson(UnknownLesson),
+    /// The lessons to mark are unknown, or cannot be told apart. The text says which.
+    Lessons(String),
     /// The device had no memory for a program, which must not cost its author a point.
     Memory,
 }
@@ -101,11 +102,16 @@ impl Job {
             .iter()
             .flat_map(|found| found.submissions.clone())
             .collect();
+        let added = lessons::assemble(&files);
+        if let Some(duplicate) = lessons::find_duplicate(&added) {
+            return Some(Err(Refusal::Lessons(duplicate.to_string())));
+        }
+        // An added file replaces a lesson on the screen that has its identifier.
         let mut bundles = self.own.bundles(&submissions);
-        bundles.extend(lessons::assemble(&files));
+        bundles.extend(added);
         let (courses, _) = in_english(|| lessons::open(&bundles));
         if let Err(unknown) = Marking::new(&courses, None).select(&self.only) {
-            return Some(Err(Refusal::Lesson(unknown)));
+            return Some(Err(Refusal::Lessons(unknown.to_string())));
         }
         let ids = Ids::apply(&mut submissions, self.id_column.as_deref());
         let book = match self.mark(&courses, submissions, &mut slicer).await? {

@@ -2,10 +2,10 @@
 
 use super::sources::Problem;
 use quorumscope_course::curriculum::{Bundle, Curriculum};
+use quorumscope_course::gradebook::{DuplicateLesson, LessonFile};
 use quorumscope_course::intake::{Content, Submission};
 use quorumscope_engine::t;
 use quorumscope_model::study::OwnLessons;
-use quorumscope_model::study::work::foreign_lessons;
 use std::rc::Rc;
 
 /// The instructor's lessons that the page shows.
@@ -17,13 +17,16 @@ pub(super) struct OnScreen {
 }
 
 impl OnScreen {
-    pub(super) fn new(mut open: Option<Rc<OwnLessons>>, draft: Option<Rc<Bundle>>) -> Self {
-        open.take_if(|open| {
-            draft
-                .as_ref()
-                .is_some_and(|draft| draft.main == open.bundle.main)
-        });
+    pub(super) const fn new(open: Option<Rc<OwnLessons>>, draft: Option<Rc<Bundle>>) -> Self {
         Self { open, draft }
+    }
+
+    /// The open lesson or course, unless the draft is a newer version of it.
+    fn open_bundle(&self) -> Option<&Bundle> {
+        let open = &self.open.as_ref()?.bundle;
+        let id = |bundle: &Bundle| Some(bundle.open().ok()?.id);
+        let draft_id = self.draft.as_deref().and_then(id);
+        (draft_id.is_none() || draft_id != id(open)).then_some(open)
     }
 
     /// The title of each, and where it is.
@@ -33,10 +36,8 @@ impl OnScreen {
                 .open()
                 .map_or_else(|_| bundle.main.clone(), |course| course.title)
         };
-        let open = self
-            .open
-            .iter()
-            .map(|own| (title(&own.bundle), t!("the open lesson or course")));
+        let open = self.open_bundle().into_iter();
+        let open = open.map(|bundle| (title(bundle), t!("the open lesson or course")));
         let draft = self
             .draft
             .iter()
@@ -44,47 +45,61 @@ impl OnScreen {
         open.chain(draft).collect()
     }
 
-    /// The lessons to mark with. A draft that no code is for may be next week's.
+    /// The lessons to mark with. One that no code is for was not set: it may be next week's.
     pub(super) fn bundles(&self, submissions: &[Submission]) -> Vec<Bundle> {
         let is_for = |course: &Curriculum, submission: &Submission| match &submission.content {
-            Content::Code(progress, _) => foreign_lessons(progress, course).is_none(),
+            Content::Code(progress, _) => course.lessons.iter().any(|entry| {
+                let prefix = format!("{}.", entry.lesson.id);
+                progress
+                    .steps
+                    .iter()
+                    .any(|(step, _)| step.starts_with(&prefix))
+            }),
             _ => false,
         };
         let is_wanted = |course: Curriculum| submissions.iter().any(|code| is_for(&course, code));
         // The error of an invalid draft is reported.
-        let draft = self
-            .draft
-            .as_deref()
-            .filter(|draft| draft.open().map_or(true, is_wanted));
-        let open = self.open.iter().map(|own| &own.bundle);
-        open.chain(draft).cloned().collect()
+        let bundles = self.open_bundle().into_iter().chain(self.draft.as_deref());
+        let wanted = bundles.filter(|bundle| bundle.open().map_or(true, is_wanted));
+        wanted.cloned().collect()
     }
 }
 
 /// Joins each course file with its lessons, which are found by name; other lessons stand alone.
 ///
-/// Of two files with one name, the later counts.
+/// A course takes the later of two files with one name, and the earlier one stands alone.
 pub(super) fn assemble(files: &[&Bundle]) -> Vec<Bundle> {
     let named = |path: &str| {
         let name = path.rsplit('/').next();
         files.iter().rposition(|file| Some(&*file.main) == name)
     };
-    let (mut bundles, mut listed) = (Vec::new(), Vec::new());
+    let mut bundles = Vec::new();
+    let mut listed = Vec::new();
     for (index, file) in files.iter().enumerate() {
-        if named(&file.main) != Some(index) {
-            continue;
-        }
         let mut bundle = (*file).clone();
         for path in bundle.missing_lessons() {
             if let Some(lesson) = named(&path).filter(|lesson| *lesson != index) {
                 bundle.files.insert(path, files[lesson].text().into());
-                listed.push(&files[lesson].main);
+                listed.push(lesson);
             }
         }
-        bundles.push(bundle);
+        bundles.push((index, bundle));
     }
-    bundles.retain(|bundle| !listed.contains(&&bundle.main));
-    bundles
+    bundles.retain(|(index, _)| !listed.contains(index));
+    bundles.into_iter().map(|(_, bundle)| bundle).collect()
+}
+
+/// Two different lessons with one identifier among the added files, if there are any.
+pub(super) fn find_duplicate(bundles: &[Bundle]) -> Option<DuplicateLesson> {
+    let valid = bundles
+        .iter()
+        .filter_map(|bundle| Some((bundle, bundle.open().ok()?)));
+    let valid = Vec::from_iter(valid);
+    DuplicateLesson::find(valid.iter().map(|(bundle, curriculum)| LessonFile {
+        name: &bundle.main,
+        bundle,
+        curriculum,
+    }))
 }
 
 /// Parses the bundles in the current language: those that are valid, and the errors of the others.

@@ -18,11 +18,11 @@ use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use job::{Job, Stage};
 use lessons::OnScreen;
-use quorumscope_course::gradebook::{Lms, UnknownLesson};
+use quorumscope_course::gradebook::Lms;
 use quorumscope_course::intake::Column;
 use quorumscope_model::study::Shared;
 use quorumscope_model::ui::Dialog;
-use report::Report;
+use report::{Choices, Report};
 use sources::Source;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -65,8 +65,7 @@ struct Checker {
     state: State,
     /// The gradebook's export format, if the instructor has chosen one.
     lms: Option<Lms>,
-    /// Whether the gradebook includes students with a step that was made by another version.
-    imports_other_versions: bool,
+    choices: Choices,
     /// The column that identifies the students, if the instructor has chosen one.
     id_column: Option<String>,
     /// The candidate student ID columns; kept visible while the next grading job runs.
@@ -91,8 +90,8 @@ enum State {
     Failed,
     /// The device had no memory for a program.
     OutOfMemory,
-    /// Something that is to be marked does not exist.
-    Refused(UnknownLesson),
+    /// The lessons to mark are unknown, or cannot be told apart. The text says which.
+    Refused(String),
     Done(Shared<Report>),
 }
 
@@ -110,6 +109,7 @@ enum Message {
     Reached(u32, State),
     Choose(Lms),
     ToggleOtherVersions,
+    ToggleReplaceGrades,
     IdentifyBy(String),
     Drag(bool),
 }
@@ -185,7 +185,8 @@ impl Component for Checker {
                 self.start(ctx);
             }
             Message::Choose(lms) => self.lms = Some(lms),
-            Message::ToggleOtherVersions => self.imports_other_versions ^= true,
+            Message::ToggleOtherVersions => self.choices.imports_other_versions ^= true,
+            Message::ToggleReplaceGrades => self.choices.replaces_grades ^= true,
             Message::Drag(over) => {
                 return std::mem::replace(&mut self.is_drop_target, over) != over;
             }
@@ -232,6 +233,8 @@ impl Checker {
     /// Cancels any running job, and starts grading with the form's current inputs.
     fn start(&mut self, ctx: &Context<Self>) {
         self.generation.set(self.generation.get() + 1);
+        // The instructor has agreed to replace the grades that were listed, not those of other inputs.
+        self.choices.replaces_grades = false;
         let pasted = self.pasted.cast::<HtmlTextAreaElement>();
         let pasted = pasted.map(|area| area.value()).unwrap_or_default();
         if self.sources.is_empty() && pasted.trim().is_empty() {
@@ -262,7 +265,7 @@ impl Checker {
             };
             let state = match job.run(&on_progress).await {
                 Some(Ok(report)) => State::Done(Shared::new(report)),
-                Some(Err(job::Refusal::Lesson(unknown))) => State::Refused(unknown),
+                Some(Err(job::Refusal::Lessons(cause))) => State::Refused(cause),
                 Some(Err(job::Refusal::Memory)) => State::OutOfMemory,
                 None => State::Failed,
             };

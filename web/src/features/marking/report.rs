@@ -20,11 +20,20 @@ pub(super) struct Report {
     /// The lessons in the page's language; the instructor's come first.
     lessons: Vec<Rc<Lesson>>,
     pub(super) ids: Ids,
-    /// What is imported by default, and then with steps that were made by another version.
-    imports: Vec<Import>,
+    /// What is imported under each combination of the choices that matter, the default first.
+    imports: Vec<(Choices, Import)>,
     /// The students' programs as a zip archive, if there are any.
     pub(super) programs: Option<Download>,
     pub(super) steps: Download,
+}
+
+/// Which of the students who are left out by default the instructor wants to import.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Choices {
+    /// Those with a step that was made by another version.
+    pub(super) imports_other_versions: bool,
+    /// Those who already have a grade in the worksheet.
+    pub(super) replaces_grades: bool,
 }
 
 /// A gradebook to import.
@@ -51,11 +60,17 @@ impl Report {
             [book.total(student)].into_iter().chain(chapters).collect()
         };
         let entries = own.iter().rev().flat_map(|it| &it.lessons);
-        let mut imports = vec![Import::of(book.clone())];
-        if book.has_other_versions() {
-            let mut all = book.clone();
-            all.import_other_versions();
-            imports.push(Import::of(all));
+        let mut imports = Vec::new();
+        for imports_other_versions in [false, true] {
+            for replaces_grades in [false, true] {
+                let choices = Choices {
+                    imports_other_versions,
+                    replaces_grades,
+                };
+                if choices == choices.within(&book) {
+                    imports.push((choices, Import::of(book.clone(), choices)));
+                }
+            }
         }
         Self {
             points: book.students.iter().map(points).collect(),
@@ -77,8 +92,10 @@ impl Report {
         self.book.setup_warnings().is_empty() && self.book.students.iter().any(Student::is_marked)
     }
 
-    pub(super) fn import(&self, with_other_versions: bool) -> &Import {
-        &self.imports[usize::from(with_other_versions && self.imports.len() > 1)]
+    pub(super) fn import(&self, choices: Choices) -> &Import {
+        let wanted = choices.within(&self.book);
+        let index = self.imports.iter().position(|(known, _)| *known == wanted);
+        &self.imports[index.unwrap_or(0)].1
     }
 
     /// The title of the lesson with this identifier.
@@ -94,8 +111,24 @@ impl Report {
     }
 }
 
+impl Choices {
+    /// These choices without those that cannot make a difference to a gradebook.
+    fn within(self, book: &Gradebook) -> Self {
+        Self {
+            imports_other_versions: self.imports_other_versions && book.has_other_versions(),
+            replaces_grades: self.replaces_grades && book.has_worksheet(),
+        }
+    }
+}
+
 impl Import {
-    fn of(book: Gradebook) -> Self {
+    fn of(mut book: Gradebook, choices: Choices) -> Self {
+        if choices.imports_other_versions {
+            book.import_other_versions();
+        }
+        if choices.replaces_grades {
+            book.replace_grades();
+        }
         let forms = Lms::ALL.iter().copied();
         let forms = forms.filter(|form| *form != Lms::MoodleWorksheet || book.has_worksheet());
         let forms = forms.map(|form| (form, Download::of(|| book.students_csv(form))));
@@ -109,6 +142,11 @@ impl Import {
     pub(super) fn form(&self, chosen: Option<Lms>) -> Lms {
         let chosen = chosen.filter(|it| self.gradebook(*it).is_some());
         chosen.unwrap_or_else(|| self.book.lms())
+    }
+
+    /// Whether the file in this format is right, and has a row for some student.
+    pub(super) fn is_offered(&self, lms: Lms) -> bool {
+        self.book.format_error(lms).is_none() && !self.book.imported(lms).is_empty()
     }
 
     pub(super) fn gradebook(&self, lms: Lms) -> Option<&Download> {

@@ -20,12 +20,9 @@ pub(super) fn results(checker: &Checker, link: &Scope<Checker>) -> Html {
     let state = &checker.state;
     let beside = match state {
         State::Working(stage) => progress(*stage, link),
-        State::Done(report) if !report.book.students.is_empty() => downloads(
-            report,
-            report.import(checker.imports_other_versions),
-            checker.lms,
-            link,
-        ),
+        State::Done(report) if !report.book.students.is_empty() => {
+            downloads(report, report.import(checker.choices), checker.lms, link)
+        }
         _ => Html::default(),
     };
     html! {
@@ -68,7 +65,7 @@ fn status(state: &State) -> String {
             "Nobody was marked, because this device ran out of memory. Close other tabs or applications, and check the codes again."
         )
         .into(),
-        State::Refused(unknown) => unknown.to_string(),
+        State::Refused(cause) => cause.clone(),
         State::Done(report) => {
             let students = &report.book.students;
             let count = students.iter().filter(|student| student.progress().is_some()).count();
@@ -97,16 +94,30 @@ fn progress(stage: Stage, link: &Scope<Checker>) -> Html {
     }
 }
 
-/// What to know before the import, and the choice about steps that another version made.
+/// What to know before the import, and the choices about the students who are left out.
 fn import_notes(checker: &Checker, report: &Report, link: &Scope<Checker>) -> Html {
-    let import = report.import(checker.imports_other_versions);
-    let notes = import.book.import_notes(import.form(checker.lms));
+    let import = report.import(checker.choices);
+    let lms = import.form(checker.lms);
+    if let Some(error) = import.book.format_error(lms) {
+        return html! { <p class="warning bad">{ error }</p> };
+    }
+    let notes = import.book.import_notes(lms);
     html! {
         <>
-            { for notes.into_iter().map(|note| html! { <p class="checker-note">{ note }</p> }) }
+            if !notes.is_empty() {
+                <div class="checker-notes" role="group" aria-label={t!("Notes on the gradebook")} tabindex="0">
+                    { for notes.into_iter().map(|note| html! { <p class="checker-note">{ note }</p> }) }
+                </div>
+            }
+            if lms == Lms::MoodleWorksheet && import.book.has_existing_grades() {
+                <label class="checker-choice">
+                    <input type="checkbox" checked={checker.choices.replaces_grades} onchange={link.callback(|_| Message::ToggleReplaceGrades)} />
+                    { t!("Replace the grades that the worksheet already has") }
+                </label>
+            }
             if report.book.has_other_versions() {
                 <label class="checker-choice">
-                    <input type="checkbox" checked={checker.imports_other_versions} onchange={link.callback(|_| Message::ToggleOtherVersions)} />
+                    <input type="checkbox" checked={checker.choices.imports_other_versions} onchange={link.callback(|_| Message::ToggleOtherVersions)} />
                     { t!("Import students with a step from another version, without a point for it") }
                 </label>
             }
@@ -132,10 +143,12 @@ fn downloads(report: &Report, import: &Import, chosen: Option<Lms>, link: &Scope
     html! {
         <div class="checker-row">
             if report.has_gradebook() {
-                            <select aria-label={t!("Form of the gradebook")} {onchange}>
-                { for import.forms.iter().map(|(form, _)| option(*form)) }
-            </select>
-            <a class="button strong" download="gradebook.csv" href={import.gradebook(lms).map(|it| it.url.clone())}>{ t!("Download the gradebook") }</a>
+                <select aria-label={t!("Form of the gradebook")} {onchange}>
+                    { for import.forms.iter().map(|(form, _)| option(*form)) }
+                </select>
+                if import.is_offered(lms) {
+                    <a class="button strong" download="gradebook.csv" href={import.gradebook(lms).map(|file| file.url.clone())}>{ t!("Download the gradebook") }</a>
+                }
             }
             <a class="button" download="steps.csv" href={report.steps.url.clone()}>{ t!("Download all steps") }</a>
             if let Some(programs) = &report.programs {

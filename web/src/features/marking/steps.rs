@@ -4,7 +4,7 @@ use super::job::SLICE_MS;
 use super::report::Report;
 use crate::browser::{parts, tasks, window};
 use quorumscope_course::code::Finding;
-use quorumscope_course::gradebook::{Mark, Student, place};
+use quorumscope_course::gradebook::{Mark, Student};
 use quorumscope_course::lesson::{Evaluation, Figures, Node, Prose, Step, Task};
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::t;
@@ -22,7 +22,7 @@ pub(super) fn steps(report: &Report, student: &Student) -> Html {
     html! {
         <div class="checker-steps">
             <p class="hint">
-                { t!("From {from}.", from = place(&student.submission)) }
+                { t!("From {from}.", from = student.places()) }
                 if let Some(by) = typed_name { { " " }{ t!("The name in the code is {by}.", by = by.to_owned()) } }
             </p>
             if !marks.is_empty() {
@@ -46,16 +46,13 @@ fn row(report: &Report, student: &Student, mark: &Mark) -> Html {
     let step = report.step(&mark.step).map(|(_, step)| step);
     let title = step.map_or(&mark.step, |step| &step.title);
     let class = mark.right.map(|it| if it { "right" } else { "missed" });
-    let record = student
-        .progress()
-        .and_then(|progress| progress.steps.get(&mark.step));
-    let seed = student
-        .progress()
-        .and_then(|progress| progress.seed(&mark.step));
+    let progress = student.progress_for(mark);
+    let record = progress.and_then(|progress| progress.steps.get(&mark.step));
+    let seed = progress.and_then(|progress| progress.seed(&mark.step));
     // The options of another version are not known.
     let current = step.filter(|_| mark.finding != Finding::OtherVersion);
     let chosen = current.and_then(|step| chosen_option(step, record?.first?, seed));
-    let in_words = current.zip(student.progress()).map(|(step, progress)| {
+    let in_words = current.zip(progress).map(|(step, progress)| {
         html! { <Answer step={Rc::clone(step)} progress={Rc::new(progress.clone())} /> }
     });
     let run = record.and_then(|record| record.run.as_ref());

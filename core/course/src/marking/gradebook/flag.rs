@@ -55,6 +55,12 @@ pub enum Flag {
     NotMarked,
     /// The lesson gave this step another question, another run or other options when it was answered.
     LessonChanged(String),
+    /// This step earns its point on the word of the code, which has no answer to grade by the key.
+    SelfReported(String),
+    /// The student has work in some of the lessons that are marked, but none in these.
+    NoWork(String),
+    /// The grading worksheet says that the student has not submitted the code yet.
+    Draft,
 }
 
 impl Flag {
@@ -68,6 +74,7 @@ impl Flag {
             | Self::Regraded(step)
             | Self::LessonChanged(step)
             | Self::NoNumber(step)
+            | Self::SelfReported(step)
             | Self::Unconfirmed(step, _) => Some(step),
             _ => None,
         }
@@ -100,6 +107,9 @@ impl Display for Flag {
             Self::NotMarked => t!("not marked, because marking was interrupted").into(),
             Self::Regraded(run) => t!("{run}: claimed as right, but wrong by the key", run),
             Self::LessonChanged(run) => t!("{run}: answered in another version of the lesson, with another question, another run or other options", run),
+            Self::SelfReported(run) => t!("{run}: counted as claimed, because the code has no answer that the key can grade", run),
+            Self::NoWork(some) => t!("no work was handed in for {some}", some),
+            Self::Draft => t!("the submission is still a draft, and is not graded").into(),
             Self::OtherId(by) => t!("the code has the id of {by}", by),
             Self::Unconfirmed(step, finding) => format!("{step}: {}", t(finding.name())),
         })

@@ -187,13 +187,20 @@ fn withhold(student: &mut Student, marker: &mut Marker) {
 }
 
 /// Flags students whose codes have one id, and so one variant, except the id's only listed owner.
-pub(super) fn flag_shared_ids(students: &mut [Student]) {
+/// `authors` tells whose code each entry is, since a student may have one for each lesson.
+pub(super) fn flag_shared_ids(students: &mut [Student], authors: &[usize]) {
     let mut groups: BTreeMap<String, Vec<(usize, bool)>> = BTreeMap::new();
     for (index, student) in students.iter().enumerate() {
         let row = Row::new(index, student);
         if !row.id.is_empty() {
             let member = (index, row.has_own_id());
-            groups.entry(row.id).or_default().push(member);
+            let group = groups.entry(row.id).or_default();
+            if group
+                .last()
+                .is_none_or(|(last, _)| authors[*last] != authors[index])
+            {
+                group.push(member);
+            }
         }
     }
     for group in groups.values().filter(|group| group.len() > 1) {

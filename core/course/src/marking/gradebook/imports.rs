@@ -1,9 +1,7 @@
 //! Selects the students for an LMS grade import, and writes Brightspace's format.
 
 use super::sheets::{column, joined};
-use super::worksheet::worksheet_row;
 use super::{Flag, Gradebook, Lms, Student, flag};
-use crate::code::Finding;
 use quorumscope_engine::t;
 
 pub(super) const ORG_DEFINED_ID: [&str; 2] = ["OrgDefinedId", "Org Defined ID"];
@@ -19,9 +17,32 @@ impl Gradebook {
     #[must_use]
     pub fn import_notes(&self, lms: Lms) -> Vec<String> {
         let mut notes = Vec::new();
-        if let Some(some) = self.names(|it| !self.has_points(it) && !self.is_held_back(it)) {
+        let is_draft = |student: &Student| student.flags.contains(&Flag::Draft);
+        let lacks_points = |student: &Student| {
+            !self.has_points(student) && !self.is_held_back(student) && !is_draft(student)
+        };
+        if let Some(some) = self.names(lacks_points) {
             notes.push(t!(
                 "Left out of the gradebook, because an empty cell would erase an earlier mark: {some}.",
+                some
+            ));
+        }
+        if let Some(some) = self.names(is_draft) {
+            notes.push(t!(
+                "Left out of the gradebook, because the submission is still a draft: {some}.",
+                some
+            ));
+        }
+        let lacks_lesson = |student: &Student| {
+            let mut flags = student.flags.iter();
+            self.has_points(student) && flags.any(|flag| matches!(flag, Flag::NoWork(_)))
+        };
+        if let Some(some) = self
+            .names(lacks_lesson)
+            .filter(|_| lms != Lms::MoodleWorksheet)
+        {
+            notes.push(t!(
+                "These students have an empty cell for a lesson without work, and its import can erase an earlier mark: {some}.",
                 some
             ));
         }
@@ -49,45 +70,10 @@ impl Gradebook {
         notes
     }
 
-    /// Whether a lesson was given as the students' copy, whose questions cannot be graded.
-    #[must_use]
-    pub const fn lacks_key(&self) -> bool {
-        self.keyless.is_some()
-    }
-
-    /// Whether the instructor must name the chapters that were set.
-    #[must_use]
-    pub const fn is_mixed(&self) -> bool {
-        self.is_mixed
-    }
-
-    /// Why all totals would be wrong, so that no gradebook may be written.
-    #[must_use]
-    pub fn setup_warnings(&self) -> Vec<String> {
-        let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
-            t!(
-                "\"{some}\" is the students' copy, which has no answers, so its questions earn no points. Mark with your original file.",
-                some
-            )
-        }));
-        if self.is_mixed {
-            let ids = self.chapters.iter().map(|chapter| chapter.id.clone());
-            let some = flag::list(ids, self.chapters.len());
-            warnings.push(t!(
-                "The codes have work in several chapters: {some}. Name those that you set.",
-                some
-            ));
-        }
-        if self.lacks_keyword {
-            warnings.push(t!("No code has your keyword. Check its spelling, because the points for goals and personal questions depend on it.").into());
-        }
-        warnings
-    }
-
     /// Whether some step was made by another version, and is not reproduced by this one.
     #[must_use]
     pub fn has_other_versions(&self) -> bool {
-        self.students.iter().any(has_other_version)
+        self.students.iter().any(Student::has_other_version)
     }
 
     /// Imports students with such a step, which earns no point. By default they get no row, because
@@ -97,12 +83,12 @@ impl Gradebook {
     }
 
     fn is_held_back(&self, student: &Student) -> bool {
-        !self.imports_other_versions && has_other_version(student)
+        !self.imports_other_versions && student.has_other_version()
     }
 
     /// The notes on low marks that are not the student's failure.
     fn review_notes(&self) -> impl Iterator<Item = String> {
-        let versions = self.names(has_other_version).map(|some| match self.imports_other_versions {
+        let versions = self.names(Student::has_other_version).map(|some| match self.imports_other_versions {
             true => t!(
                 "A step that was made by another version earns no point, although it may have passed then: {some}.",
                 some
@@ -133,18 +119,13 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         let (students, fits) = (self.students.iter(), self.fits(lms));
         students
             .filter(|student| self.has_points(student) && fits(student))
-            .filter(|student| lms != Lms::MoodleWorksheet || !self.has_higher_grade(student))
+            .filter(|student| lms != Lms::MoodleWorksheet || !self.keeps_grade(student))
             .collect()
     }
 
     pub(super) fn brightspace_rows(&self) -> Vec<Vec<String>> {
-        let titles = self.chapters.iter().map(|chapter| chapter.title.as_str());
         let mut head = vec![ORG_DEFINED_ID[0].to_owned(), "Username".into()];
-        head.extend(
-            titles
-                .chain(["Total"])
-                .map(|it| format!("{it} Points Grade")),
-        );
+        head.extend(self.lesson_headings(Lms::Brightspace));
         head.push("End-of-Line Indicator".into());
         let mut rows = vec![head];
         for student in self.imported(Lms::Brightspace) {
@@ -168,11 +149,8 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     /// Whether the student gets a score. A submission with only unknown steps gets none, rather
     /// than zero.
     pub(super) fn has_points(&self, student: &Student) -> bool {
-        let is_known = student
-            .marks
-            .iter()
-            .any(|mark| mark.finding != Finding::Unknown);
-        student.is_marked() && (is_known || student.marks.is_empty()) && !self.is_held_back(student)
+        let is_known = student.marks.is_empty() || !student.has_only_unknown_steps();
+        student.is_marked() && is_known && !self.is_held_back(student)
     }
 
     /// Tells whether an import can identify a student.
@@ -181,8 +159,10 @@ t!("The lesson has changed since these students answered. Mark them with the ear
         move |student| match lms {
             Lms::Moodle | Lms::Canvas => true,
             Lms::Brightspace => brightspace_ids(student) != ["", ""],
-            Lms::MoodleWorksheet => worksheet_row(student)
-                .is_some_and(|(row, _)| Some(&row.layout.headings) == headings),
+            Lms::MoodleWorksheet => {
+                let mut rows = student.worksheet_rows.iter();
+                rows.any(|row| Some(&row.layout.headings) == headings)
+            }
         }
     }
 
@@ -205,11 +185,6 @@ pub(super) fn has_internal_id(student: &Student) -> bool {
 fn flags_in_words(student: &Student) -> Option<String> {
     let flags = joined(student.flags.iter());
     (!flags.is_empty()).then(|| format!("{}: {flags}.", student.label()))
-}
-
-fn has_other_version(student: &Student) -> bool {
-    let mut marks = student.marks.iter();
-    marks.any(|mark| mark.finding == Finding::OtherVersion)
 }
 
 /// The student number and the user name.

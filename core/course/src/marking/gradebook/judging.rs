@@ -4,16 +4,22 @@ use super::{Flag, Mark, Marking, grade, keywords};
 use crate::code::{Finding, is_before};
 use crate::intake::{Content, Submission};
 use crate::lesson::{Step, Task, fingerprint};
+use crate::library;
 use crate::progress::{Progress, Record};
+use quorumscope_export::link::ENGINE;
 use std::borrow::Cow;
 
 /// Since this release, a built-in question whose answer changes gets a new identifier.
 const FIXED_KEYS: [u32; 2] = [0, 21];
 
 impl Marking {
-    /// The submission with one answer for each step: that which fits the lesson, or else any.
+    /// The submission with one answer for each step: that which fits the lesson, or else any. A
+    /// draft loses its code, because the student may still change it.
     pub(super) fn fitted<'a>(&mut self, submission: &'a Submission) -> Cow<'a, Submission> {
         let mut fitted = Cow::Borrowed(submission);
+        if submission.is_draft() {
+            fitted.to_mut().content = Content::Missing;
+        }
         let answers = super::progress_of(submission)
             .into_iter()
             .flat_map(|code| &code.steps);
@@ -52,7 +58,7 @@ impl Marking {
         }
         let mut marks = Vec::new();
         for (name, record) in progress.steps.iter() {
-            if !self.is_listed(name) {
+            if !self.is_listed(name) || self.is_second_name(progress, name) {
                 continue;
             }
             let finding = self.marker.check(&held, name, record, engine);
@@ -72,9 +78,17 @@ impl Marking {
                 right,
                 tries: record.tries,
                 typed: progress.typed(name).unwrap_or_default().into(),
+                lesson: self.lesson_of(name).into(),
+                source: 0,
             });
         }
         (marks, flags)
+    }
+
+    /// Whether a name such as `raft.1` only repeats a step that the code has under its own name.
+    fn is_second_name(&mut self, progress: &Progress, name: &str) -> bool {
+        let step = self.marker.step(name).filter(|step| step.name != name);
+        step.is_some_and(|step| !library::was_numbered(name) && progress.is_done(&step.name))
     }
 
     /// A step's finding, and whether it earns its point; adds its flags.
@@ -87,15 +101,23 @@ impl Marking {
     ) -> (Finding, Option<bool>) {
         let step = self.marker.step(name);
         let task = step.as_ref().map(|step| &step.task);
-        // Under a number of an earlier course, another question may stand now.
-        let has_key = step.as_ref().is_some_and(|step| step.name == name);
+        // Under a number of the course of version 0.3.0, another question may stand now. Any other
+        // number has always meant the step at that place.
+        let has_key = step
+            .as_ref()
+            .is_some_and(|step| step.name == name || !library::was_numbered(name));
         let by_key = has_key
             .then(|| self.marker.regrade(progress, name))
             .flatten();
         let is_own = self.curricula.iter().any(|own| own.step(name).is_some());
         let may_have_changed =
             !is_own && is_before(engine, FIXED_KEYS) && !matches!(task, Some(Task::Accusation(_)));
-        if may_have_changed && by_key.is_some_and(|right| right != record.right) {
+        // A selection holds the number of an event, which may differ in another version's run.
+        let may_be_renumbered =
+            engine != ENGINE && record.right && matches!(task, Some(Task::Point(_)));
+        if (may_have_changed || may_be_renumbered)
+            && by_key.is_some_and(|right| right != record.right)
+        {
             flags.push(Flag::Unconfirmed(name.into(), Finding::OtherVersion));
             return (Finding::OtherVersion, None);
         }
@@ -112,6 +134,11 @@ impl Marking {
             _ => Some(Flag::Unconfirmed(name.into(), finding)),
         });
         let claimed = grade(task, record, finding).filter(|_| !lacks_number);
+        // A code has the version that encoded it, and may hold answers from before the page recorded
+        // them in full. Such an answer cannot be told from a made-up claim, so it counts with a flag.
+        if by_key.is_none() && finding == Finding::Claimed && claimed == Some(true) {
+            flags.push(Flag::SelfReported(name.into()));
+        }
         (finding, by_key.or(claimed))
     }
 }

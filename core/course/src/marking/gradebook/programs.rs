@@ -1,6 +1,7 @@
 //! The students' programs as files, for an instructor to read.
 
-use super::{Gradebook, Student, is_in};
+use super::selection::is_in;
+use super::{Gradebook, Student, progress_of};
 use quorumscope_export::link;
 use std::collections::BTreeSet;
 
@@ -16,10 +17,8 @@ impl Gradebook {
     pub fn programs(&self) -> Vec<(String, String)> {
         let (mut files, mut taken) = (Vec::new(), BTreeSet::new());
         for student in &self.students {
-            for (step, record) in student.progress().into_iter().flat_map(|it| &it.steps) {
-                let is_marked = self.chapters.iter().any(|chapter| is_in(step, &chapter.id));
-                let run = record.run.as_ref().filter(|_| is_marked);
-                let Some(program) = run.and_then(|run| link::decode(run).ok()?.0.code()) else {
+            for (step, run) in self.runs_of(student) {
+                let Some(program) = link::decode(run).ok().and_then(|(run, _)| run.code()) else {
                     continue;
                 };
                 let folder = format!("{}/{}", safe(step), safe(&owner(student)));
@@ -32,6 +31,31 @@ impl Gradebook {
             }
         }
         files
+    }
+
+    /// The runs that count in the marked lessons, by step. A student whom an interruption has left
+    /// without marks still has the runs of one code.
+    fn runs_of<'a>(&self, student: &'a Student) -> Vec<(&'a String, &'a String)> {
+        let mut runs = Vec::new();
+        for (source, submission) in student.submissions().enumerate() {
+            for (step, record) in progress_of(submission)
+                .into_iter()
+                .flat_map(|code| &code.steps)
+            {
+                let is_marked = self.chapters.iter().any(|chapter| is_in(step, &chapter.id));
+                let mut marks = student.marks.iter();
+                let counts = !student.is_marked()
+                    || marks.any(|mark| mark.step == *step && mark.source == source);
+                runs.extend(
+                    record
+                        .run
+                        .as_ref()
+                        .filter(|_| is_marked && counts)
+                        .map(|run| (step, run)),
+                );
+            }
+        }
+        runs
     }
 }
 

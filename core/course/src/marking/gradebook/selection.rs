@@ -1,11 +1,12 @@
 //! The lessons that were set, which alone are marked and counted.
 
-use super::{Marking, Student, is_in};
+use super::{Marking, Student};
 use crate::curriculum::Curriculum;
 use crate::lesson::Lesson;
 use crate::{labs, library};
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::t;
+use std::collections::BTreeSet;
 use std::fmt::{self, Display};
 use std::rc::Rc;
 
@@ -54,13 +55,50 @@ impl Marking {
         }
         if !selected.is_empty() {
             self.selected = selected;
+            self.is_named = true;
         }
         Ok(())
     }
 
     /// Whether a step belongs to a lesson that was set. If none is named, all do.
     pub(super) fn is_selected(&self, step: &str) -> bool {
-        self.selected.is_empty() || self.selected.iter().any(|it| is_in(step, &it.id))
+        let id = self.lesson_of(step);
+        self.selected.is_empty() || self.selected.iter().any(|lesson| lesson.id == id)
+    }
+
+    /// The identifier of a step's lesson. An instructor's identifiers may have dots, so that
+    /// `week.2.quiz` may be a step of `week` or of `week.2`.
+    pub(super) fn lesson_of<'a>(&'a self, step: &'a str) -> &'a str {
+        let own = self.curricula.iter().flat_map(|course| &course.lessons);
+        let own = own
+            .map(|entry| &entry.lesson)
+            .filter(|lesson| is_in(step, &lesson.id));
+        match own.max_by_key(|lesson| (lesson.step(step).is_some(), lesson.id.len())) {
+            Some(lesson) => &lesson.id,
+            None => step.split('.').next().unwrap_or(step),
+        }
+    }
+
+    /// The lessons that get a column. A lesson that the instructor has not named, and in which no
+    /// student has a step, was not set.
+    pub(super) fn lessons_set(&self) -> Vec<Rc<Lesson>> {
+        let codes = self.students.iter().flatten().filter_map(Student::progress);
+        let steps = codes.flat_map(|code| &code.steps);
+        let worked_on = BTreeSet::from_iter(steps.map(|(step, _)| self.lesson_of(step)));
+        if self.selected.is_empty() {
+            // Only the built-in chapters and labs that are needed are parsed.
+            let ids = library::by_number().map(String::from).chain(labs::ids());
+            let ids = ids.filter(|id| worked_on.contains(id.as_str()));
+            return ids
+                .filter_map(|id| library::chapter(&id).map(Rc::new))
+                .collect();
+        }
+        let mut lessons = self.selected.clone();
+        let has_work = |lesson: &Rc<Lesson>| worked_on.contains(lesson.id.as_str());
+        if !self.is_named && lessons.iter().any(has_work) {
+            lessons.retain(has_work);
+        }
+        lessons
     }
 
     /// Whether a step gets a row. An unknown one does, because its lesson's file may be missing.
@@ -69,18 +107,10 @@ impl Marking {
     }
 }
 
-/// The built-in chapters, then labs, in which some student has a step. Only they are parsed.
-pub(super) fn worked_on(students: &[Student]) -> Vec<Rc<Lesson>> {
-    let steps = || {
-        students
-            .iter()
-            .filter_map(Student::progress)
-            .flat_map(|it| &it.steps)
-    };
-    let ids = library::by_number().map(String::from).chain(labs::ids());
-    let used = ids.filter(|id| steps().any(|(name, _)| is_in(name, id)));
-    used.filter_map(|id| library::chapter(&id).map(Rc::new))
-        .collect()
+/// Whether a step's name begins with this identifier of a lesson.
+pub(super) fn is_in(step: &str, lesson: &str) -> bool {
+    let rest = step.strip_prefix(lesson);
+    rest.is_some_and(|rest| rest.starts_with('.'))
 }
 
 /// The built-in lessons that a name stands for.

@@ -73,7 +73,9 @@ impl Gradebook {
                 column(student, &["id"]).is_some() && cell(student, &CANVAS_SECTION_IDS).is_some();
             is_quiz || is_canvas_download(student)
         };
-        if has(CANVAS[2].1) || self.students.iter().any(is_canvas) {
+        if self.has_worksheet() {
+            Lms::MoodleWorksheet
+        } else if has(CANVAS[2].1) || self.students.iter().any(is_canvas) {
             Lms::Canvas
         } else if has(&ORG_DEFINED_ID) {
             Lms::Brightspace
@@ -91,13 +93,14 @@ impl Gradebook {
             for (mark, cells) in student.rows() {
                 let step = mark.map(|mark| mark.step.as_str());
                 let applies = |flag: &&Flag| flag.step().is_none() || flag.step() == step;
+                let source = mark.map_or(&student.submission, |mark| student.submission_for(mark));
                 let mut row = vec![student.who().to_owned()];
                 row.extend(cells);
                 row.extend([
                     student.id().into(),
                     joined(student.flags.iter().filter(applies)),
                     mark.map(|mark| mark.typed.clone()).unwrap_or_default(),
-                    student.submission.file.clone(),
+                    source.file.clone(),
                 ]);
                 rows.push(row);
             }
@@ -105,8 +108,8 @@ impl Gradebook {
         write(&rows)
     }
 
-    /// CSV with a row for each student: identity, points by chapter, total, and warnings about the
-    /// submission, such as that another student handed in the same one.
+    /// CSV with a row for each student: identity, points by chapter, and, where the format has room
+    /// for them, the total and the flags.
     ///
     /// A student without points has no row: see [`Self::import_notes`].
     #[must_use]
@@ -118,23 +121,40 @@ impl Gradebook {
             Lms::Brightspace => return write(&self.brightspace_rows()),
             Lms::MoodleWorksheet => return write(&self.worksheet_rows()),
         };
-        // Canvas would read a bare number in brackets as the identifier of an assignment.
-        let chapters = self.chapters.iter();
-        rows[0].extend(
-            chapters.map(|chapter| format!("{} (out of {})", chapter.title, chapter.possible)),
-        );
-        rows[0].extend(["Total".into(), "Flags".into()]);
+        // Canvas matches columns by name, so next week's total would overwrite this week's.
+        let has_total = lms == Lms::Moodle;
+        rows[0].extend(self.lesson_headings(lms));
+        rows[0].extend(has_total.then(|| "Total".to_owned()));
+        rows[0].push("Flags".into());
         for (row, student) in rows[1..].iter_mut().zip(students) {
             row.extend(self.point_cells(student));
+            row.extend(has_total.then(|| number(self.total(student))));
             row.push(joined(student.flags.iter()));
+        }
+        if lms == Lms::Canvas {
+            rows.insert(1, self.canvas_maximums());
         }
         write(&rows)
     }
 
-    /// The points by chapter, then the total.
+    /// The row from which Canvas takes the maximum of a new assignment. It also marks the column of
+    /// flags as one that holds no grades.
+    fn canvas_maximums(&self) -> Vec<String> {
+        let mut row = vec!["Points Possible".to_owned()];
+        row.resize(CANVAS.len(), String::new());
+        row.extend(
+            self.chapters
+                .iter()
+                .map(|chapter| chapter.possible.to_string()),
+        );
+        row.push("(read only)".into());
+        row
+    }
+
+    /// The points by chapter.
     pub(super) fn point_cells(&self, student: &Student) -> impl Iterator<Item = String> {
-        let points = self.chapters.iter().map(|chapter| student.points(chapter));
-        points.chain([self.total(student)]).map(number)
+        let chapters = self.chapters.iter();
+        chapters.map(|chapter| number(student.points(chapter)))
     }
 }
 

@@ -86,16 +86,18 @@ fn one_code_under_two_identifiers_is_flagged_unless_it_has_no_name() {
 
 #[test]
 fn a_canvas_report_gives_the_columns_of_its_import() {
-    let head = format!("Student,ID,SIS User ID,SIS Login ID,Section,{POINTS}\r\n");
+    let head = "Student,ID,SIS User ID,SIS Login ID,Section,\
+        High availability and fault tolerance (out of 6),Flags\r\n\
+        Points Possible,,,,,6,(read only)\r\n";
     let book = marked(
         &["name", "sis_id", "id", "section"],
         vec![(&["Ada", "s1", "900", "DS 1"], code("A.", 2))],
     );
     let sheet = book.students_csv(book.lms());
-    assert_eq!(sheet, format!("{head}Ada,900,s1,,DS 1,2,2,\r\n"));
+    assert_eq!(sheet, format!("{head}Ada,900,s1,,DS 1,2,\r\n"));
     let book = marked(&MOODLE, vec![(&["Ada", "900"], code("A.", 2))]);
     let sheet = book.students_csv(Lms::Canvas);
-    assert_eq!(sheet, format!("{head}Ada,,900,,,2,2,\r\n"));
+    assert_eq!(sheet, format!("{head}Ada,,900,,,2,\r\n"));
 }
 
 #[test]

@@ -1,14 +1,55 @@
-//! Fills in Moodle's grading worksheet.
+//! Fills in Moodle's grading worksheet. A grade that it already has changes only on request.
+
+mod values;
 
 use super::{Gradebook, Lms, Student};
 use crate::intake::record::{Record, Worksheet};
 use quorumscope_engine::t;
-
-const DECIMAL_SIGNS: [char; 2] = ['.', ','];
+use std::collections::{BTreeMap, BTreeSet};
+use values::{Decimal, portable_date};
 
 impl Gradebook {
+    /// Whether a worksheet already has a grade for a student who has points.
+    #[must_use]
+    pub fn has_existing_grades(&self) -> bool {
+        let mut students = self.students.iter();
+        students.any(|student| self.has_points(student) && existing_grade(student).is_some())
+    }
+
+    /// Replaces the grades that a worksheet already has. By default their students get no row,
+    /// because the instructor may have set those grades by hand.
+    pub const fn replace_grades(&mut self) {
+        self.replaces_grades = true;
+    }
+
+    pub(super) fn keeps_grade(&self, student: &Student) -> bool {
+        !self.replaces_grades && existing_grade(student).is_some()
+    }
+
+    /// The first row of any worksheet, whose headings the result gets.
     pub(super) fn worksheet(&self) -> Option<(&Record, Worksheet)> {
-        self.students.iter().find_map(worksheet_row)
+        self.students.iter().flat_map(rows).next()
+    }
+
+    /// Why the worksheets cannot be filled in.
+    pub(super) fn worksheet_error(&self) -> Option<String> {
+        if self.has_several_assignments {
+            return Some(t!("The grading worksheets belong to different assignments. Mark one worksheet at a time, or choose another form of the gradebook.").into());
+        }
+        let mut maximums = self
+            .students
+            .iter()
+            .flat_map(rows)
+            .map(|(row, sheet)| row.cell(sheet.maximum()));
+        let some = maximums.find(|maximum| Decimal::read(maximum).is_none())?;
+        Some(if Decimal::is_ambiguous(some) {
+            t!(
+                "The worksheet's maximum grade, {some}, may have decimals or a thousands separator. Write it with two decimals, such as 100.00.",
+                some
+            )
+        } else {
+            t!("The worksheet has no maximum grade in points. Set one in the assignment, and download it again.").into()
+        })
     }
 
     /// The worksheet up to its maximum grade, and the grade's date. Feedback is left out, because
@@ -17,81 +58,132 @@ impl Gradebook {
         let Some((first, sheet)) = self.worksheet() else {
             return Vec::new();
         };
-        let mut kept: Vec<_> = first.layout.headings.iter().enumerate().collect();
-        kept.retain(|(it, _)| *it <= sheet.grade + 1 || [sheet.id, sheet.modified].contains(it));
-        let mut rows = vec![kept.iter().map(|(_, it)| (*it).clone()).collect()];
+        let headings = &first.layout.headings;
+        let mut kept = Vec::from_iter(0..headings.len());
+        kept.retain(|column| {
+            *column <= sheet.maximum() || [sheet.id, sheet.modified].contains(column)
+        });
+        let mut table = vec![Vec::from_iter(
+            kept.iter().map(|column| headings[*column].clone()),
+        )];
         for student in self.imported(Lms::MoodleWorksheet) {
-            if let (Some((record, _)), Some(grade)) = (worksheet_row(student), self.grade(student))
-            {
-                let cells = kept.iter().map(|(index, _)| match *index == sheet.grade {
-                    true => written_like(grade, record.cell(sheet.grade + 1)),
-                    false => record.cell(*index).into(),
-                });
-                rows.push(cells.collect());
-            }
+            let row = rows(student).find(|(row, _)| row.layout.headings == *headings);
+            let (Some((row, _)), Some(grade)) = (row, self.grade(student)) else {
+                continue;
+            };
+            let cell = |column: &usize| {
+                if *column == sheet.grade {
+                    grade.to_string()
+                } else if *column == sheet.modified {
+                    rows(student)
+                        .map(|(row, sheet)| date(row, sheet))
+                        .max()
+                        .unwrap_or_default()
+                } else {
+                    row.cell(*column).into()
+                }
+            };
+            table.push(kept.iter().map(cell).collect());
         }
-        rows
+        table
     }
 
+    /// Names every student who has both a grade in the worksheet and points.
     pub(super) fn worksheet_notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
-        let maximum = self.worksheet().map(|(row, it)| row.cell(it.grade + 1));
-        if maximum.is_some_and(|maximum| hundredths(maximum).is_none()) {
-            notes.push(t!("The worksheet has no maximum grade in points. Set one in the assignment, and download it again.").into());
+        let mut unchanged = Vec::new();
+        for student in &self.students {
+            let (Some(old), Some(new)) = (existing_grade(student), self.grade(student)) else {
+                continue;
+            };
+            let by = student.label();
+            if Decimal::read(old).is_some_and(|old| old.hundredths == new.hundredths) {
+                unchanged.push(by);
+                continue;
+            }
+            notes.push(if self.replaces_grades {
+                t!(
+                    "The upload changes the grade of {by} from {old} to {new}.",
+                    by,
+                    old,
+                    new
+                )
+            } else {
+                t!(
+                    "{by} keeps the grade {old} that the worksheet has. The code earns {new}.",
+                    by,
+                    old,
+                    new
+                )
+            });
         }
-        if let Some(some) = self.names(|student| self.has_higher_grade(student)) {
+        if !unchanged.is_empty() {
             notes.push(t!(
-                "Left out of the gradebook, because the worksheet has a higher grade: {some}.",
-                some
-            ));
-        }
-        let rises = |student: &Student| self.grades(student).is_some_and(|(old, new)| old < new);
-        if let Some(some) = self.names(rises) {
-            notes.push(t!(
-                "The upload replaces a different grade for {some}.",
-                some
+                "The worksheet already has the grade that the code earns for these students: {some}.",
+                some = unchanged.join(", ")
             ));
         }
         notes
     }
 
-    /// Whether an upload would lower a grade, which an instructor may have raised by hand.
-    pub(super) fn has_higher_grade(&self, student: &Student) -> bool {
-        self.grades(student).is_some_and(|(old, new)| old > new)
-    }
-
-    /// The student's share of the worksheet's maximum grade, in hundredths.
-    fn grade(&self, student: &Student) -> Option<u64> {
-        let (row, sheet) = worksheet_row(student).filter(|_| self.has_points(student))?;
-        let (points, possible) = (self.total(student)? as u64, self.possible().max(1) as u64);
-        let maximum = hundredths(row.cell(sheet.grade + 1))?;
-        Some((points * maximum + possible / 2) / possible)
-    }
-
-    /// The grade in the worksheet and the new one, if there are both.
-    fn grades(&self, student: &Student) -> Option<(u64, u64)> {
-        let (row, sheet) = worksheet_row(student)?;
-        hundredths(row.cell(sheet.grade)).zip(self.grade(student))
+    /// The student's share of the worksheet's maximum grade.
+    fn grade(&self, student: &Student) -> Option<Decimal> {
+        let (row, sheet) = rows(student).next().filter(|_| self.has_points(student))?;
+        let points = self.total(student)? as u64;
+        let possible = self.possible().max(1) as u64;
+        let maximum = Decimal::read(row.cell(sheet.maximum()))?;
+        Some(Decimal {
+            // An earlier version of a chapter may have had more steps, and Moodle skips a grade
+            // above the maximum.
+            hundredths: (points.min(possible) * maximum.hundredths + possible / 2) / possible,
+            ..maximum
+        })
     }
 }
 
-pub(super) fn worksheet_row(student: &Student) -> Option<(&Record, Worksheet)> {
-    let record = student.submission.record.as_deref()?;
-    Some((record, record.layout.worksheet?))
+fn rows(student: &Student) -> impl Iterator<Item = (&Record, Worksheet)> {
+    let rows = student.worksheet_rows.iter();
+    rows.filter_map(|row| Some((&**row, row.layout.worksheet?)))
 }
 
-/// Reads a grade such as `3,50`.
-fn hundredths(grade: &str) -> Option<u64> {
-    let (whole, fraction) = grade.split_once(DECIMAL_SIGNS).unwrap_or((grade, ""));
-    let fraction: u8 = format!("{fraction:0<2.2}").parse().ok()?;
-    Some(u64::from(whole.parse::<u32>().ok()?) * 100 + u64::from(fraction))
+/// When a row's grade was last changed; empty if it never was.
+fn date(row: &Record, sheet: Worksheet) -> String {
+    let date = row.cell(sheet.modified);
+    portable_date(date).unwrap_or_else(|| date.into())
 }
 
-/// A grade with the decimal sign of the `maximum`, since Moodle reads it in its own language.
-fn written_like(hundredths: u64, maximum: &str) -> String {
-    let sign = maximum.matches(DECIMAL_SIGNS).next().unwrap_or(".");
-    match (hundredths / 100, hundredths % 100) {
-        (whole, 0) => whole.to_string(),
-        (whole, fraction) => format!("{whole}{sign}{fraction:02}"),
+/// The student's latest grade in any worksheet, whether it is a number or not.
+fn existing_grade(student: &Student) -> Option<&str> {
+    let graded = rows(student).filter(|(row, sheet)| !row.cell(sheet.grade).is_empty());
+    let (row, sheet) = graded.max_by_key(|(row, sheet)| date(row, *sheet))?;
+    Some(row.cell(sheet.grade))
+}
+
+/// Whether the worksheets are not just downloads of one assignment at different times. `class` has
+/// all marked submissions of each student.
+///
+/// A worksheet does not name its assignment. But each assignment numbers its participants anew, and
+/// has its own maximum grade and its own lessons.
+pub(super) fn has_several_assignments(class: &[Vec<Student>]) -> bool {
+    let mut maximums = BTreeSet::new();
+    let mut lessons_by_file: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for submissions in class {
+        let mut participants = BTreeSet::new();
+        for code in submissions {
+            for (row, sheet) in rows(code) {
+                participants.insert(row.cell(sheet.id));
+                let maximum = Decimal::read(row.cell(sheet.maximum()));
+                maximums.extend(maximum.map(|maximum| maximum.hundredths));
+                for mark in code.marks.iter().filter(|_| !code.has_only_unknown_steps()) {
+                    let lessons = lessons_by_file.entry(&code.submission.file).or_default();
+                    lessons.insert(&mark.lesson);
+                }
+            }
+        }
+        if participants.len() > 1 {
+            return true;
+        }
     }
+    let files = || lessons_by_file.values();
+    maximums.len() > 1 || files().any(|one| files().any(|other| one.is_disjoint(other)))
 }

@@ -124,7 +124,14 @@ pub(super) fn worksheet(cells: &[String]) -> Option<Worksheet> {
         id: position(cells, "identifier id identificador identifiant")?,
         grade: position(cells, "grade bewertung calificacion note")?,
         modified: position(cells, modified)?,
+        status: position(cells, "status estado estatus statut"),
     })
+}
+
+/// Whether a worksheet's status, such as `Draft (not submitted) - Graded`, is that of a draft.
+pub(super) fn is_draft(status: &str) -> bool {
+    let first_word = status.split_whitespace().next().unwrap_or_default();
+    is_among("draft entwurf borrador brouillon", &folded(first_word))
 }
 
 /// The identifying columns of a table: the index, kind and heading of each.

@@ -15,13 +15,20 @@ pub(crate) struct Layout {
     pub(super) decision: Decision,
 }
 
-/// The columns of Moodle's grading worksheet that its upload demands.
+/// The indices of the columns of Moodle's grading worksheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Worksheet {
     pub(crate) id: usize,
-    /// The index of the grade column; the next column holds the maximum grade.
     pub(crate) grade: usize,
     pub(crate) modified: usize,
+    pub(super) status: Option<usize>,
+}
+
+impl Worksheet {
+    /// The column of the maximum grade.
+    pub(crate) const fn maximum(self) -> usize {
+        self.grade + 1
+    }
 }
 
 /// A row of a table.
@@ -151,6 +158,36 @@ impl Display for Ambiguity {
 }
 
 impl Submission {
+    /// Its row, if that is one of a grading worksheet.
+    pub(crate) fn worksheet_row(&self) -> Option<&Arc<Record>> {
+        let row = self.record.as_ref();
+        row.filter(|row| row.layout.worksheet.is_some())
+    }
+
+    /// Whether a grading worksheet says that the student has not submitted it yet.
+    pub(crate) fn is_draft(&self) -> bool {
+        self.record.as_ref().is_some_and(|row| {
+            let status = row.layout.worksheet.and_then(|sheet| sheet.status);
+            status.is_some_and(|column| headings::is_draft(row.cell(column)))
+        })
+    }
+
+    /// The identifier that the student has in every week. A worksheet's `Participant 5` is valid in
+    /// one assignment only, so the mail address is preferred to it.
+    pub(crate) fn lasting_id(&self) -> Option<&str> {
+        let id = self.id.as_deref()?;
+        let is_participant = self.record.as_ref().is_some_and(|row| {
+            let sheet = row.layout.worksheet;
+            sheet.is_some_and(|sheet| row.cell(sheet.id) == id)
+        });
+        let mut values = self.columns.iter().map(|(_, value)| value.as_str());
+        Some(
+            values
+                .find(|value| is_participant && value.contains('@'))
+                .unwrap_or(id),
+        )
+    }
+
     /// Takes the student's identifier from the column with this heading or 1-based number.
     ///
     /// Returns false, and changes nothing, if it is not from a table with such a column.

@@ -1,0 +1,150 @@
+//! The mistakes in the inputs of a marking that would make a whole gradebook wrong.
+
+use super::{Flag, Gradebook, Lms, flag, place};
+use crate::assignment::Learner;
+use crate::curriculum::{Bundle, Curriculum};
+use crate::intake::{is_mangled, mangled_id};
+use quorumscope_engine::base::json::quoted;
+use quorumscope_engine::t;
+use std::collections::BTreeMap;
+use std::fmt::{self, Display};
+
+/// A lesson or course file that the instructor marks with.
+#[derive(Clone, Copy, Debug)]
+pub struct LessonFile<'a> {
+    /// What the instructor calls the file.
+    pub name: &'a str,
+    /// Its text, and that of the lessons that it lists.
+    pub bundle: &'a Bundle,
+    /// Its parsed lessons.
+    pub curriculum: &'a Curriculum,
+}
+
+/// Two different lessons with one identifier, whose answers a result code does not tell apart.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DuplicateLesson {
+    id: String,
+    files: [String; 2],
+}
+
+impl DuplicateLesson {
+    /// The first such pair among the files. A lesson that is given twice, unchanged, is no pair.
+    pub fn find<'a>(files: impl IntoIterator<Item = LessonFile<'a>>) -> Option<Self> {
+        let mut known = BTreeMap::new();
+        for file in files {
+            for entry in &file.curriculum.lessons {
+                let text = entry
+                    .file
+                    .as_ref()
+                    .and_then(|path| file.bundle.files.get(path));
+                let id = &entry.lesson.id;
+                let (first, first_text) = *known.entry(id).or_insert((file.name, text));
+                if first_text != text {
+                    return Some(Self {
+                        id: id.clone(),
+                        files: [first.into(), file.name.into()],
+                    });
+                }
+            }
+        }
+        None
+    }
+}
+
+impl Display for DuplicateLesson {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [first, second] = &self.files;
+        f.write_str(&t!(
+            "{first} and {second} are different lessons with the same id, {id}. Mark with one of them at a time, and give each new lesson an id of its own.",
+            first,
+            second,
+            id = quoted(&self.id)
+        ))
+    }
+}
+
+impl std::error::Error for DuplicateLesson {}
+
+impl Gradebook {
+    /// Whether a lesson was given as the students' copy, whose questions cannot be graded.
+    #[must_use]
+    pub const fn lacks_key(&self) -> bool {
+        self.keyless.is_some()
+    }
+
+    /// Whether the instructor must name the chapters that were set.
+    #[must_use]
+    pub const fn is_mixed(&self) -> bool {
+        self.is_mixed
+    }
+
+    /// Why the rows would be wrong in every format, so that no gradebook may be written.
+    #[must_use]
+    pub fn setup_warnings(&self) -> Vec<String> {
+        let mut warnings = Vec::from_iter(self.keyless.as_ref().map(|some| {
+            t!(
+                "\"{some}\" is the students' copy, which has no answers, so its questions earn no points. Mark with your original file.",
+                some
+            )
+        }));
+        if self.is_mixed {
+            let ids = self.chapters.iter().map(|chapter| chapter.id.clone());
+            let some = flag::list(ids, self.chapters.len());
+            warnings.push(t!(
+                "The codes have work in several chapters: {some}. Name those that you set.",
+                some
+            ));
+        }
+        if self.lacks_keyword {
+            warnings.push(t!("No code has your keyword. Check its spelling, because the points for goals and personal questions depend on it.").into());
+        }
+        if self.has_only_other_work() {
+            warnings.push(t!("Nobody can be graded, because no code has work in a lesson that is marked. Add the file of the lesson that you set, or name its chapter.").into());
+        }
+        warnings.extend(self.mangled_ids().map(|cause| cause + "."));
+        warnings
+    }
+
+    /// Why no gradebook may be written in this format, apart from [`Self::setup_warnings`].
+    #[must_use]
+    pub fn format_error(&self, lms: Lms) -> Option<String> {
+        self.worksheet_error()
+            .filter(|_| lms == Lms::MoodleWorksheet)
+    }
+
+    /// Whether the codes have steps, but none in a lesson that is marked.
+    fn has_only_other_work(&self) -> bool {
+        let mut has_steps = false;
+        for student in &self.students {
+            let mut chapters = self.chapters.iter();
+            if student.flags.contains(&Flag::NotMarked)
+                || chapters.any(|chapter| student.has_work_in(&chapter.id))
+            {
+                return false;
+            }
+            has_steps |= student
+                .progress()
+                .is_some_and(|code| !code.steps.is_empty());
+        }
+        has_steps
+    }
+
+    /// The complaint about ids that a spreadsheet has formatted as numbers. An import cannot match
+    /// them, and rounding may have given several students the same one.
+    fn mangled_ids(&self) -> Option<String> {
+        let mut first = None;
+        for student in self
+            .students
+            .iter()
+            .filter(|student| is_mangled(student.id()))
+        {
+            // Some institutions write their ids with dots, and then the students type them so.
+            let typed = student.progress().map(|code| Learner::of(&code.who).id);
+            if typed.as_deref() == Some(student.id()) {
+                return None;
+            }
+            first.get_or_insert(student);
+        }
+        first.map(|student| mangled_id(&place(&student.submission), student.id()))
+    }
+}
