@@ -111,8 +111,9 @@ fn warn_of_errors(course: &Curriculum) {
 /// The `#l=` part of a link, with the bundle of `file` and its images.
 fn fragment(file: &str, mut bundle: Bundle, withhold: bool) -> Result<String, String> {
     if withhold {
+        let original = files::parse(file, &bundle)?;
         bundle = bundle.without_key().map_err(|error| error.to_string())?;
-        for entry in files::parse(file, &bundle)?.lessons {
+        for entry in original.lessons {
             match entry.file {
                 Some(_) => entry
                     .lesson

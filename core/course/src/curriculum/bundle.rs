@@ -269,7 +269,7 @@ impl Bundle {
     /// instructors, and the images of those. Built-in chapters stay as they are.
     ///
     /// # Errors
-    /// Fails as [`Self::open`] does.
+    /// Fails as [`Self::open`] does, and if a question needs a run that stands in an explanation.
     pub fn without_key(&self) -> Result<Self, FileError> {
         let mut lessons = BTreeMap::from([(self.main.clone(), None)]);
         let entries = self.open()?.lessons.into_iter();

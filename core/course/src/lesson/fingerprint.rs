@@ -7,7 +7,7 @@
 //! Two lessons may use one name for different questions. So an answer that does not [`fit`] is
 //! kept under the name `STEP@FINGERPRINT`, where no other answer replaces it.
 
-use super::{Figures, Node, Step, Tag, Task};
+use super::{Figures, Node, Run, Step, Tag, Task};
 use crate::progress::{Progress, Record, hash};
 use quorumscope_export::link;
 use quorumscope_export::source::SourceError;
@@ -22,17 +22,22 @@ const JOINT: char = '@';
 /// The key of the fingerprint in the view of a goal's run.
 pub const KEY: &str = "asked";
 
-/// The fingerprint of a step as this learner is given it. The students' copy has the same.
+/// The fingerprint of a step as this learner is given it. The students' copy has the same, unless
+/// it lacks a run of the explanation.
 ///
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
 pub fn of(step: &Step, progress: &Progress) -> Result<String, SourceError> {
-    let mut asked = of_setup(step, progress)?;
+    Ok(with_question(step, of_setup(step, progress)?))
+}
+
+/// Adds the question's text to the fingerprint of a step's setup.
+fn with_question(step: &Step, mut asked: String) -> String {
     if step.question.is_empty() || step.title.contains('?') {
         write_words(&step.heading.0, &mut asked);
     }
     write_words(&step.question.0, &mut asked);
-    Ok(digest(PREFIX, &asked))
+    digest(PREFIX, &asked)
 }
 
 /// Appends a text without its formatting, white space and footnotes, which a copy may change.
@@ -57,11 +62,22 @@ fn digest(prefix: &str, text: &str) -> String {
 /// # Errors
 /// Fails as [`Step::scenarios`] does.
 pub fn of_setup(step: &Step, progress: &Progress) -> Result<String, SourceError> {
+    of_runs(step, progress, |_| true)
+}
+
+/// The fingerprint of a setup with only those runs that `is_given` accepts.
+fn of_runs(
+    step: &Step,
+    progress: &Progress,
+    is_given: fn(&Run) -> bool,
+) -> Result<String, SourceError> {
     let seed = progress.seed(&step.name).filter(|_| step.varies);
     let scenarios = step.scenarios_with(seed)?;
     let runs: Value = scenarios
         .iter()
-        .map(|scenario| scenario.unannotated().canonical())
+        .zip(&step.runs)
+        .filter(|(_, run)| is_given(run))
+        .map(|(scenario, _)| scenario.unannotated().canonical())
         .collect();
     let offered: Value = match &step.task {
         Task::Choice(options) => {
@@ -107,12 +123,14 @@ pub(crate) fn has_changed(step: &Step, progress: &Progress) -> Result<bool, Sour
     then.map_or(Ok(false), |then| Ok(!matches(step, progress, &then)?))
 }
 
+/// Whether a fingerprint is that of the step, or of the step in the students' copy.
 fn matches(step: &Step, progress: &Progress, fingerprint: &str) -> Result<bool, SourceError> {
-    Ok(fingerprint
-        == match fingerprint.starts_with(SETUP_PREFIX) {
-            true => of_setup(step, progress)?,
-            false => of(step, progress)?,
-        })
+    let fits = |setup: String| setup == fingerprint || with_question(step, setup) == fingerprint;
+    if fits(of_setup(step, progress)?) {
+        return Ok(true);
+    }
+    let copy_differs = step.runs.iter().any(|run| run.is_in_explanation);
+    Ok(copy_differs && fits(of_runs(step, progress, |run| !run.is_in_explanation)?))
 }
 
 /// The step of an answer that is kept apart under this name.

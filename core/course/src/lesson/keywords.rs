@@ -14,6 +14,34 @@ pub(super) const EXPLANATIONS: [&str; 10] = [
     "solución",
 ];
 
+/// The first words of titles that announce solutions.
+pub(super) const SOLUTIONS: [&str; 12] = [
+    "solution",
+    "solutions",
+    "answers",
+    "lösung",
+    "lösungen",
+    "musterlösung",
+    "musterlösungen",
+    "antworten",
+    "solución",
+    "soluciones",
+    "solucionario",
+    "respuestas",
+];
+
+/// Whole titles that announce solutions, although their first word may begin other titles too.
+pub(super) const ANSWERS: [&str; 8] = [
+    "answer",
+    "model answer",
+    "model answers",
+    "model solution",
+    "sample solution",
+    "antwort",
+    "respuesta",
+    "respuesta modelo",
+];
+
 /// The headings of the built-in lessons that begin no step. The parser knows them only in English.
 pub(super) const SECTIONS: [&str; 2] = ["key points", "for instructors"];
 

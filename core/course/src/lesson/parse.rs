@@ -264,7 +264,8 @@ impl Parts {
             return match kind {
                 Kind::Task => self.task.replace(fields).map_or(Ok(()), |_| Err(second())),
                 Kind::Run(name) => {
-                    let run = Run::read(name, at, fields, known)?;
+                    let mut run = Run::read(name, at, fields, known)?;
+                    run.is_in_explanation = self.explanation.is_some();
                     known.push(run.clone());
                     self.add_run(run)
                 }

@@ -32,6 +32,8 @@ pub struct Run {
     overlays: Vec<Rc<Fragment>>,
     /// Whether its program may use no service, whatever the overlays say.
     pub(super) lacks_services: bool,
+    /// Whether its block is below the heading that begins a step's explanation.
+    pub(super) is_in_explanation: bool,
 }
 
 /// What a run starts from, and where the lesson says so.
@@ -63,6 +65,7 @@ impl Run {
             base: Base::Defaults,
             overlays: Vec::new(),
             lacks_services: false,
+            is_in_explanation: false,
         };
         match ["preset", "link", "like"].map(|key| fields.take(key)) {
             [None, None, None] => {}
@@ -103,11 +106,16 @@ impl Run {
 
     /// Whether it is `like` that run, and has no script in place of that one's.
     pub(super) fn has_script_of(&self, model: &Self) -> bool {
-        let mut overlays = self.overlays.iter();
+        let mut added = self.overlays.iter().skip(model.overlays.len());
         let has_script = |overlay: &Rc<Fragment>| Fragment::clone(overlay).take("script").is_some();
+        self.builds_on(model) && !added.any(has_script)
+    }
+
+    /// Whether it is that run, or is `like` it.
+    pub(super) fn builds_on(&self, model: &Self) -> bool {
+        let mut overlays = self.overlays.iter();
         let mut inherited = model.overlays.iter();
         inherited.all(|one| overlays.next().is_some_and(|other| Rc::ptr_eq(one, other)))
-            && !overlays.any(has_script)
     }
 
     /// The name of the preset that it starts from, if it does.

@@ -2,6 +2,8 @@
 //!
 //! The copy is assembled from the blocks that students need, so that nothing else can slip through.
 
+mod solutions;
+
 use super::markdown::{self, Block, dollars};
 use super::parse::{Kind, Section, kind_of};
 use super::segments::OPTIONS;
@@ -54,11 +56,30 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
         .collect();
     let source = Source::new(text, parser);
     let mut copy = String::new();
+    let mut omitted_runs = Vec::new();
     for section in Section::split(markdown::read(text)?.blocks) {
         let step = lesson.and_then(|lesson| lesson.steps.iter().find(|step| step.at == section.at));
         let is_key_points = lesson.is_some() && section.heading.is_some() && step.is_none();
-        if !is_key_points && !section.is_for_instructors() {
-            copy += &source.section(&section, step.map_or(&Task::Read, |step| &step.task))?;
+        if is_key_points || section.is_for_instructors() {
+            continue;
+        }
+        let task = step.map_or(&Task::Read, |step| &step.task);
+        match lesson.zip(step) {
+            Some((lesson, step)) if lesson.is_solution_section(step) => {
+                omitted_runs.extend(step.runs.iter().filter(|_| step.runs_from.is_none()));
+                copy += &solutions::placeholder(lesson, step);
+            }
+            Some((_, step)) => {
+                let key = solutions::first_line_of_key(&section, task);
+                let kept = source.section(&section, task, key)?;
+                omitted_runs.extend(step.runs.iter().filter(|run| run.at.line >= key));
+                solutions::refuse_needed_runs(step, &kept, &omitted_runs)?;
+                copy += &kept;
+            }
+            None => {
+                let key = solutions::first_line_of_key(&section, task);
+                copy += &source.section(&section, task, key)?;
+            }
         }
     }
     let footnotes = source
@@ -95,26 +116,27 @@ impl<'a> Source<'a> {
         Self { text, blocks }
     }
 
-    fn section(&self, section: &Section, task: &Task) -> Result<String, SourceError> {
+    /// A section without the text and the runs from the line `key` on.
+    fn section(&self, section: &Section, task: &Task, key: usize) -> Result<String, SourceError> {
         let mut copy = section
             .heading
             .as_ref()
             .map(|_| self.block(section.at.line))
             .unwrap_or_default();
         let is_asked = !matches!(task, Task::Read);
-        let (mut fields, mut in_explanation) = (Fragment::fields("", 1)?, false);
+        let mut fields = Fragment::fields("", 1)?;
         for (at, block) in &section.blocks {
             match block {
-                Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Run(_))) => {
-                    copy += &run_block(info, text);
-                }
-                _ if !is_asked => copy += &self.block(at.line),
-                Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Task)) => {
+                Block::Fenced(info, text)
+                    if is_asked && matches!(kind_of(info), Some(Kind::Task)) =>
+                {
                     fields = Fragment::fields(text, at.line + 1)?;
                 }
                 Block::Options(_) => copy += &self.options(at.line),
-                Block::Heading(heading) if heading.level > 2 => in_explanation = true,
-                _ if in_explanation => {}
+                _ if at.line >= key => {}
+                Block::Fenced(info, text) if matches!(kind_of(info), Some(Kind::Run(_))) => {
+                    copy += &run_block(info, text);
+                }
                 _ => copy += &self.block(at.line),
             }
         }
@@ -210,7 +232,8 @@ fn run_block(info: &str, text: &str) -> String {
 }
 
 impl Lesson {
-    /// Warnings about the answers that students can still read in the copy without the key.
+    /// Warnings about the answers that students can still read in the copy without the key, and
+    /// about the sections that the copy omits because of their titles.
     #[must_use]
     pub fn withholding_warnings(&self) -> Vec<String> {
         let has_one_script = |step: &&Rc<Step>| {
@@ -223,10 +246,21 @@ impl Lesson {
                 some = step.title
             )
         };
+        let omission = |step: &Rc<Step>| {
+            t!(
+                "The students' copy omits the section \"{some}\", because its title announces solutions or notes for instructors. If students need it, give it another title.",
+                some = step.title
+            )
+        };
+        let omitted = self
+            .steps
+            .iter()
+            .filter(|step| self.is_solution_section(step));
         let steps = self.steps.iter();
         let scripts = steps.filter(has_one_script).map(warning);
         scripts
             .chain(self.steps.iter().filter_map(|step| self.exposure(step)))
+            .chain(omitted.map(omission))
             .collect()
     }
 

@@ -84,6 +84,72 @@ fn a_run_loses_its_comments_and_nothing_else() {
     }
 }
 
+const QUESTION: &str = "## Ask\nWhich?\n```run start\nnodes: 4\n```\n- [x] a\n- [ ] b\n\n";
+
+#[test]
+fn a_run_of_the_explanation_is_not_in_the_copy_whose_answers_still_fit_the_original() {
+    let text = format!(
+        "# Quiz\n{QUESTION}### Explanation\n```run secret\nlike: start\nnodes: 7\n```\n\
+         {{{{ secret.servers }}}}\n## Again\n- [x] c\n- [ ] d\n"
+    );
+    let copy = Bundle::new("a.md", &text).without_key().unwrap();
+    assert!(!copy.text().contains("secret"), "{}", copy.text());
+    let original = Lesson::parse(&text).unwrap();
+    let edited = Lesson::parse(&text.replace("nodes: 4", "nodes: 5")).unwrap();
+    for (index, step) in Lesson::parse(copy.text()).unwrap().steps.iter().enumerate() {
+        assert_eq!(step.runs.len(), 1);
+        let mut progress = Progress::default();
+        progress.record_answer(&step.name, 0, false);
+        let asked = fingerprint::of(step, &progress).ok();
+        progress.steps.get_mut(&step.name).unwrap().run = asked;
+        fingerprint::fit(&original.steps[index], &mut progress).unwrap();
+        assert!(progress.is_done(&step.name));
+        fingerprint::fit(&edited.steps[index], &mut progress).unwrap();
+        assert!(!progress.is_done(&step.name));
+    }
+}
+
+#[test]
+fn no_copy_is_made_if_a_question_needs_a_run_of_an_explanation() {
+    const RUN: &str = "```run late\nnodes: 7\n```\n";
+    let asks = QUESTION.replace("Which?", "Is it {{ late.servers }}?");
+    for steps in [
+        format!("## Ask\n- [x] a\n- [ ] b\n\n### Explanation\n{RUN}"),
+        format!("{asks}### Explanation\n{RUN}"),
+        format!("{QUESTION}### Explanation\n{RUN}## Next\n```run\nlike: late\n```\n"),
+        format!("## Solutions\n{RUN}## Ask\n- [x] a\n- [ ] b\n"),
+    ] {
+        let bundle = Bundle::new("a.md", &format!("# Quiz\n{steps}"));
+        bundle.open().unwrap();
+        let error = bundle.without_key().unwrap_err().to_string();
+        assert!(error.contains("needs this run"), "{steps}: {error}");
+    }
+}
+
+#[test]
+fn a_section_of_solutions_is_omitted_and_the_other_steps_keep_their_names() {
+    for (section, warnings) in [
+        ("## Solutions\nsecret\n```run\ntitle: secret\n```", 1),
+        ("## 3. Lösung: secret {#key}\nsecret", 1),
+        ("## Explanation\nsecret", 1),
+        ("## Notes for tutors\nsecret", 1),
+        ("## On paper\nThink.\n### Model answer\nsecret", 0),
+    ] {
+        let text = format!("# Solutions to consensus\nShown.\n{QUESTION}{section}\n{QUESTION}");
+        let copy = Bundle::new("a.md", &text).without_key().unwrap();
+        assert!(!copy.text().contains("secret"), "{}", copy.text());
+        assert!(copy.text().contains("Shown."));
+        let names = |text: &str| {
+            let steps = Lesson::parse(text).unwrap().steps;
+            Vec::from_iter(steps.iter().map(|step| step.name.clone()))
+        };
+        assert_eq!(names(copy.text()), names(&text));
+        assert_eq!(questions(copy.text())[2], questions(&text)[2]);
+        let original = Lesson::parse(&text).unwrap();
+        assert_eq!(original.withholding_warnings().len(), warnings, "{section}");
+    }
+}
+
 #[test]
 fn a_step_that_shows_the_script_of_an_accusation_gets_a_warning() {
     const WHO: &str = "# Quiz\n## Who\n```run a\npreset: two-faced-held\n```\n\

@@ -60,7 +60,7 @@ fn public_chapters() -> &'static str {
     t!("Built-in chapters are public, and so are their answers.")
 }
 
-/// What the students' copy of some lessons still gives away.
+/// What the students' copy of these original lessons still gives away, and which sections it omits.
 pub(crate) fn giveaways<'a>(lessons: impl Iterator<Item = &'a Entry>) -> Vec<String> {
     let (own, built_in): (Vec<_>, Vec<_>) = lessons.partition(|entry| entry.file.is_some());
     let warnings = own
@@ -85,14 +85,9 @@ pub(crate) struct Props {
 fn packed(own: &OwnLessons, is_withheld: bool) -> Result<(String, Vec<String>), String> {
     let (mut bundle, mut warnings) = (own.bundle.clone(), Vec::new());
     if is_withheld {
+        let original = bundle.open().map_err(|error| error.to_string())?;
+        warnings = giveaways(original.lessons.iter());
         bundle = bundle.without_key().map_err(|error| error.to_string())?;
-        warnings = giveaways(
-            bundle
-                .open()
-                .map_err(|error| error.to_string())?
-                .lessons
-                .iter(),
-        );
     }
     let fragment = bundle.fragment().map_err(|_| {
         t!("The lesson is too large for a link, which holds 64 kB after compression. Use smaller images, or hand it out as a file.")

@@ -21,13 +21,18 @@ use yew::prelude::*;
 #[derive(Clone, Properties)]
 pub(crate) struct SheetProps {
     pub(crate) lesson: Rc<Lesson>,
+    /// The lesson with its answers, if `lesson` is the students' copy of it.
+    #[prop_or_default]
+    pub(crate) original: Option<Rc<Lesson>>,
     #[prop_or_default]
     pub(crate) images: Images,
 }
 
 impl PartialEq for SheetProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.lesson, &other.lesson) && self.images == other.images
+        Rc::ptr_eq(&self.lesson, &other.lesson)
+            && self.original.as_ref().map(Rc::as_ptr) == other.original.as_ref().map(Rc::as_ptr)
+            && self.images == other.images
     }
 }
 
@@ -35,8 +40,13 @@ impl PartialEq for SheetProps {
 #[component]
 pub(crate) fn Sheet(props: &SheetProps) -> Html {
     let (paper, busy) = (use_state(|| None::<Html>), use_state(|| false));
+    let original = props.original.as_ref().unwrap_or(&props.lesson);
+    let has_key = !original.steps.iter().any(|step| step.withheld);
     let print = |solved: bool| {
-        let (props, paper, busy) = (props.clone(), paper.setter(), busy.clone());
+        let (mut props, paper, busy) = (props.clone(), paper.setter(), busy.clone());
+        if solved {
+            props.lesson = Rc::clone(original);
+        }
         Callback::from(move |_: MouseEvent| {
             if *busy {
                 return;
@@ -48,6 +58,9 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
                 logs::load_for(&props.lesson).await;
                 let mut steps = Vec::new();
                 for step in &props.lesson.steps {
+                    if !solved && props.lesson.is_solution_section(step) {
+                        continue;
+                    }
                     let printed = worksheet::evaluate(step, solved).await;
                     steps.push(question(step, &printed, &props.images, solved));
                 }
@@ -59,7 +72,9 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
     html! {
         <div class="printing">
             <button type="button" class="button" onclick={print(false)}>{ t!("Print the questions") }</button>
-            <button type="button" class="button" onclick={print(true)}>{ t!("Print with answers") }</button>
+            if has_key {
+                <button type="button" class="button" onclick={print(true)}>{ t!("Print with answers") }</button>
+            }
             <span role="status">{ busy.then(|| t!("Simulating…")) }</span>
             <Printer {paper} />
         </div>
@@ -144,7 +159,8 @@ async fn print(sheet: Element) {
     }
 }
 
-fn worksheet(SheetProps { lesson, images }: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
+fn worksheet(props: &SheetProps, steps: Vec<Html>, solved: bool) -> Html {
+    let SheetProps { lesson, images, .. } = props;
     let text = |text| prose(text, &Figures::default(), images);
     html! {
         <div lang={lesson.language.clone()}>

@@ -1,0 +1,110 @@
+//! Finds the solutions that stand outside a task block: in a section or a run of their own.
+
+use crate::lesson::keywords::{ANSWERS, EXPLANATIONS, PRIVATE, SOLUTIONS};
+use crate::lesson::markdown::Block;
+use crate::lesson::parse::Section;
+use crate::lesson::{Lesson, Run, Step, Task};
+use quorumscope_engine::base::json::{clipped, quoted};
+use quorumscope_engine::t;
+use quorumscope_export::source::SourceError;
+
+/// A title in lower case, without the number and the punctuation around it.
+fn bare(title: &str) -> String {
+    title
+        .trim_matches(|sign: char| !sign.is_alphabetic())
+        .to_lowercase()
+}
+
+/// Whether a title announces solutions, or addresses instructors.
+fn announces_key(title: &str) -> bool {
+    let title = bare(title);
+    let first_word = title.split(|sign: char| !sign.is_alphabetic()).next();
+    first_word.is_some_and(|word| SOLUTIONS.contains(&word))
+        || ANSWERS.contains(&title.as_str())
+        || PRIVATE.iter().any(|part| title.contains(part))
+}
+
+impl Lesson {
+    /// Whether a step has no task, and a title such as "Solutions". Neither the students' copy nor
+    /// a printed sheet of questions has such a step's text.
+    #[must_use]
+    pub fn is_solution_section(&self, step: &Step) -> bool {
+        let follows_question = || {
+            let previous = self
+                .steps
+                .iter()
+                .rfind(|other| other.at.line < step.at.line);
+            previous.is_some_and(|previous| !matches!(previous.task, Task::Read))
+        };
+        // An author who types one number sign too few makes a step of an explanation.
+        let is_explanation = EXPLANATIONS.contains(&bare(&step.title).as_str());
+        matches!(step.task, Task::Read)
+            && (announces_key(&step.title) || is_explanation && follows_question())
+    }
+}
+
+/// The step that replaces a section of solutions. Later steps may have their numbers as
+/// identifiers, so the copy must have as many steps as the original.
+pub(super) fn placeholder(lesson: &Lesson, step: &Step) -> String {
+    let id = &step.name[lesson.id.len() + 1..];
+    let title = t!("Withheld section");
+    let text = t!("This section is not part of the students' copy.");
+    format!("## {title} {{#{id} .no-run}}\n\n{text}\n\n")
+}
+
+/// The line from which students may not read a section: that of a question's explanation, or of a
+/// heading such as "Solution". It is `usize::MAX` if they may read everything.
+pub(super) fn first_line_of_key(section: &Section, task: &Task) -> usize {
+    let is_asked = !matches!(task, Task::Read);
+    let mut headings = section.blocks.iter().filter_map(|(at, block)| match block {
+        Block::Heading(heading) => Some((at.line, heading)),
+        _ => None,
+    });
+    let first = headings.find(|(_, heading)| {
+        let is_lesson_title = section.heading.is_none() && heading.level == 1;
+        is_asked && heading.level > 2 || !is_lesson_title && announces_key(&heading.title())
+    });
+    first.map_or(usize::MAX, |(line, _)| line)
+}
+
+/// Whether a text has a query such as `NAME.messages`.
+fn reads_run(text: &str, name: &str) -> bool {
+    let is_in_word = |sign: char| sign.is_alphanumeric() || sign == '_';
+    let prefix = format!("{name}.");
+    !name.is_empty()
+        && text.match_indices(&prefix).any(|(at, _)| {
+            !text[..at].ends_with(is_in_word) && text[at + prefix.len()..].starts_with(is_in_word)
+        })
+}
+
+/// Refuses a step that cannot do without one of the `omitted` runs. `copy` is what students get
+/// of the step. Only the author can tell whether such a run gives the answer away.
+pub(super) fn refuse_needed_runs(
+    step: &Step,
+    copy: &str,
+    omitted: &[&Run],
+) -> Result<(), SourceError> {
+    let is_omitted = |run: &Run| omitted.iter().any(|other| other.at == run.at);
+    let is_asked = !matches!(step.task, Task::Read);
+    // Marking accepts an answer that was given with all runs of the explanation, or with none.
+    let can_be_marked = (step.runs.iter()).all(|run| run.is_in_explanation == is_omitted(run));
+    let needs = |index: usize, run: &Run, missing: &Run| {
+        if run.at != missing.at {
+            return !is_omitted(run) && run.builds_on(missing);
+        }
+        index == 0 && (is_asked || copy.contains("{{"))
+            || is_asked && !can_be_marked
+            || step.is_lab()
+            || reads_run(copy, &run.name)
+    };
+    let needed = omitted.iter().find(|missing| {
+        let mut runs = step.runs.iter().enumerate();
+        runs.any(|(index, run)| needs(index, run, missing))
+    });
+    needed.map_or(Ok(()), |run| {
+        Err(run.at.refuse(t!(
+            "the step {title} needs this run, but the students' copy omits the runs of explanations and solutions: if students may see it, move it up into a question",
+            title = quoted(&clipped(&step.title))
+        )))
+    })
+}
