@@ -3,8 +3,10 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { theSite } from './chromium.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openPage } from './harness.mjs';
 import { TEXT_START } from './keys.mjs';
+import { printed } from './lessons.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('playwright-core').Locator} Locator */
@@ -50,19 +52,6 @@ const holds = (page, text) => becomes(async () => (await source(page).inputValue
 const caretLine = (page) => source(page).evaluate((own) => own.value.slice(0, own.selectionStart).split('\n').length);
 /** @type {(name: string, text: string | Buffer) => {name: string, mimeType: string, buffer: Buffer}} */
 const file = (name, text) => ({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(text) });
-
-/**
- * Waits until another tab can read a text from the storage. Chromium stores asynchronously, so a
- * page that loads at once may miss the last keystrokes.
- * @param {Page} page
- * @param {string} text
- */
-async function isStored(page, text) {
-  const other = await page.context().newPage();
-  await other.goto(new URL('scenario.schema.json', page.url()).href);
-  await becomes(() => other.evaluate((own) => Object.values(localStorage).some((it) => it.includes(own)), text), true, text);
-  await other.close();
-}
 
 /**
  * Opens the editor by its address, and types a lesson.
@@ -147,10 +136,10 @@ test('a draft survives closing, a reload, and being replaced', async () => {
   await holds(page, 'id: my-one-service');
   await tab(page, 'Files');
   await accessible(page, 'dialog[open]');
-  await button(page, 'Restore: my-lesson.md').click();
+  await button(page, 'Restore: quorums.md').click();
   await becomes(() => source(page).inputValue(), LESSON);
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
-  assert.equal(download.suggestedFilename(), 'my-lesson.md');
+  assert.equal(download.suggestedFilename(), 'quorums.md');
   assert.equal(await readFile(await download.path(), 'utf8'), LESSON);
 });
 
@@ -168,14 +157,75 @@ test('the editor follows another tab, and keeps a version that it missed as an e
   await shows(page, 'From the other tab');
 });
 
-test('a storage failure is reported', async () => {
+test('a new lesson in a second tab leaves the draft of the first, also after a reload', async () => {
+  const page = await edit(LESSON);
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await tab(other, 'Files');
+  await button(other, 'New lesson').click();
+  await source(other).fill('# Second');
+  await tab(page, 'Files');
+  await button(page, 'Restore: second.md').waitFor();
+  assert.equal(await source(page).inputValue(), LESSON);
+  await page.reload();
+  await becomes(() => source(page).inputValue(), LESSON);
+});
+
+test('the drafts of an earlier version open, and no number or size of drafts drops one', async () => {
+  const texts = (title) => ({ main: 'my-lesson.md', files: { 'my-lesson.md': `# ${title}` }, open: 'my-lesson.md', modified: true });
+  const stored = {
+    'quorumscope.lesson-draft.v1': texts('Open'),
+    'quorumscope.lesson-draft.v1:images': { 'ring.svg': `data:image/svg+xml;base64,${btoa(SVG)}` },
+    'quorumscope.lesson-draft.v1:earlier': Array.from({ length: 10 }, (_, index) => [texts(`Old ${index}`), {}]),
+  };
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value: JSON.stringify(value) }));
+  const page = await edit('', { storageState: { cookies: [], origins: [{ origin: (await theSite()).origin, localStorage }] } });
+  await holds(page, '# Open');
+  // Together, these images are more than local storage holds.
+  for (const number of [1, 2, 3]) {
+    await tab(page, 'Files');
+    await button(page, 'New lesson').click();
+    await source(page).fill(`# Large ${number}\n`);
+    await dialogOf(page).getByLabel('Add an image…').setInputFiles(['a', 'b'].map((name) => file(`${name}${number}.png`, Buffer.alloc(990_000))));
+  }
+  await page.reload();
+  await holds(page, '# Large 3');
+  await tab(page, 'Files');
+  assert.equal(await dialogOf(page).getByRole('button', { name: /^Restore/ }).count(), 13);
+  await button(page, 'Delete: large-1.md').click();
+  await button(dialogOf(page), 'Undo').click();
+  for (const [draft, image] of [['large-1.md', 'b1.png'], ['open.md', 'ring.svg']]) {
+    await button(page, `Restore: ${draft}`).click();
+    await tab(page, 'Files');
+    await button(page, `Remove: ${image}`).waitFor();
+  }
+});
+
+test('a storage failure is reported, also before the tab closes, and loses no replaced draft', async () => {
   const page = await edit();
+  const asksBeforeClosing = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
   await page.evaluate(() => {
-    Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function (...values) {
+      if (!globalThis.hasRoom) throw new DOMException('full', 'QuotaExceededError');
+      return put.apply(this, values);
+    };
   });
   await source(page).fill(LESSON);
   await dialogOf(page).getByRole('alert').getByText('could not save your work').waitFor();
   await shows(page, 'There are 3 servers.');
+  await tab(page, 'Files');
+  await button(page, 'New lesson').click();
+  await button(dialogOf(page), 'Close').click();
+  await page.getByText('Your draft is not saved.').waitFor();
+  assert.equal(await asksBeforeClosing(), true);
+  await page.evaluate(() => { globalThis.hasRoom = true; });
+  await button(page, 'Back to the editor').click();
+  await source(page).fill('# Later');
+  assert.deepEqual([await asksBeforeClosing(), await page.getByText('could not save your work').count()], [false, 0]);
+  await page.reload();
+  await tab(page, 'Files');
+  await button(page, 'Restore: quorums.md').waitFor();
 });
 
 test('an image joins the draft and survives a reload; a large or foreign file changes nothing', async () => {
@@ -189,7 +239,6 @@ test('an image joins the draft and survives a reload; a large or foreign file ch
   await picker.setInputFiles(file('a ring.svg', SVG));
   await holds(page, '![Describe the image](a-ring.svg)');
   await page.keyboard.type('A ring');
-  await isStored(page, '![A ring]');
   await page.goto(`${page.url().split(/[?#]/)[0]}?lesson-editor`);
   await button(page, 'Next section').click();
   await becomes(() => dialogOf(page).getByAltText('A ring').evaluate((own) => own.naturalWidth), 40);
@@ -268,4 +317,23 @@ test('withholding warns of an accusation whose script names the traitor', async 
   await tab(page, 'Hand out');
   await dialogOf(page).getByLabel('Withhold answers and explanations').check();
   await shows(page, 'names the traitors of "Votes"');
+});
+
+test('the copy for students is named as one and has no solutions, and the sheet with answers has them all', async () => {
+  const page = await edit(`${LESSON}\n## Solutions\n\nThree suffice.\n`);
+  await tab(page, 'Hand out');
+  await dialogOf(page).getByLabel('Keyword of the assignment').fill('ds27');
+  await shows(page, 'omits the section "Solutions"');
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download the file').click()]);
+  assert.equal(download.suggestedFilename(), 'quorums-students.md');
+  assert.match(await page.getByLabel('Address of the file beside the page').inputValue(), /lesson=quorums-students\.md/);
+  assert.doesNotMatch(await readFile(await download.path(), 'utf8'), /Three suffice|\[x\]/);
+  assert.doesNotMatch((await printed(page, 'Print the questions')).text, /☒|Three suffice|There are 3/);
+  assert.match((await printed(page, 'Print with answers')).text, /☒ Yes.*There are 3 servers.*Three suffice/s);
+
+  const { hash } = new URL(await page.getByLabel('Link to the lesson').inputValue());
+  const student = await openPage({ path: `?step=99${hash}`, calm: true });
+  await student.locator('.teacher summary').click();
+  await button(student, 'Print the questions').waitFor();
+  assert.equal(await button(student, 'Print with answers').count(), 0);
 });

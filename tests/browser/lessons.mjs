@@ -108,3 +108,16 @@ export function unzip(zip) {
   }
   return files;
 }
+
+/** Presses a button that prints, and returns the text of the sheet and the number of its images. */
+export async function printed(page, name) {
+  const paper = page.evaluate(() => new Promise((resolve) => {
+    globalThis.print = () => {
+      const sheet = document.querySelector('#figure-to-print');
+      resolve({ text: sheet.textContent, images: sheet.querySelectorAll('img').length });
+      dispatchEvent(new Event('afterprint'));
+    };
+  }));
+  await page.getByRole('button', { name, exact: true }).click();
+  return paper;
+}

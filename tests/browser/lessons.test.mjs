@@ -6,7 +6,7 @@ import { command, showBelow } from './controls.mjs';
 import { accessible, becomes, fitsSideways, openPage } from './harness.mjs';
 import { holdClock } from './held-frames.mjs';
 import { withoutWaiting } from './idle.mjs';
-import { fragment } from './lessons.mjs';
+import { fragment, printed } from './lessons.mjs';
 import { STEP, TASKS } from './tasks.mjs';
 
 const PHONE = { width: 390, height: 844, touch: true };
@@ -40,19 +40,6 @@ async function crash(page, replica) {
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: new RegExp(`^Replica ${replica}`) }).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-}
-
-/** Presses a button that prints, and returns the text and the number of images on the paper. */
-async function printed(page, name) {
-  const paper = page.evaluate(() => new Promise((resolve) => {
-    globalThis.print = () => {
-      const sheet = document.querySelector('#figure-to-print');
-      resolve({ text: sheet.textContent, images: sheet.querySelectorAll('img').length });
-      dispatchEvent(new Event('afterprint'));
-    };
-  }));
-  await button(page, name).click();
-  return paper;
 }
 
 test('a lesson opens with its introduction, which each step offers again', async () => {

@@ -6,6 +6,7 @@ pub(crate) mod app;
 pub(crate) mod archive;
 pub mod canvas;
 pub(crate) mod chapters;
+pub(crate) mod database;
 pub(crate) mod download;
 pub(crate) mod drafts;
 pub(crate) mod environment;

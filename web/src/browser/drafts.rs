@@ -2,13 +2,16 @@
 
 use super::lms::Package;
 use super::{saving, window};
+use gloo_events::EventListener;
 use quorumscope_course::progress::Progress;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts, KEY};
 use quorumscope_model::study::work;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 thread_local! {
     static UNSAVED: RefCell<Vec<Draft>> = const { RefCell::new(Vec::new()) };
+    /// An unsaved draft outlasts its lab, so the question before closing must do so too.
+    static UNLOAD_GUARD: OnceCell<Option<EventListener>> = const { OnceCell::new() };
 }
 
 /// `None` if the entry is unreadable; such an entry is never overwritten.
@@ -70,6 +73,7 @@ pub(crate) fn update(change: impl FnOnce(&mut Drafts)) {
     let before = before.unwrap_or_default();
     drafts.0.retain(|it| !is_saved && !before.0.contains(it));
     UNSAVED.set(drafts.0);
+    UNLOAD_GUARD.with(|guard| _ = guard.get_or_init(|| saving::guard_unload(has_unsaved)));
 }
 
 /// Whether a draft would be lost with this page.

@@ -1,7 +1,8 @@
-//! Verified writes to local storage, and notification of other tabs' writes.
+//! Verified writes to local storage, notification of other tabs' writes, and the question before
+//! unsaved work is closed.
 
 use super::window;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::Cell;
 
 thread_local! {
@@ -13,6 +14,29 @@ thread_local! {
 pub(crate) fn write(key: &str, text: &str) -> bool {
     window::store(key, text);
     window::stored(key).as_deref() == Some(text)
+}
+
+/// Deletes an entry. That succeeds even if the storage is full.
+pub(crate) fn remove(key: &str) {
+    if let Some(storage) = window::storage() {
+        drop(storage.remove_item(key));
+    }
+}
+
+/// Makes the browser ask before the page is closed or left while `has_unsaved` holds.
+pub(crate) fn guard_unload(has_unsaved: impl Fn() -> bool + 'static) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let options = EventListenerOptions::enable_prevent_default();
+    Some(EventListener::new_with_options(
+        &window,
+        "beforeunload",
+        options,
+        move |event| {
+            if has_unsaved() {
+                event.prevent_default();
+            }
+        },
+    ))
 }
 
 /// Calls back whenever another tab changes an entry whose key has one of these prefixes.

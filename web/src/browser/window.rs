@@ -85,7 +85,7 @@ pub fn stored(name: &str) -> Option<String> {
     storage()?.get_item(name).ok()?
 }
 
-fn storage() -> Option<web_sys::Storage> {
+pub(super) fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
@@ -209,6 +209,15 @@ pub(crate) fn history() -> Option<web_sys::History> {
 /// The state that the page has written to the current history entry.
 pub(crate) fn entry_state() -> Option<String> {
     history()?.state().ok()?.as_string()
+}
+
+/// How the page was loaded: `navigate`, `reload` or `back_forward`.
+pub(super) fn navigation_type() -> Option<String> {
+    let performance = web_sys::window()?.performance()?;
+    let entries = performance.get_entries_by_type("navigation");
+    Reflect::get(&entries.get(0), &"type".into())
+        .ok()?
+        .as_string()
 }
 
 /// Replaces the address of the current history entry, and keeps its state.

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 /// The maximum size of one image, in bytes.
 pub const MAX_IMAGE: usize = 1_000_000;
-/// The maximum size of all images of a draft as `data:` URLs: 2 MB in Base64. Browsers store 5 MB.
+/// The maximum size of all images of a draft as `data:` URLs: 2 MB in Base64.
 const MAX_IMAGE_URLS: usize = 2_700_000;
 
 /// A lesson or course that is being written.

@@ -2,8 +2,8 @@
 //! drafts.
 
 use super::controller::{copy_of, random};
-use super::store::MAX_EARLIER;
-use super::{LessonEditor, Message};
+use super::store::Record;
+use super::{LessonEditor, Message, package};
 use crate::browser::{site, tasks};
 use crate::widgets::encoding::Decoder;
 use js_sys::Uint8Array;
@@ -131,8 +131,8 @@ pub(super) fn panel(editor: &LessonEditor, link: &Scope<LessonEditor>) -> Html {
             <p class="hint">{ t!("You can also drop files here. An image may have 1 MB, and all images 2 MB together.") }</p>
             if !earlier.is_empty() {
                 <h3>{ t!("Earlier drafts") }</h3>
-                <ul>{ for earlier.iter().enumerate().map(|(index, draft)| earlier_draft(index, draft, link)) }</ul>
-                <p class="hint">{ t!("This browser keeps the last {most}.", most = MAX_EARLIER) }</p>
+                <ul>{ for earlier.iter().map(|record| earlier_draft(record, link)) }</ul>
+                <p class="hint">{ t!("This browser keeps them until you delete them or clear its data.") }</p>
             }
         </div>
     }
@@ -156,14 +156,14 @@ fn file(draft: &LessonDraft, path: &str, link: &Scope<LessonEditor>) -> Html {
     }
 }
 
-fn earlier_draft(index: usize, draft: &LessonDraft, link: &Scope<LessonEditor>) -> Html {
-    let (name, mut lines) = (&draft.bundle.main, draft.bundle.text().lines());
-    let title = lines.find_map(|line| line.strip_prefix("title:").or(line.strip_prefix("# ")));
+fn earlier_draft(record: &Record, link: &Scope<LessonEditor>) -> Html {
+    let name = &package::download_name(&record.draft.bundle, false);
+    let title = package::title(&record.draft.bundle);
     html! {
         <li class="draft-row">
             <p>{ name.clone() }<br /><span class="hint">{ title.map(clipped) }</span></p>
-            { command(t!("Restore"), name, Message::Restore(index), link) }
-            { command(t!("Delete"), name, Message::Delete(index), link) }
+            { command(t!("Restore"), name, Message::Restore(record.clone()), link) }
+            { command(t!("Delete"), name, Message::Delete(record.clone()), link) }
         </li>
     }
 }

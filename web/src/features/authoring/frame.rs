@@ -76,7 +76,11 @@ pub(super) fn frame(editor: &LessonEditor, ctx: &Context<LessonEditor>) -> Html 
                 { footer(editor, context, link) }
             </dialog>
             <aside class="draft-return" aria-label={t!("Lesson editor")} hidden={!returns}>
-                <p>{ editor.store.draft.file.clone() }</p>
+                if editor.store.is_saved() {
+                    <p>{ editor.store.draft.file.clone() }</p>
+                } else {
+                    <p class="error">{ t!("Your draft is not saved.") }</p>
+                }
                 <button type="button" class="button" aria-haspopup="dialog" onclick={context.on(Change::Study(CourseAction::Edit(None)))}>{ t!("Back to the editor") }</button>
                 { icon_button("cross", t!("Hide this bar"), false, link.callback(|_| Message::Dismiss)) }
             </aside>

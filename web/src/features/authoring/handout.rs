@@ -35,6 +35,10 @@ struct Prepared {
     /// Their files, with every image that could be found.
     bundle: Bundle,
     course: Curriculum,
+    /// The lessons with their answers, also if `course` is the students' copy.
+    original: Curriculum,
+    /// The name under which the main file is downloaded.
+    file_name: String,
     /// The images that could not be found.
     missing: Vec<String>,
     /// The URL fragment that encodes the lessons; `None` if they are too large for a link.
@@ -52,6 +56,7 @@ impl PartialEq for Prepared {
 impl Prepared {
     async fn of(own: &OwnLessons, withhold: bool) -> Result<Self, String> {
         let mut bundle = package::with_images(own).await;
+        let original = bundle.open().map_err(|error| error.to_string())?;
         if withhold {
             bundle = bundle.without_key().map_err(|error| error.to_string())?;
         }
@@ -60,6 +65,8 @@ impl Prepared {
             missing: bundle.missing_images(),
             fragment: bundle.fragment().ok(),
             is_withheld: withhold,
+            file_name: package::download_name(&bundle, withhold || package::is_copy(&original)),
+            original,
             bundle,
             course,
         })
@@ -67,7 +74,7 @@ impl Prepared {
 
     /// What the students' copy still gives away.
     fn giveaways(&self) -> impl Iterator<Item = String> {
-        let lessons = self.course.lessons.iter().filter(|_| self.is_withheld);
+        let lessons = self.original.lessons.iter().filter(|_| self.is_withheld);
         assignment::giveaways(lessons).into_iter()
     }
 }
@@ -107,7 +114,7 @@ pub(crate) fn HandOut(props: &HandOutProps) -> Html {
                 { assignment::keyword_field(terms, &props.on_change) }
                 <p class="hint">{ t!("For marked work. With a keyword, the link, the address, the frame and the SCORM packages ask students for their name and ID.") }</p>
                 if !terms.has_keyword() { { assignment::key_choice(terms, &props.on_change) } }
-                <p class="hint" hidden={!withhold}>{ t!("Everything in this tab now holds a copy without the key, but with the runs, which students can play. Keep your own file: you need it for marking.") }</p>
+                <p class="hint" hidden={!withhold}>{ t!("The link and the files in this tab now hold a copy without the key, but with the runs of the questions, which students can play. Keep your own file: you need it for marking.") }</p>
                 if terms.has_keyword() { { assignment::key_choice(terms, &props.on_change) } }
             </section>
             { ways }
@@ -124,11 +131,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
             .unwrap_or_default()
     });
     let home = window::home();
-    let main = package::main_name(&prepared.bundle);
-    let named = format!(
-        "lesson={}{further}",
-        site::url(props.own.path.as_deref().unwrap_or(main))
-    );
+    let named = format!("lesson={}{further}", site::url(&prepared.file_name));
     let beside = format!("{}?{named}", home.as_deref().unwrap_or_default());
     let framed = match &prepared.fragment {
         Some(fragment) => format!("?embed=1{further}{fragment}"),
@@ -150,7 +153,7 @@ fn ways(props: &HandOutProps, prepared: &Rc<Prepared>, keyword: &str) -> Html {
                     the address below, which stays the same when you edit the file.") }</p>
                 <p class="hint">{ assignment::public_file() }</p>
                 if prepared.is_withheld {
-                    <p class="hint">{ t!("Host this copy in place of your own file, which has the same name and holds the answers.") }</p>
+                    <p class="hint">{ t!("Host only this copy. Your own file holds the answers.") }</p>
                 }
                 <Downloads prepared={Rc::clone(prepared)} kinds={&[Download::Files][..]} />
                 <Copyable label={t!("Address of the file beside the page")} text={beside} button={t!("Copy the address")} />
@@ -231,19 +234,20 @@ impl Download {
     /// Makes the file and offers it; returns what to tell the user.
     async fn offer(self, prepared: &Prepared, query: &str) -> Result<String, String> {
         let Prepared { bundle, course, .. } = prepared;
+        let file_name = &prepared.file_name;
+        let stem = file_name.rsplit_once('.').map_or("", |(stem, _)| stem);
         let (name, bytes, media_type) = match self {
             Self::Files if bundle.files.len() == 1 => {
-                let name = package::main_name(bundle).to_owned();
-                (name, bundle.text().into(), "text/markdown")
+                (file_name.clone(), bundle.text().into(), "text/markdown")
             }
             Self::Files => {
-                let zip = archive::zip(&package::lesson_files(bundle))?;
-                (format!("{}.zip", course.id), zip, "application/zip")
+                let zip = archive::zip(&package::lesson_files(bundle, file_name))?;
+                (format!("{stem}.zip"), zip, "application/zip")
             }
             Self::Scorm(version) => {
                 let zip = archive::zip(&scorm::files(version, bundle, course, query).await?)?;
                 (
-                    format!("{}-scorm-{}.zip", course.id, version.name),
+                    format!("{stem}-scorm-{}.zip", version.name),
                     zip,
                     "application/zip",
                 )

@@ -4,6 +4,7 @@
 
 mod checking;
 mod controller;
+mod drafts;
 mod files;
 mod frame;
 mod handout;
@@ -14,7 +15,7 @@ mod reference;
 mod source;
 mod store;
 
-use crate::browser;
+use crate::browser::tasks;
 use crate::features::{Feature, Slot};
 use crate::widgets::PageContext;
 use crate::widgets::dialog::show;
@@ -32,7 +33,8 @@ use quorumscope_model::study::{CourseAction, ParsedLessons, Shared};
 use quorumscope_model::ui::{BottomPanel, Dialog};
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
-use store::Store;
+use std::cell::Cell;
+use store::{Record, Snapshot, Store};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -73,7 +75,11 @@ enum Message {
     /// Typing has paused.
     Idle,
     /// Another tab has saved a draft.
-    Follow,
+    Look,
+    /// What other tabs have saved has been read.
+    Follow(Box<Snapshot>),
+    /// Saving has begun to fail, or succeeds again.
+    SavingChanged,
     /// Opens a file of the draft, at a line and column.
     GoTo(String, Option<(usize, usize)>),
     /// Moves the caret to the next section, or to the previous one.
@@ -86,9 +92,11 @@ enum Message {
     /// The number of check runs just finished or skipped, and their findings.
     Checked(usize, Vec<Finding>),
     Start(LessonDraft),
-    Restore(usize),
-    Delete(usize),
-    Keep(LessonDraft),
+    Restore(Record),
+    /// The images of a draft that is being restored have been loaded.
+    Fetched(Record),
+    Delete(Record),
+    Undelete(Record),
     Read(Intent, Vec<(String, String)>),
     Remove(String),
     Put(String, String),
@@ -146,12 +154,28 @@ struct LessonEditor {
     offers_return: bool,
 }
 
-/// Creates the editor when it is first opened, and keeps it with its undo history from then on.
+thread_local! {
+    /// The drafts, from when they have loaded until the editor is created with them.
+    static LOADED: Cell<Option<Store>> = const { Cell::new(None) };
+}
+
+/// Loads the drafts when the editor is first opened, and then creates it. The editor stays from then
+/// on, with its undo history.
 #[component]
 fn OnDemand(context: &PageContext) -> Html {
-    let wanted = use_memo((), |()| std::cell::Cell::new(false));
+    let wanted = use_memo((), |()| Cell::new(false));
     wanted.set(wanted.get() || is_open(context));
-    html! { if wanted.get() { <LessonEditor ..context.clone() /> } }
+    let is_loaded = use_state(|| false);
+    let setter = is_loaded.setter();
+    use_effect_with(wanted.get(), move |is_wanted| {
+        if *is_wanted {
+            tasks::spawn(async move {
+                LOADED.set(Some(Store::load().await));
+                setter.set(true);
+            });
+        }
+    });
+    html! { if *is_loaded { <LessonEditor ..context.clone() /> } }
 }
 
 fn is_open(context: &PageContext) -> bool {
@@ -164,9 +188,10 @@ impl Component for LessonEditor {
 
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link().clone();
-        let store = Store::load();
+        let mut store = LOADED.take().unwrap_or_default();
+        store.on_status = link.callback(|()| Message::SavingChanged);
         let mut editor = Self {
-            _other_tabs: store::watch(move || link.send_message(Message::Follow)),
+            _other_tabs: store::watch(move || link.send_message(Message::Look)),
             dialog: NodeRef::default(),
             area: NodeRef::default(),
             parsed: Parsed::of(&store.draft, None),
@@ -235,19 +260,19 @@ impl Component for LessonEditor {
                 self.check = Check::start(&self.parsed, link);
             }
             Message::Checked(runs, findings) => self.check.advance(runs, findings),
-            Message::Follow => self.follow_other_tab(link),
+            Message::Look => self.look_at_other_tabs(link),
+            Message::Follow(snapshot) => self.follow_other_tabs(*snapshot, link),
+            Message::SavingChanged => {}
             Message::Start(draft) => self.start(draft, link),
-            Message::Restore(index) => {
-                if let Some(draft) = self.store.take_earlier(index) {
-                    self.start(draft, link);
-                }
-            }
-            Message::Delete(index) => {
-                let undo = self.store.take_earlier(index).map(Message::Keep);
+            Message::Restore(record) => self.fetch_earlier(record, link),
+            Message::Fetched(record) => self.restore(record, link),
+            Message::Delete(record) => {
+                self.store.delete(&record);
+                let undo = Some(Message::Undelete(record));
                 self.show_status(t!("The earlier draft is deleted."), undo);
             }
-            Message::Keep(draft) => {
-                self.store.keep_earlier(draft);
+            Message::Undelete(record) => {
+                self.store.undelete(record);
                 self.report = Report::default();
             }
             Message::Read(intent, files) => self.receive(intent, files, link),
@@ -324,9 +349,7 @@ impl LessonEditor {
             context.act.emit(Navigation::Toggle.into());
         }
         (self.report, self.offers_return) = (Report::default(), true);
-        if self.store.refresh() {
-            self.reset(link);
-        }
+        self.look_at_other_tabs(link);
         let files = context.view.ui.dialogs.lesson_to_edit.as_deref();
         let files = files.filter(|files| self.tried.as_ref() != Some(files));
         let draft = files.cloned().map(LessonDraft::of);
@@ -337,17 +360,12 @@ impl LessonEditor {
         self.pending = Some(Pending::Caret(self.caret, false));
     }
 
-    fn follow_other_tab(&mut self, link: &Scope<Self>) {
-        if self.store.follow() {
-            self.reset(link);
-        }
-    }
-
     fn show(&mut self, tab: Tab, link: &Scope<Self>) {
         self.tab = tab;
         self.parse_if_pending(link);
         match tab {
             Tab::Source => self.pending = Some(Pending::Caret(self.caret, false)),
+            Tab::Files => self.look_at_other_tabs(link),
             Tab::Check if !self.check.is_current => self.check = Check::start(&self.parsed, link),
             _ => {}
         }
@@ -454,23 +472,6 @@ impl LessonEditor {
         (self.pending, self.tab) = (Some(Pending::Edit(edit)), Tab::Source);
     }
 
-    /// Replaces the draft. If the old draft has changes, it is added to the list of earlier drafts.
-    fn start(&mut self, draft: LessonDraft, link: &Scope<Self>) {
-        let name = draft.bundle.main.clone();
-        match self.store.replace(draft) {
-            true => self.show_status(
-                &t!(
-                    "{name} is open. Your previous draft is kept under \"Files\".",
-                    name
-                ),
-                Some(Message::Restore(0)),
-            ),
-            false => self.show_status(&t!("{name} is open.", name), None),
-        }
-        (self.check, self.tab, self.tried) = (Check::default(), Tab::Source, None);
-        self.reset(link);
-    }
-
     fn change_files<R>(
         &mut self,
         change: impl FnOnce(&mut LessonDraft) -> R,
@@ -529,25 +530,6 @@ impl LessonEditor {
                 selected,
             ));
         }
-    }
-
-    fn download(&self, path: &str, link: &Scope<Self>) {
-        let files = &self.store.draft.bundle.files;
-        let (text, is_all) = (files.get(path).cloned(), files.len() == 1);
-        let name = path.rsplit('/').next().unwrap_or(path);
-        link.send_message(
-            match browser::download::save_text(name, &text.unwrap_or_default()) {
-                Ok(true) if is_all => Message::ShowStatus(t!("Saved {name}.", name)),
-                Ok(true) => Message::ShowStatus(t!(
-                    "Saved {name}. Keep it in one folder with the draft's other files.",
-                    name
-                )),
-                Ok(false) => Message::ShowStatus(
-                    t!("If this frame blocked the download, copy the text.").into(),
-                ),
-                Err(why) => Message::ShowError(t!("{name} cannot be saved: {why}.", name, why)),
-            },
-        );
     }
 
     /// Opens the draft in the player, at the step of the caret; or else shows its error.

@@ -2,8 +2,13 @@
 
 use crate::browser::archive::File;
 use crate::browser::site;
-use quorumscope_course::curriculum::{Bundle, MAX_BUNDLE};
+use quorumscope_course::curriculum::{Bundle, Curriculum, MAX_BUNDLE};
 use quorumscope_model::study::OwnLessons;
+
+/// The end of the file name of a students' copy, before the extension.
+const COPY_SUFFIX: &str = "-students";
+/// The most characters of a title that a file name takes.
+const MAX_NAME_CHARS: usize = 100;
 
 /// The bundle plus any missing images that can be downloaded, by their paths relative to the main
 /// file.
@@ -36,10 +41,46 @@ pub(crate) fn main_name(bundle: &Bundle) -> &str {
     }
 }
 
-/// The files of a bundle. It may come from anybody's link, so only lessons and images below its
-/// folder are included.
-pub(crate) fn lesson_files(bundle: &Bundle) -> Vec<File> {
-    let main = main_name(bundle);
+/// The title of the main file. A draft may have errors, so the file is not parsed.
+pub(super) fn title(bundle: &Bundle) -> Option<&str> {
+    let mut lines = bundle.text().lines();
+    lines.find_map(|line| line.strip_prefix("title:").or(line.strip_prefix("# ")))
+}
+
+/// Whether these lessons are a students' copy.
+pub(super) fn is_copy(course: &Curriculum) -> bool {
+    let mut steps = course.lessons.iter().flat_map(|entry| &entry.lesson.steps);
+    steps.any(|step| step.withheld)
+}
+
+/// The name under which the main file is downloaded. A name that the author chose is kept. The
+/// page gives every new or pasted lesson the same one, so the title replaces that.
+pub(super) fn download_name(bundle: &Bundle, is_copy: bool) -> String {
+    let own = main_name(bundle);
+    let (stem, extension) = own.rsplit_once('.').unwrap_or((own, "md"));
+    let title = title(bundle).unwrap_or_default().to_lowercase();
+    let words = title.split(|sign: char| !sign.is_alphanumeric());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    let is_default = stem == "lesson" || stem.starts_with("my-");
+    let mut name: String = if is_default && !words.is_empty() {
+        words.join("-").chars().take(MAX_NAME_CHARS).collect()
+    } else {
+        stem.into()
+    };
+    if is_copy && !name.ends_with(COPY_SUFFIX) {
+        name += COPY_SUFFIX;
+    }
+    // A course may have the title of one of its lessons.
+    let is_taken = |file: &str| file != bundle.main && bundle.files.contains_key(file);
+    while is_taken(&format!("{name}.{extension}")) {
+        name.insert_str(0, "course-");
+    }
+    format!("{name}.{extension}")
+}
+
+/// The files of a bundle, with the main one under the name `main`. The bundle may come from
+/// anybody's link, so only lessons and images below its folder are included.
+pub(crate) fn lesson_files(bundle: &Bundle, main: &str) -> Vec<File> {
     let others = bundle.files.iter().filter_map(|(path, text)| {
         if *path == bundle.main || path == main || !site::is_inside(path) {
             return None;
@@ -64,7 +105,26 @@ mod tests {
         for path in ["week 1/a.md", "../b.md", "/c.md", "d.js"] {
             bundle.files.insert(path.into(), "text".into());
         }
-        let paths: Vec<_> = lesson_files(&bundle).into_iter().map(|it| it.0).collect();
+        let paths: Vec<_> = lesson_files(&bundle, main_name(&bundle))
+            .into_iter()
+            .map(|it| it.0)
+            .collect();
         assert_eq!(paths, ["lesson.md", "week 1/a.md"]);
+    }
+
+    #[test]
+    fn a_download_is_named_after_its_lesson_and_marked_if_it_is_the_copy() {
+        for (file, is_copy, expected) in [
+            ("my-lesson.md", false, "week-3-quorums.md"),
+            ("my-lesson.md", true, "week-3-quorums-students.md"),
+            ("w3.txt", true, "w3-students.txt"),
+            ("w3-students.md", true, "w3-students.md"),
+        ] {
+            let bundle = Bundle::new(file, "# Week 3: Quorums");
+            assert_eq!(download_name(&bundle, is_copy), expected);
+        }
+        let mut course = Bundle::new("my-course.md", "# Raft");
+        course.files.insert("raft.md".into(), "# Raft".into());
+        assert_eq!(download_name(&course, false), "course-raft.md");
     }
 }

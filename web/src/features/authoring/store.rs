@@ -1,170 +1,321 @@
-//! Saves the lesson editor's draft in the browser, with the drafts that it replaced.
+//! Saves the lesson editor's drafts in the browser's database.
+//!
+//! Each draft is a record of its own, so starting a draft overwrites no other, and nothing is
+//! deleted to make room. Every save writes a new record and deletes the one that it continues, in
+//! one transaction. So if two tabs continue the same version, both results are kept.
+//!
+//! Images are large and rarely change. They are a separate entry, which a record names.
 
-use crate::browser::{saving, window};
+mod migration;
+
+use crate::browser::database::Database;
+use crate::browser::{saving, tasks, window};
 use gloo_events::EventListener;
 use quorumscope_model::edit::lesson_draft::LessonDraft;
 use serde_json::{Value, json};
+use std::rc::Rc;
+use yew::Callback;
 
-const TEXTS: &str = "quorumscope.lesson-draft.v1";
-const IMAGES: &str = "quorumscope.lesson-draft.v1:images";
-const EARLIER: &str = "quorumscope.lesson-draft.v1:earlier";
-/// How many replaced drafts are kept.
-pub(super) const MAX_EARLIER: usize = 10;
+/// The prefixes of the keys in the database.
+const RECORDS: &str = "lesson-draft:";
+const IMAGES: &str = "lesson-images:";
+/// In session storage, the identifier of this tab's draft. In local storage, a value that changes
+/// with every save, which notifies the other tabs.
+const MARKER: &str = "quorumscope.lesson-draft.v2";
 
-/// The drafts, and their state in local storage.
+/// One saved version of a draft.
+#[derive(Clone)]
+pub(super) struct Record {
+    key: String,
+    /// The identifier that all versions of the draft share.
+    id: String,
+    /// The key of its images.
+    images: String,
+    saved_ms: f64,
+    /// The draft. It lacks its images until [`Record::with_images`] has loaded them.
+    pub(super) draft: LessonDraft,
+}
+
+fn unique(prefix: &str) -> String {
+    format!("{prefix}{:016x}", getrandom::u64().unwrap_or_default())
+}
+
+fn session_storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+impl Record {
+    /// A draft that has not been saved yet.
+    fn new(draft: LessonDraft) -> Self {
+        Self {
+            key: unique(RECORDS),
+            id: unique(""),
+            images: unique(IMAGES),
+            saved_ms: js_sys::Date::now(),
+            draft,
+        }
+    }
+
+    fn parse(key: String, text: &str) -> Option<Self> {
+        let value: Value = serde_json::from_str(text).ok()?;
+        Some(Self {
+            key,
+            id: value["id"].as_str()?.into(),
+            images: value["images"].as_str()?.into(),
+            saved_ms: value["saved_ms"].as_f64()?,
+            draft: LessonDraft::restored(&value["texts"], &Value::Null)?,
+        })
+    }
+
+    fn put_texts(&self, database: &Database) {
+        let value = json!({ "id": self.id, "images": self.images, "saved_ms": self.saved_ms,
+            "texts": self.draft.texts() });
+        database.put(&self.key, &value.to_string());
+    }
+
+    fn put_images(&self, database: &Database) {
+        database.put(&self.images, &self.draft.images().to_string());
+    }
+
+    async fn with_images(mut self, database: &Database) -> Self {
+        let text = database.read(&self.images).await.remove(&self.images);
+        let images: Value = serde_json::from_str(&text.unwrap_or_default()).unwrap_or_default();
+        if let Some(whole) = LessonDraft::restored(&self.draft.texts(), &images) {
+            self.draft = whole;
+        }
+        self
+    }
+}
+
+/// All records, the latest first.
+async fn records(database: &Database) -> Vec<Record> {
+    let entries = database.read(RECORDS).await.into_iter();
+    let mut all: Vec<Record> = entries
+        .filter_map(|(key, text)| Record::parse(key, &text))
+        .collect();
+    all.sort_by(|one, other| other.saved_ms.total_cmp(&one.saved_ms));
+    all
+}
+
+/// What the database held when [`Store::look`] read it.
+#[derive(Clone)]
+pub(super) struct Snapshot {
+    /// The store's revision at that time.
+    revision: u64,
+    records: Vec<Record>,
+    /// The version with which another tab has continued the open draft.
+    successor: Option<Record>,
+}
+
+/// The open draft and the earlier ones.
 pub(super) struct Store {
     pub(super) draft: LessonDraft,
-    /// Replaced drafts that had changes, the latest first.
-    pub(super) earlier: Vec<LessonDraft>,
-    /// The stored texts as this tab last saw them; another tab may have changed them since.
-    seen: Option<String>,
-    /// The entries whose last write failed.
-    unsaved: Vec<&'static str>,
-}
-
-fn read(name: &str) -> Value {
-    serde_json::from_str(&window::stored(name).unwrap_or_default()).unwrap_or_default()
-}
-
-fn stored_draft() -> Option<LessonDraft> {
-    LessonDraft::restored(&read(TEXTS), &read(IMAGES))
-}
-
-fn stored_earlier() -> Vec<LessonDraft> {
-    let list = read(EARLIER);
-    let drafts = list.as_array().into_iter().flatten();
-    drafts
-        .filter_map(|draft| LessonDraft::restored(&draft[0], &draft[1]))
-        .collect()
+    /// The other drafts, the latest first.
+    pub(super) earlier: Vec<Record>,
+    /// The record of the open draft; `None` if it has none yet, or another tab has deleted it.
+    record: Option<Record>,
+    /// Counts this tab's changes, so that an outdated snapshot is recognized.
+    revision: u64,
+    database: Rc<Database>,
+    /// Is called when saving begins to fail, or succeeds again.
+    pub(super) on_status: Callback<()>,
+    _unload_guard: Option<EventListener>,
 }
 
 /// Calls back whenever another tab saves a draft.
 pub(super) fn watch(changed: impl Fn() + 'static) -> Option<EventListener> {
-    saving::watch(&[TEXTS], changed)
+    saving::watch(&[MARKER], changed)
+}
+
+impl Default for Store {
+    /// The template, and no earlier drafts.
+    fn default() -> Self {
+        let database = Rc::new(Database::default());
+        let guarded = Rc::clone(&database);
+        Self {
+            draft: LessonDraft::lesson(super::controller::random()),
+            earlier: Vec::new(),
+            record: None,
+            revision: 0,
+            database,
+            on_status: Callback::noop(),
+            _unload_guard: saving::guard_unload(move || guarded.has_unsaved()),
+        }
+    }
 }
 
 impl Store {
-    /// The saved drafts, or the template.
-    pub(super) fn load() -> Self {
-        Self {
-            draft: stored_draft()
-                .unwrap_or_else(|| LessonDraft::lesson(super::controller::random())),
-            earlier: stored_earlier(),
-            seen: window::stored(TEXTS),
-            unsaved: Vec::new(),
+    /// Opens the draft that this tab had before a reload, or else the latest, or else the template.
+    pub(super) async fn load() -> Self {
+        let mut store = Self::default();
+        // If the unused images cannot be deleted, they only take up room.
+        drop(store.database.delete_unused(IMAGES, RECORDS).await);
+        migration::migrate(&store.database).await;
+        store.earlier = records(&store.database).await;
+        let own = session_storage().and_then(|storage| storage.get_item(MARKER).ok()?);
+        let index = (store.earlier.iter()).position(|record| Some(&record.id) == own.as_ref());
+        if !store.earlier.is_empty() {
+            let record = store.earlier.remove(index.unwrap_or(0));
+            let record = record.with_images(&store.database).await;
+            store.open(record);
+        }
+        store
+    }
+
+    /// Whether the browser has stored all that it was given.
+    pub(super) fn is_saved(&self) -> bool {
+        !self.database.has_failed()
+    }
+
+    /// Reads what other tabs have saved.
+    pub(super) fn look(&self) -> impl Future<Output = Snapshot> + use<> {
+        let database = Rc::clone(&self.database);
+        let revision = self.revision;
+        let own = self.record.clone();
+        async move {
+            let records = records(&database).await;
+            let replaced = own.filter(|own| records.iter().all(|other| other.key != own.key));
+            let later = replaced.and_then(|own| records.iter().find(|other| other.id == own.id));
+            let successor = match later.cloned() {
+                Some(record) => Some(record.with_images(&database).await),
+                None => None,
+            };
+            Snapshot {
+                revision,
+                records,
+                successor,
+            }
         }
     }
 
-    /// Whether all drafts would survive a reload.
-    pub(super) const fn is_saved(&self) -> bool {
-        self.unsaved.is_empty()
-    }
-
-    /// Loads another tab's saved draft, unless this tab has unsaved changes; returns whether it
-    /// did.
-    pub(super) fn refresh(&mut self) -> bool {
-        let stored = window::stored(TEXTS);
-        let changed = self.is_saved() && stored.is_some() && stored != self.seen;
-        if changed {
-            *self = Self::load();
+    /// Takes over other tabs' changes. Returns whether the open draft has changed.
+    pub(super) fn follow(&mut self, snapshot: Snapshot) -> bool {
+        if snapshot.revision != self.revision {
+            return false;
         }
-        changed
-    }
-
-    /// Loads another tab's changes to the same lesson or course. Returns whether there were any.
-    pub(super) fn follow(&mut self) -> bool {
-        if self.is_saved() {
-            self.earlier = stored_earlier();
+        let has_changed = snapshot.successor.is_some();
+        if let Some(mut successor) = snapshot.successor {
+            if successor.draft.bundle.files.contains_key(&self.draft.file) {
+                successor.draft.file.clone_from(&self.draft.file);
+            }
+            self.open(successor);
         }
-        let file = self.draft.file.clone();
-        let changed = read(TEXTS)["main"] == self.draft.bundle.main && self.refresh();
-        if self.draft.bundle.files.contains_key(&file) {
-            self.draft.file = file;
+        self.earlier = snapshot.records;
+        let key = self.record.as_ref().map(|record| &record.key);
+        let index = (self.earlier.iter()).position(|other| Some(&other.key) == key);
+        match index {
+            Some(index) => drop(self.earlier.remove(index)),
+            None => self.record = None,
         }
-        changed
+        has_changed
     }
 
     /// Saves the draft after a change of its texts.
     pub(super) fn save_texts(&mut self) {
-        match window::stored(TEXTS) == self.seen {
-            true => self.write_texts(),
-            false => self.save(),
-        }
+        self.save_version(false);
     }
 
-    /// Saves the draft with its images. What another tab has saved becomes an earlier draft.
+    /// Saves the draft with its images.
     pub(super) fn save(&mut self) {
-        self.keep_other_tabs_draft();
-        self.write(IMAGES, &self.draft.images());
-        self.write_texts();
+        self.save_version(true);
     }
 
-    /// Replaces the draft. If the old draft was modified, puts it first in `earlier` and returns
-    /// true.
-    pub(super) fn replace(&mut self, mut draft: LessonDraft) -> bool {
+    fn save_version(&mut self, has_new_images: bool) {
+        let mut next = Record::new(self.draft.clone());
+        let previous = self.record.take();
+        if let Some(previous) = &previous {
+            next.id.clone_from(&previous.id);
+            self.database.delete(&previous.key);
+        }
+        match previous.filter(|_| !has_new_images) {
+            Some(previous) => next.images = previous.images,
+            None => next.put_images(&self.database),
+        }
+        next.put_texts(&self.database);
+        self.set_record(next);
+        self.flush();
+    }
+
+    /// Opens a new draft. Returns the previous one, unless that had no changes to keep.
+    pub(super) fn start(&mut self, mut draft: LessonDraft) -> Option<Record> {
         // A class keeps its keyword from week to week.
         if !draft.terms.has_keyword() {
             draft.terms.keyword.clone_from(&self.draft.terms.keyword);
         }
-        let old = std::mem::replace(&mut self.draft, draft);
-        // Saving first frees the space of the old draft's images.
+        let previous = self.close();
+        self.draft = draft;
         self.save();
-        let modified = old.modified;
-        if modified {
-            self.keep_earlier(old);
+        previous
+    }
+
+    /// Loads the images of an earlier draft, for [`Self::restore`].
+    pub(super) fn fetch(&self, record: Record) -> impl Future<Output = Record> + use<> {
+        let database = Rc::clone(&self.database);
+        async move { record.with_images(&database).await }
+    }
+
+    /// Opens an earlier draft. Returns the previous one, as [`Self::start`] does.
+    pub(super) fn restore(&mut self, record: Record) -> Option<Record> {
+        let previous = self.close();
+        self.earlier.retain(|other| other.key != record.key);
+        self.open(record);
+        // Saving makes it the latest draft, which a new tab opens.
+        self.save_texts();
+        previous
+    }
+
+    /// Makes the open draft an earlier one if it has changes, and otherwise deletes its record.
+    fn close(&mut self) -> Option<Record> {
+        if !self.draft.modified {
+            self.database.delete(&self.record.take()?.key);
+            return None;
         }
-        modified
-    }
-
-    pub(super) fn keep_earlier(&mut self, draft: LessonDraft) {
-        self.change_earlier(|earlier| {
-            earlier.retain(|other| other.bundle != draft.bundle);
-            earlier.insert(0, draft);
-            earlier.truncate(MAX_EARLIER);
-        });
-    }
-
-    pub(super) fn take_earlier(&mut self, index: usize) -> Option<LessonDraft> {
-        let draft = self.earlier.get(index)?.clone();
-        self.change_earlier(|earlier| earlier.retain(|other| *other != draft));
-        if !self.is_saved() {
+        if self.record.is_none() {
             self.save();
         }
-        Some(draft)
+        let record = self.record.take()?;
+        self.earlier.insert(0, record.clone());
+        Some(record)
     }
 
-    fn keep_other_tabs_draft(&mut self) {
-        if window::stored(TEXTS) != self.seen
-            && let Some(other) = stored_draft().filter(|other| other.modified)
-        {
-            // Two tabs that take turns would otherwise fill the list with outdated copies.
-            let seen = self.seen.clone();
-            self.change_earlier(|all| all.retain(|it| Some(it.texts().to_string()) != seen));
-            self.keep_earlier(other);
+    /// Deletes an earlier draft. Its images stay until an editor is next loaded.
+    pub(super) fn delete(&mut self, record: &Record) {
+        self.earlier.retain(|other| other.key != record.key);
+        self.database.delete(&record.key);
+        self.flush();
+    }
+
+    /// Undoes [`Self::delete`].
+    pub(super) fn undelete(&mut self, record: Record) {
+        record.put_texts(&self.database);
+        self.earlier.insert(0, record);
+        self.flush();
+    }
+
+    fn open(&mut self, record: Record) {
+        self.draft = record.draft.clone();
+        self.set_record(record);
+    }
+
+    fn set_record(&mut self, record: Record) {
+        if let Some(storage) = session_storage() {
+            drop(storage.set_item(MARKER, &record.id));
         }
+        self.record = Some(record);
     }
 
-    fn change_earlier(&mut self, change: impl FnOnce(&mut Vec<LessonDraft>)) {
-        if !self.unsaved.contains(&EARLIER) {
-            self.earlier = stored_earlier();
-        }
-        change(&mut self.earlier);
-        let drafts = self.earlier.iter();
-        let list = drafts
-            .map(|draft| json!([draft.texts(), draft.images()]))
-            .collect();
-        self.write(EARLIER, &Value::Array(list));
-    }
-
-    fn write_texts(&mut self) {
-        self.write(TEXTS, &self.draft.texts());
-        self.seen = window::stored(TEXTS);
-    }
-
-    fn write(&mut self, name: &'static str, value: &Value) {
-        self.unsaved.retain(|other| *other != name);
-        if !saving::write(name, &value.to_string()) {
-            self.unsaved.push(name);
-        }
+    fn flush(&mut self) {
+        self.revision += 1;
+        let database = Rc::clone(&self.database);
+        let on_status = self.on_status.clone();
+        tasks::spawn(async move {
+            let had_failed = database.has_failed();
+            if database.flush().await {
+                window::store(MARKER, &unique(""));
+            }
+            if database.has_failed() != had_failed {
+                on_status.emit(());
+            }
+        });
     }
 }

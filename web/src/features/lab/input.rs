@@ -1,8 +1,8 @@
-//! The lab's page-wide input: Ctrl+Enter, dropped programs, and leaving with an unsaved draft.
+//! The lab's page-wide input: Ctrl+Enter, the lesson's buttons, and dropped programs.
 
 use super::{Lab, Message, reading};
 use crate::browser::folders::FileSource;
-use crate::browser::{drafts, window};
+use crate::browser::window;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Element, Event, KeyboardEvent};
@@ -11,16 +11,10 @@ use yew::html::Scope;
 type Handler = fn(&Event, &Scope<Lab>) -> Option<()>;
 
 /// Installs the listeners, ahead of the page's own.
-pub(super) fn listen(link: &Scope<Lab>) -> Option<[EventListener; 4]> {
+pub(super) fn listen(link: &Scope<Lab>) -> Option<[EventListener; 3]> {
     let window = web_sys::window()?;
-    let handlers: [(&str, Handler); 4] = [
-        ("keydown", on_key),
-        ("drop", on_drop),
-        ("click", on_click),
-        ("beforeunload", |event, _| {
-            drafts::has_unsaved().then(|| event.prevent_default())
-        }),
-    ];
+    let handlers: [(&str, Handler); 3] =
+        [("keydown", on_key), ("drop", on_drop), ("click", on_click)];
     let options = EventListenerOptions {
         phase: EventListenerPhase::Capture,
         passive: false,

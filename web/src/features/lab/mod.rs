@@ -126,7 +126,7 @@ struct Lab {
     editor: Option<Result<Editor, String>>,
     editor_parent: NodeRef,
     new_name: NodeRef,
-    _listeners: Option<[EventListener; 4]>,
+    _listeners: Option<[EventListener; 3]>,
 }
 
 impl Component for Lab {

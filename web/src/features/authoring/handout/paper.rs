@@ -24,6 +24,8 @@ pub(super) fn Paper(props: &PaperProps) -> Html {
     let Some(entry) = lessons.get(index) else {
         return Html::default();
     };
+    let original = props.prepared.original.lessons.get(index);
+    let original = original.map(|entry| Rc::clone(&entry.lesson));
     let onchange = Callback::from(move |event: Event| {
         let select = event.target_unchecked_into::<HtmlSelectElement>();
         chosen.set(usize::try_from(select.selected_index()).unwrap_or(0));
@@ -36,7 +38,7 @@ pub(super) fn Paper(props: &PaperProps) -> Html {
             if lessons.len() > 1 {
                 <select aria-label={t!("Lesson to print")} {onchange}>{ for options }</select>
             }
-            <Sheet lesson={Rc::clone(&entry.lesson)} images={Images::of(Some(&props.own), entry.file.as_deref())} />
+            <Sheet lesson={Rc::clone(&entry.lesson)} {original} images={Images::of(Some(&props.own), entry.file.as_deref())} />
         </div>
     }
 }

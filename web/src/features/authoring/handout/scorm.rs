@@ -52,7 +52,7 @@ pub(super) async fn files(
         let bytes = download(&name).await?;
         all.push((name, bytes));
     }
-    let lessons = package::lesson_files(bundle).into_iter();
+    let lessons = package::lesson_files(bundle, package::main_name(bundle)).into_iter();
     all.extend(lessons.map(|(path, bytes)| (format!("{LESSONS}/{path}"), bytes)));
     let urls: Vec<String> = all.iter().map(|(path, _)| site::url(path)).collect();
     let manifest = manifest(version, course, &start, &urls);
