@@ -68,7 +68,7 @@ test('an assignment link asks for name and id first, and its code is marked with
   await button(page, 'Continue').click();
   await page.waitForURL(/\?chapter=one-service&step=2&keyword=ds27$/);
   await page.reload();
-  await page.locator('.code > summary').getByText('Student 1 [s1001]').waitFor();
+  await page.locator('.account').getByText('Student 1 [s1001]').waitFor();
   await button(page, 'Key points').click();
   const [name, text] = await download(page, 'Save it as a file');
   assert.deepEqual([name, text.trim()], ['s1001.txt', await code(page)]);
@@ -124,7 +124,7 @@ test('a lesson in a link is assigned in a frame, whose link out keeps the assign
   await frame.getByLabel('Your name').fill('Student 1');
   await frame.getByLabel('Your student ID').fill('s1001');
   await frame.getByLabel('Your student ID').press('Enter');
-  await frame.locator('.code > summary').getByText('Student 1 [s1001]').waitFor();
+  await frame.locator('.account').getByText('Student 1 [s1001]').waitFor();
   await frame.locator('a[href*="step=1&keyword=a%26b#l="]').waitFor({ state: 'attached' });
 });
 

@@ -151,7 +151,7 @@ test('a personal link sends its name to no server, and leaves none in the addres
     await button(page, 'Start the assignment').click();
     await page.waitForURL(/keyword=ds27$/);
     await page.reload();
-    await page.locator('.code > summary').getByText('Student A [s4711]').waitFor();
+    await page.locator('.account').getByText('Student A [s4711]').waitFor();
     assert.ok(requests.length > 0);
     assert.deepEqual(requests.filter((request) => request.includes('s4711')), []);
   }
@@ -159,10 +159,10 @@ test('a personal link sends its name to no server, and leaves none in the addres
 
 test('a host gets a name only if it has the same origin, or was named and the name was given in its frame', async () => {
   const { origin, foreign, below, pages } = await theSite();
-  const stored = '{"version":1,"who":"Stored [s1]","course":"ds27","steps":{},"words":{}}';
+  const stored = '{"version":1,"who":"Stored","course":"","steps":{},"words":{}}';
   for (const [host, query, account] of [
-    [origin, '', /^s1$/], [foreign, '', /^anonymous-/], [foreign, `&origin=${foreign}`, /^anonymous-/],
-    [foreign, '&keyword=ds27', /^anonymous-/], [foreign, `&keyword=ds27&origin=${foreign}`, /^s2$/], [foreign, `&origin=${foreign}/ds/`],
+    [origin, '', /^Stored$/], [foreign, '', /^anonymous-/], [foreign, `&origin=${foreign}`, /^anonymous-/],
+    [foreign, '&keyword=ds27', /^anonymous-/], [foreign, `&keyword=ds27&origin=${foreign}`, /^Given$/], [foreign, `&origin=${foreign}/ds/`],
   ]) {
     const page = await open('?autoplay=0');
     // The test browser denies storage to a frame of another site, but not to one of another origin on the same site.
@@ -182,7 +182,7 @@ test('a host gets a name only if it has the same origin, or was named and the na
     await idle(page);
     const got = await page.evaluate('got');
     const actor = got.find(({ event }) => event === 'xapi')?.data.actor;
-    if (account) assert.match(actor.account.name, account, query);
+    if (account) assert.match(actor.name ?? actor.account.name, account, query);
     else assert.deepEqual(got, []);
     if (account?.source.includes('anonymous')) assert.doesNotMatch(JSON.stringify(got), /Stored|Given/);
   }

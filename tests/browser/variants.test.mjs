@@ -24,13 +24,17 @@ function answerKey() {
 }
 
 /**
- * Opens the first step with a student's name and the keyword in the saved progress.
+ * Opens the first step with a student's name and the keyword in the saved progress, and signs in.
  * @param {{ who: string, fragment: string }} student
  */
 async function open({ who, fragment }) {
   const { origin } = await theSite();
   const localStorage = [{ name: KEY, value: JSON.stringify({ who, course: 'ds27' }) }];
   const page = await openPage({ path: `?step=1${fragment}`, calm: true, storageState: { cookies: [], origins: [{ origin, localStorage }] } });
+  const [, name, id] = /^(.*) \[(.*)\]$/.exec(who);
+  await page.getByLabel('Your name').fill(name);
+  await page.getByLabel('Your student ID').fill(id);
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await page.locator('.lesson .question').waitFor();
   return page;
 }

@@ -3,6 +3,7 @@
 mod links;
 mod route;
 pub mod tabs;
+pub mod visitor;
 pub mod work;
 
 use crate::ui::BottomPanel;
@@ -316,11 +317,17 @@ pub enum CourseAction {
     /// Saves the imported progress that is being viewed: merged into the local progress if `true`,
     /// otherwise replacing it.
     KeepViewed(bool),
-    /// Opens the form for the learner's name in an assignment.
+    /// Signs out, and opens the form with the student's name and ID, so that they can be corrected.
     Identify,
-    /// Starts the assignment under this student name. The flag says whether the currently loaded
-    /// progress belongs to that student.
+    /// Signs in under this student name, and starts the assignment if there is one. The flag says
+    /// whether the currently loaded progress belongs to that student.
     Start(Rc<str>, bool),
+    /// Sets any student's work aside, and continues without a name.
+    Practise,
+    /// Closes the student's work in every tab, until their ID is given again.
+    SignOut,
+    /// Closes the student's work in this tab, because somebody else may have come to the computer.
+    AskAgain,
     /// Switches to the saved progress with this index in [`Ownership::others`].
     Resume(usize),
     /// Merges the work that other tabs have saved.
@@ -446,16 +453,17 @@ impl Study {
             && !fingerprint::kept_apart(&self.progress, &step.name).is_empty()
     }
 
-    /// Whether the student of the progress has given their name since the link was opened.
-    #[must_use]
-    pub fn is_confirmed(&self) -> bool {
-        self.ownership.confirmed.as_deref() == Some(&work::identity(&self.progress))
-    }
-
     /// Whether the learner works on an assignment.
     #[must_use]
     pub fn is_assigned(&self) -> bool {
         self.ownership.assignment.is_some() && self.ownership.suspended.is_none()
+    }
+
+    /// The keyword of the assignment; empty without one.
+    #[must_use]
+    pub fn assigned_keyword(&self) -> &str {
+        let assignment = self.ownership.assignment.as_ref();
+        assignment.map_or("", |assignment| &assignment.keyword)
     }
 
     /// Whether the URL sets an assignment, which hides the instructor's tools.

@@ -20,6 +20,10 @@ impl Environment for Window {
         window::entry_state()
     }
 
+    fn is_loaded_from_history(&self) -> bool {
+        window::navigation_type().is_some_and(|kind| kind == "back_forward")
+    }
+
     fn stored(&self, key: &str) -> Option<String> {
         window::stored(key)
     }

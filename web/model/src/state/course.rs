@@ -15,7 +15,8 @@ use super::lesson::staging;
 use super::workspace;
 use crate::action::Change;
 use crate::address::{self, options::options};
-use crate::study::work::{self, Assignment, Ownership};
+use crate::study::visitor::Visitor;
+use crate::study::work::{Assignment, Ownership};
 use crate::study::{
     Answer, CourseAction, CoursePage, OwnLessons, ParsedLessons, Section, Shared, Study,
 };
@@ -40,8 +41,9 @@ pub trait Library {
     fn complete(&self, curriculum: &Shared<Curriculum>, lesson: usize) -> Option<Curriculum>;
     /// The learner's saved progress in a curriculum.
     fn progress(&self, curriculum: &Curriculum) -> (Progress, Ownership);
-    /// Is told of lessons that are about to open. Returns whether the learner must give their name.
-    fn admit(&self, study: &Study) -> bool;
+    /// Is told of lessons that are about to open, and may put the visitor's name on work that is
+    /// still blank. Returns whether the learner must give their name.
+    fn admit(&self, study: &mut Study) -> bool;
     /// Whether a lesson that was begun opens at its first unfinished step.
     fn resumes(&self) -> bool;
 }
@@ -120,14 +122,17 @@ pub fn apply_in_course(state: &mut State, action: &CourseAction, library: &dyn L
     true
 }
 
-/// Remembers that the student of the open progress has given their name here.
-pub fn confirm_student(state: &mut State) {
-    let Some(study) = &mut state.ui.place.study else {
-        return;
-    };
-    let identity = work::identity(&study.progress);
-    state.bookmarks.set(Bookmarks::STUDENT, &identity);
-    study.change_ownership(|ownership| ownership.confirmed = Some(identity.into()));
+/// Who has signed in to this tab.
+#[must_use]
+pub fn visitor(state: &State) -> Option<Visitor> {
+    Visitor::read(&state.bookmarks.get(Bookmarks::STUDENT)?)
+}
+
+/// Remembers who has signed in to this tab, until the next link. `None` forgets it.
+pub fn set_visitor(state: &mut State, visitor: Option<Visitor>) {
+    let text = visitor.as_ref().map(Visitor::write).unwrap_or_default();
+    state.bookmarks.set(Bookmarks::STUDENT, &text);
+    state.update_study(|study| study.change_ownership(|ownership| ownership.visitor = visitor));
 }
 
 /// Opens the page that was asked for last, unless it still waits for a download.
@@ -283,7 +288,8 @@ impl Course<'_> {
             self.report(error);
             None
         });
-        ownership.confirmed = self.state.bookmarks.get(Bookmarks::STUDENT);
+        ownership.visitor = visitor(self.state);
+        ownership.may_correct_id = false;
         let mut study = Study::new(curriculum);
         study.is_on_route = options(&query_of(link)).is_on_route;
         if let Some(own) = own.as_ref().filter(|own| own.path.is_none()) {
@@ -291,7 +297,7 @@ impl Course<'_> {
         }
         (study.own, study.progress) = (own, Rc::new(progress));
         study.ownership = Shared::new(ownership);
-        study.asks_name = self.library.admit(&study);
+        study.asks_name = self.library.admit(&mut study);
         study
     }
 

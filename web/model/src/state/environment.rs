@@ -11,6 +11,10 @@ pub trait Environment {
     fn address(&self) -> String;
     /// The state of the current [history entry](super::HistoryEntry), if the page has written one.
     fn entry_state(&self) -> Option<String>;
+    /// Whether the page was loaded by Back or Forward, or as a restored or duplicated tab.
+    fn is_loaded_from_history(&self) -> bool {
+        false
+    }
     /// A value in local storage.
     fn stored(&self, key: &str) -> Option<String>;
     /// Whether the page is in a frame.

@@ -38,8 +38,8 @@ impl Bookmarks {
     pub(super) const PAGE: &str = "page";
     /// The key of the scenario editor's draft, which is a text.
     pub(super) const DRAFT: &str = "draft";
-    /// The key of who has given their name. A later link asks again, since another student may be
-    /// at the computer by then.
+    /// The key of who has signed in. A later link asks again, and so does Back from another
+    /// document, since another student may be at the computer by then.
     pub(super) const STUDENT: &str = "student";
     /// The key of what the speed was fitted to, if the latency has changed since.
     pub(super) const BASELINE: &str = "baseline";

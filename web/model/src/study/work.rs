@@ -1,5 +1,6 @@
 //! Assignments set by links, and the rules for attributing and merging a learner's work.
 
+use super::visitor::Visitor;
 use quorumscope_course::assignment::{KEYWORD, Learner, MAX_KEYWORD, folded_id, lacks_seed};
 use quorumscope_course::curriculum::Curriculum;
 use quorumscope_course::lesson::{Lesson, Step, fingerprint};
@@ -26,8 +27,14 @@ pub struct Ownership {
     pub suspended: Option<Work>,
     /// The other progress records saved in this browser, which can be resumed.
     pub others: Vec<Work>,
-    /// The [`identity`] that was given since the link was opened.
-    pub confirmed: Option<Rc<str>>,
+    /// Who has signed in since the link was opened.
+    pub visitor: Option<Visitor>,
+    /// Whether any student has worked in this browser, so that every visitor is asked who they are.
+    pub has_students: bool,
+    /// Whether a learning management system keeps the work, and so has identified its student.
+    pub is_from_lms: bool,
+    /// Whether the student has just left their work to change their name or ID.
+    pub may_correct_id: bool,
 }
 
 /// The xAPI statement about an answer, with the student's name and without.
@@ -100,12 +107,6 @@ impl Assignment {
             !progress.course.is_empty() && keywords_agree(&progress.course, &self.keyword);
         has_keyword && !progress.who.is_empty() && is_addressed
     }
-}
-
-/// The keyword and the student of some progress, as one text.
-#[must_use]
-pub fn identity(progress: &Progress) -> String {
-    format!("{}\n{}", progress.course, progress.who)
 }
 
 /// The student who owns some work: their ID, or in an assignment without one, their name. It is

@@ -66,6 +66,10 @@ pub(super) async fn open_files(
 
 fn open(context: &PageContext, action: CourseAction) {
     context.act.emit(UiAction::ShowDialog(None).into());
+    // Whoever brings a lesson may not be the student who left this tab open.
+    context
+        .act
+        .emit(Change::Study(CourseAction::AskAgain).into());
     context.act.emit(Change::Study(action).into());
 }
 

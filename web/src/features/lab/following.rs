@@ -5,6 +5,7 @@ use crate::browser::drafts;
 use quorumscope_course::progress::Progress;
 use quorumscope_export::link;
 use quorumscope_model::edit::program_drafts::{Draft, Drafts};
+use quorumscope_model::study::Study;
 use quorumscope_model::view::View;
 
 /// Whose drafts the lab shows. Viewing a result code opens none of its author's.
@@ -15,13 +16,8 @@ pub(super) fn owner(view: &View) -> String {
         .place
         .study
         .as_ref()
-        .filter(|study| !study.asks_name);
-    drafts::owner(
-        study.map_or(&nobody, |study| match &study.ownership.suspended {
-            Some(own) => &own.progress,
-            None => &study.progress,
-        }),
-    )
+        .filter(|study| !study.asks_name && !study.is_locked());
+    drafts::owner(study.map_or(&nobody, Study::stored_progress))
 }
 
 impl Lab {

@@ -89,7 +89,8 @@ pub(super) fn Code(props: &CodeProps) -> Html {
     let export = use_memo(saved, |_| study.map(ResultExport::of));
     let code = (*export).as_ref().map(|it| it.code.clone());
     use_cleared_by(code.unwrap_or_default(), &status);
-    let (Some(study), Some(export)) = (study, &*export) else {
+    // The warnings about storage also stand above the form, where the code may be another student's.
+    let (Some(study), Some(export)) = (study.filter(|study| !study.asks_name), &*export) else {
         return Html::default();
     };
     let (nothing, again) = (study.progress.steps.is_empty(), export.outdated.len());
@@ -101,7 +102,7 @@ pub(super) fn Code(props: &CodeProps) -> Html {
         <details class="code" open={props.open}>
             <summary>
                 if study.is_assigned() {
-                    { t!("Hand in") }{ " " }<span class="learner">{ study.progress.who.clone() }</span>
+                    { t!("Hand in") }
                 } else {
                     { t!("Hand in, or continue on another device") }
                 }
@@ -182,8 +183,9 @@ fn outdated(context: &PageContext, study: &Study, goals: &[Rc<Step>]) -> Option<
 /// Lists the progress saved in this browser for other students or assignments, with buttons to
 /// resume it.
 fn set_aside(context: &PageContext, study: &Study) -> Option<Html> {
-    let is_offered =
-        |(_, other): &(usize, &work::Work)| work::may_open(&study.progress, &other.progress);
+    let is_offered = |(_, other): &(usize, &work::Work)| {
+        !other.progress.steps.is_empty() && work::may_open(&study.progress, &other.progress)
+    };
     let others = Vec::from_iter(study.ownership.others.iter().enumerate().filter(is_offered));
     let item = |(index, other): (usize, &work::Work)| {
         html! { <li><button type="button" class="decided" onclick={learn(context, CourseAction::Resume(index))}>{ summary(&other.progress) }</button></li> }

@@ -1,7 +1,7 @@
 //! The course controller: gives the model the browser's lessons and progress, and applies the
 //! actions that change whose progress is open.
 
-use super::{ownership, records};
+use super::{records, signing};
 use crate::browser::chapters::{self, retry_after};
 use crate::browser::lms::Package;
 use quorumscope_course::curriculum::Curriculum;
@@ -63,9 +63,10 @@ impl Library for Lessons {
         records::load_saved(curriculum)
     }
 
-    fn admit(&self, study: &Study) -> bool {
+    fn admit(&self, study: &mut Study) -> bool {
+        signing::name_blank_work(study);
         records::report_opening(study);
-        study.ownership.suspended.is_none() && ownership::needs_name(study)
+        study.needs_name()
     }
 
     fn resumes(&self) -> bool {
@@ -94,11 +95,23 @@ impl Course<'_> {
     /// Returns false if the action is another feature's.
     fn apply(&mut self, action: &CourseAction) -> bool {
         self.watch_other_tabs();
+        signing::watch_returns();
         let shown = self.own_words();
         if self.merge_other_tabs() {
             self.ask_name_if_needed();
         }
+        self.follow_present_student();
+        self.reload_locked_work();
+        let is_closed = (self.ui.place.study.as_ref()).is_some_and(|study| study.asks_name);
         match action {
+            // Another tab has signed the student out since these controls were drawn.
+            CourseAction::SetName(_)
+            | CourseAction::SetKeyword(_)
+            | CourseAction::ImportCode(_)
+            | CourseAction::Identify
+            | CourseAction::Resume(_)
+            | CourseAction::DeleteProgress
+                if is_closed => {}
             CourseAction::Write(words) => self.write(shown.as_deref(), words),
             CourseAction::FinishWriting => _ = self.finish_writing(),
             CourseAction::SetName(name) => self.rename_work(Some(name), None),
@@ -115,11 +128,11 @@ impl Course<'_> {
                 self.ask_name_if_needed();
             }
             CourseAction::KeepViewed(merge) => self.keep_viewed_work(*merge),
-            CourseAction::Identify => {
-                self.update_study(|study| study.asks_name = study.is_assigned());
-                self.reopen_page();
-            }
-            CourseAction::Start(name, is_theirs) => self.start_assignment(name, *is_theirs),
+            CourseAction::Identify => self.sign_out(true),
+            CourseAction::SignOut => self.sign_out(false),
+            CourseAction::AskAgain => self.ask_again(),
+            CourseAction::Start(name, is_theirs) => self.start_work(name, *is_theirs),
+            CourseAction::Practise => self.start_practice(),
             CourseAction::Resume(index) => self.resume_work(*index),
             // Already done above, as for every action.
             CourseAction::SyncTabs => {}

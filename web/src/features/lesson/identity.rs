@@ -1,4 +1,5 @@
-//! The form that asks for a student's name and identifier before an assignment.
+//! The form that asks for a student's name and identifier before an assignment, and before stored
+//! work opens in a browser that students use.
 
 use super::heading::Heading;
 use super::{code, learn, ownership};
@@ -9,7 +10,7 @@ use quorumscope_course::assignment::{Learner, MAX_ID};
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
-use quorumscope_model::study::work::{self, Assignment};
+use quorumscope_model::study::work;
 use quorumscope_model::study::{CourseAction, Study};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -45,14 +46,24 @@ impl Entry {
         let hosted = Package::launched().filter(|_| study.progress.who.is_empty());
         let known = hosted.map(|it| it.learner);
         // The last student's name is not shown to the next.
-        let is_present = study.is_confirmed() || Package::launched().is_some();
-        let own = is_present.then(|| Learner::of(&study.progress.who));
+        let is_present = study.ownership.may_correct_id || study.ownership.is_from_lms;
+        let visitor = study.ownership.visitor.as_ref().map(|visitor| &visitor.who);
+        let own = is_present.then_some(&study.progress.who).or(visitor);
+        let own = own.map(|who| Learner::of(who));
         let Learner { name, id, .. } = addressed.or(known).or(own).unwrap_or_default();
         Self { name, id, stage }
     }
 
-    fn who(&self) -> String {
-        Learner::new(&self.name, &self.id).who()
+    /// The name on stored work without an ID, if this name and no ID are entered.
+    fn stored_name<'a>(&self, study: &'a Study) -> Option<&'a str> {
+        let folded = |name: &str| Learner::new(name, "").name.to_lowercase();
+        let mut names = study.names_without_id();
+        names.find(|name| self.id.trim().is_empty() && folded(name) == folded(&self.name))
+    }
+
+    fn who(&self, study: &Study) -> String {
+        let typed = || Learner::new(&self.name, &self.id).who();
+        self.stored_name(study).map_or_else(typed, str::to_owned)
     }
 
     fn at(&self, stage: Stage) -> Self {
@@ -64,10 +75,13 @@ impl Entry {
 }
 
 /// Whether the student must say if the work in this browser is theirs.
-fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
+fn needs_claim(study: &Study, who: &str) -> bool {
+    let keyword = study.assigned_keyword();
     let here = &study.progress;
     let mut others = study.ownership.others.iter();
-    let is_back = others.any(|other| work::belongs_to(&other.progress, who, keyword));
+    let is_back = others.any(|other| {
+        !other.progress.steps.is_empty() && work::belongs_to(&other.progress, who, keyword)
+    });
     let could_be_theirs = work::keywords_agree(&here.course, keyword) && !is_back;
     let has_work = !here.steps.is_empty() || drafts::has_any(here);
     has_work && here.who != who && could_be_theirs && ownership::may_claim(study, who)
@@ -78,8 +92,7 @@ fn needs_claim(study: &Study, keyword: &str, who: &str) -> bool {
 pub(super) fn Identity(context: &PageContext) -> Html {
     let study = context.view.ui.place.study.as_ref();
     let entry = use_state(|| study.map(Entry::first));
-    let assignment = study.and_then(|study| study.ownership.assignment.as_ref());
-    let (Some(study), Some(assignment), Some(now)) = (study, assignment, &*entry) else {
+    let (Some(study), Some(now)) = (study, &*entry) else {
         return Html::default();
     };
     let set = Callback::from({
@@ -87,30 +100,44 @@ pub(super) fn Identity(context: &PageContext) -> Html {
         move |next| entry.set(Some(next))
     });
     let body = match now.stage {
-        Stage::Claiming => claim(context, study, assignment, now, &set),
-        _ => fields(
-            context,
-            needs_claim(study, &assignment.keyword, &now.who()),
-            now,
-            &set,
-        ),
+        Stage::Claiming => claim(context, study, now, &set),
+        _ => fields(context, study, now, &set),
     };
     html! {
         <div class="identity">
-            <p class="story">{ t!("Assignment with the keyword {some}", some = assignment.keyword) }</p>
+            if study.has_keyword() {
+                <p class="story">{ t!("Assignment with the keyword {some}", some = study.assigned_keyword()) }</p>
+            }
             <Heading level="h2" text={study.title.to_string()} takes_focus={now.stage != Stage::Claiming} />
             { body }
         </div>
     }
 }
 
-fn fields(context: &PageContext, needs_claim: bool, now: &Entry, set: &Callback<Entry>) -> Html {
+/// Why the form asks.
+fn instruction(study: &Study, stage: Stage) -> &'static str {
+    if stage == Stage::Addressed {
+        t!("This is a personal link. Confirm that it is yours.")
+    } else if study.has_keyword() {
+        t!(
+            "Enter your name and student ID before you start. The runs in your goals are made for them."
+        )
+    } else {
+        t!(
+            "This browser has been used for an assignment. Enter your name and student ID to open your own work."
+        )
+    }
+}
+
+fn fields(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entry>) -> Html {
     let addressed = now.stage == Stage::Addressed;
-    let missing = [&now.name, &now.id].map(|it| !addressed && it.trim().is_empty());
-    let submit = match (missing.contains(&true), needs_claim) {
+    let is_complete = addressed || now.stored_name(study).is_some();
+    let missing = [&now.name, &now.id].map(|text| !is_complete && text.trim().is_empty());
+    let who = now.who(study);
+    let submit = match (missing.contains(&true), needs_claim(study, &who)) {
         (true, _) => go(set, now.at(Stage::Incomplete)),
         (false, true) => go(set, now.at(Stage::Claiming)),
-        (false, false) => learn(context, CourseAction::Start(now.who().into(), false)),
+        (false, false) => learn(context, CourseAction::Start(who.into(), false)),
     };
     // A sandboxed frame may not submit forms.
     let enter = submit.clone();
@@ -135,10 +162,7 @@ fn fields(context: &PageContext, needs_claim: bool, now: &Entry, set: &Callback<
     };
     html! {
         <>
-            <p>{ match addressed {
-                true => t!("This is a personal link. Confirm that it is yours."),
-                false => t!("Enter your name and student ID before you start. The runs in your goals are made for them."),
-            } }</p>
+            <p>{ instruction(study, now.stage) }</p>
             <label hidden={addressed && now.name.is_empty()}>{ t!("Your name") }
                 <input type="text" maxlength="80" autocomplete="name" readonly={addressed} aria-required="true" aria-invalid={invalid[0].to_string()}
                     value={now.name.clone()} oninput={typed(|it| &mut it.name)} onkeydown={onkeydown.clone()} />
@@ -147,11 +171,17 @@ fn fields(context: &PageContext, needs_claim: bool, now: &Entry, set: &Callback<
                 <input type="text" maxlength={MAX_ID.to_string()} autocomplete="off" autocapitalize="none" spellcheck="false" readonly={addressed}
                     aria-required="true" aria-invalid={invalid[1].to_string()} value={now.id.clone()} oninput={typed(|it| &mut it.id)} {onkeydown} />
             </label>
+            if !addressed && study.names_without_id().next().is_some() {
+                <p class="hint">{ t!("If you worked here under your name alone, leave the ID empty.") }</p>
+            }
             if invalid.contains(&true) {
                 <p class="warning bad" role="alert">{ t!("Enter both your name and your student ID. If you have no ID, use your mail address.") }</p>
             }
             <p class="onward">
-                <button type="button" class="button strong" onclick={submit.reform(drop)}>{ t!("Start the assignment") }</button>
+                <button type="button" class="button strong" onclick={submit.reform(drop)}>{ if study.has_keyword() { t!("Start the assignment") } else { t!("Sign in") } }</button>
+                if !study.has_keyword() {
+                    <button type="button" class="button" onclick={learn(context, CourseAction::Practise)}>{ t!("Practise without signing in") }</button>
+                }
                 if addressed { <button type="button" class="button" onclick={go(set, blank)}>{ t!("Use another name") }</button> }
             </p>
             <p class="hint">{ t!("Your name and ID become part of the result code that you hand in.") }</p>
@@ -164,16 +194,12 @@ fn go<E: 'static>(set: &Callback<Entry>, next: Entry) -> Callback<E> {
 }
 
 /// Asks whether the stored work is this student's, and lists the goals that a new name invalidates.
-fn claim(
-    context: &PageContext,
-    study: &Study,
-    assignment: &Assignment,
-    now: &Entry,
-    set: &Callback<Entry>,
-) -> Html {
+fn claim(context: &PageContext, study: &Study, now: &Entry, set: &Callback<Entry>) -> Html {
+    let assignment = study.ownership.assignment.as_ref();
+    let keyword = assignment.map_or(&study.progress.course, |assignment| &assignment.keyword);
     let renamed = Progress {
-        who: now.who(),
-        course: assignment.keyword.clone(),
+        who: now.who(study),
+        course: keyword.clone(),
         ..(*study.progress).clone()
     };
     let goals = work::outdated_goals(&renamed, &study.curriculum);

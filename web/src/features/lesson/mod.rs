@@ -1,5 +1,6 @@
 //! The course panel: its front page, or one page of a lesson.
 
+mod account;
 mod accusation;
 mod buttons;
 mod code;
@@ -21,6 +22,7 @@ mod question;
 mod records;
 mod reply;
 mod route;
+mod signing;
 mod statements;
 mod step;
 mod storage;
@@ -105,6 +107,7 @@ fn lesson(context: &PageContext) -> Html {
         <section class={classes!("lesson", reading.then_some("reading"), is_front.then_some("front"))} aria-label={label} onclick={follow_link(context)}>
             { unsaved::warning(study) }
             { unsaved::storage_warning(context, study) }
+            { account::line(context, study) }
             { viewing::banner(context, study) }
             { edited::warning(context, study) }
             <div key={Rc::clone(&study.link)} class="lesson-page">{ page }</div>

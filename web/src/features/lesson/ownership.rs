@@ -10,22 +10,16 @@ use quorumscope_course::code;
 use quorumscope_course::progress::Progress;
 use quorumscope_engine::base::json::clipped;
 use quorumscope_engine::t;
-use quorumscope_model::state::course::{apply_in_course, confirm_student};
+use quorumscope_model::state::course::apply_in_course;
 use quorumscope_model::study::work::{self, Journal, Work};
 use quorumscope_model::study::{CourseAction, Study};
 use quorumscope_model::ui::Notice;
 use std::rc::Rc;
 
-/// Whether the learner must give or confirm their name before they go on.
-pub(super) fn needs_name(study: &Study) -> bool {
-    let is_known = Package::launched().is_some() || study.is_confirmed();
-    let assignment = study.ownership.assignment.as_ref();
-    assignment.is_some_and(|assignment| !(assignment.is_met_by(&study.progress) && is_known))
-}
-
 /// Whether `who` may keep the open work. A learning management system has only one student.
 pub(super) fn may_claim(study: &Study, who: &str) -> bool {
-    Package::launched().is_some() || work::may_claim(&study.progress, who, study.is_confirmed())
+    let is_present = study.is_confirmed() || study.ownership.may_correct_id;
+    study.ownership.is_from_lms || work::may_claim(&study.progress, who, is_present)
 }
 
 /// The archived work in this browser; under a learning management system there is none.
@@ -43,39 +37,56 @@ fn take_work_of(others: &mut Vec<Work>, who: &str, keyword: &str) -> Option<Work
 }
 
 impl Course<'_> {
-    /// Starts the assignment as `who`. If `is_theirs`, the current progress is kept under that
-    /// name.
-    pub(super) fn start_assignment(&mut self, who: &str, is_theirs: bool) {
+    /// Signs in as `who`, and starts the assignment if there is one. If `is_theirs`, the current
+    /// progress is kept under that name.
+    pub(super) fn start_work(&mut self, who: &str, is_theirs: bool) {
         let Some(study) = self.ui.place.study.clone() else {
             return;
         };
-        let Some(mut assignment) = study.ownership.assignment.clone() else {
-            return;
-        };
-        if self.change_student(&study, (who, &assignment.keyword), is_theirs) {
-            // The name leaves the address.
-            assignment.student = None;
+        if self.change_student(&study, who, study.assigned_keyword(), is_theirs) {
             self.update_study(|study| {
-                study.change_ownership(|ownership| ownership.assignment = Some(assignment));
+                study.change_ownership(|ownership| {
+                    // The name leaves the address.
+                    if let Some(assignment) = &mut ownership.assignment {
+                        assignment.student = None;
+                    }
+                });
                 study.asks_name = false;
             });
             self.reopen_page();
         }
     }
 
-    /// Opens a student's work, and sets any other aside. Returns false if that fails.
-    fn change_student(
-        &mut self,
-        study: &Study,
-        (who, keyword): (&str, &str),
-        is_theirs: bool,
-    ) -> bool {
+    /// Opens the latest work that is nobody's, and sets a student's aside.
+    pub(super) fn start_practice(&mut self) {
+        let Some(study) = self.ui.place.study.clone() else {
+            return;
+        };
+        if work::student(&study.progress).is_empty() {
+            self.sign_in_student();
+            return self.ask_name_if_needed();
+        }
+        let mut others = others(&study);
+        let index = (others.iter()).rposition(|other| work::student(&other.progress).is_empty());
+        let next = index.map(|index| others.remove(index)).unwrap_or_default();
+        self.switch_to_work(next, study.work(), others);
+    }
+
+    /// Opens a student's work, and sets any other aside. Returns false if that fails. Without a
+    /// keyword, it opens their latest work.
+    fn change_student(&mut self, study: &Study, who: &str, keyword: &str, is_theirs: bool) -> bool {
         let (current, mut others) = (study.work(), self::others(study));
         let keep = Package::launched().is_some()
             || work::belongs_to(&current.progress, who, keyword)
             || is_theirs
                 && may_claim(study, who)
                 && work::keywords_agree(&current.progress.course, keyword);
+        // Work under two different keywords must not be merged.
+        let keyword = if keep && keyword.is_empty() {
+            &study.progress.course
+        } else {
+            keyword
+        };
         let earlier = take_work_of(&mut others, who, keyword);
         let (mut next, previous) = match keep {
             true => (current, None),
@@ -87,10 +98,12 @@ impl Course<'_> {
         let own = [&next.progress.course, &earlier.progress.course]
             .into_iter()
             .find(|it| !it.is_empty() && work::keywords_agree(it, keyword));
-        let (keyword, lessons) = (
-            own.map_or(keyword, String::as_str).to_owned(),
-            &study.curriculum,
-        );
+        let mut keyword = own.map_or(keyword, String::as_str).to_owned();
+        if keyword.is_empty() && next.progress.steps.is_empty() && earlier.progress.steps.is_empty()
+        {
+            keyword = storage::usual_keyword(who);
+        }
+        let lessons = &study.curriculum;
         let withdrawn = work::rename(&mut next.progress, who, &keyword, lessons)
             + next.absorb(earlier, lessons);
         let renamed = next.progress.clone();
@@ -101,7 +114,7 @@ impl Course<'_> {
             &study.progress,
             if keep { &renamed } else { &study.progress },
         );
-        confirm_student(self);
+        self.sign_in();
         self.report_withdrawn(withdrawn);
         true
     }
@@ -116,14 +129,16 @@ impl Course<'_> {
         let keyword = keyword.unwrap_or(&study.progress.course);
         let has_id = !Learner::of(&study.progress.who).id.is_empty();
         if has_id && !may_claim(&study, who) {
-            self.change_student(&study, (who, keyword), false);
+            self.change_student(&study, who, keyword, false);
             return self.reopen_page();
         }
         let mut withdrawn = 0;
         self.record(|it| withdrawn = work::rename(it, who, keyword, &study.curriculum));
         self.transfer_drafts(&study.progress);
         if is_given {
-            confirm_student(self);
+            self.sign_in();
+        } else {
+            self.sign_in_student();
         }
         self.report_withdrawn(withdrawn);
     }
@@ -161,6 +176,7 @@ impl Course<'_> {
     /// Switches to `next`, and leaves the assignment unless `next` belongs to it.
     fn switch_to_work(&mut self, next: Work, previous: Work, others: Vec<Work>) {
         if self.replace_work(next, Some(previous), others) {
+            self.sign_in_student();
             self.update_study(|study| {
                 let progress = Rc::clone(&study.progress);
                 study.change_ownership(|it| {
@@ -177,8 +193,12 @@ impl Course<'_> {
         let Some(study) = &self.ui.place.study else {
             return false;
         };
+        // A student who has only begun a program has no answer yet, but needs their keyword again.
+        let is_worth_keeping = |progress: &Progress| {
+            !progress.steps.is_empty() || !progress.who.is_empty() && !progress.course.is_empty()
+        };
+        others.extend((previous.clone()).filter(|previous| is_worth_keeping(&previous.progress)));
         let previous = previous.filter(|previous| !previous.progress.steps.is_empty());
-        others.extend(previous.clone());
         let is_saved = Package::launched().is_none()
             && storage::save_archived(&storage::key(&study.curriculum), &others);
         if previous.is_some() && !is_saved {
@@ -254,6 +274,8 @@ impl Course<'_> {
             let withdrawn = work::merge(&mut progress, imported, &study.curriculum);
             self.replace_progress(progress);
             self.transfer_drafts(&before);
+            // A restored code counts as giving the ID.
+            self.sign_in_student();
             self.report_withdrawn(withdrawn);
             self.ask_name_if_needed();
         }
@@ -293,6 +315,9 @@ impl Course<'_> {
             return;
         };
         let (mut next, mut others) = (study.work(), others(&study));
+        if merge && study.is_locked() {
+            return;
+        }
         if merge {
             self.end_viewing();
             return self.add_progress(next.progress);
@@ -303,9 +328,9 @@ impl Course<'_> {
         self.report_withdrawn(withdrawn);
     }
 
-    /// Opens the page again, with the form for the name if the assignment needs one.
+    /// Opens the page again, with the form for the name if that is needed.
     pub(super) fn ask_name_if_needed(&mut self) {
-        self.update_study(|study| study.asks_name = needs_name(study));
+        self.update_study(|study| study.asks_name = study.needs_name());
         self.reopen_page();
     }
 

@@ -32,12 +32,14 @@ pub(super) fn load_saved(curriculum: &Curriculum) -> (Progress, Ownership) {
         let Work { progress, journal } = storage::load(&key);
         drafts::adopt(&progress);
         (ownership.journal, ownership.others) = (journal, storage::archived(&key));
+        ownership.has_students = storage::has_students(&ownership.others);
         // Progress saved by an earlier version has no xAPI account yet.
         if ensure_account(&mut ownership.journal) && !progress.steps.is_empty() {
             storage::save(&key, &progress, &progress, &ownership.journal);
         }
         return (progress, ownership);
     };
+    ownership.is_from_lms = true;
     ensure_account(&mut ownership.journal);
     let from_lms = window::lms_progress().filter(|_| package.contains(curriculum));
     let from_lms = from_lms.and_then(|text| code::decode(&text).ok());
@@ -83,6 +85,12 @@ fn save(study: &mut Study, before: &Progress, cause: Cause<'_>) {
         }
         Some(_) => {}
     }
+}
+
+/// Replaces and saves the progress of some lessons, without reporting an answer.
+pub(super) fn replace(study: &mut Study, progress: Progress) {
+    let before = std::mem::replace(&mut study.progress, Rc::new(progress));
+    save(study, &before, Cause::Other);
 }
 
 /// Reports the score of lessons that were just opened, if a learning management system keeps it.
@@ -217,10 +225,7 @@ impl Course<'_> {
 
     /// Replaces and saves the progress, without reporting an answer.
     pub(super) fn replace_progress(&mut self, progress: Progress) {
-        self.update_study(|study| {
-            let before = std::mem::replace(&mut study.progress, Rc::new(progress));
-            save(study, &before, Cause::Other);
-        });
+        self.update_study(|study| replace(study, progress));
     }
 
     /// The saved answer to the open step in the learner's own words.

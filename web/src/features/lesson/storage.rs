@@ -7,7 +7,7 @@ use quorumscope_course::progress::Progress;
 use quorumscope_engine::base::json::parse;
 use quorumscope_model::state::course::edited;
 use quorumscope_model::study::tabs;
-use quorumscope_model::study::work::{Journal, Work};
+use quorumscope_model::study::work::{self, Journal, Work};
 use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,8 +15,12 @@ use std::collections::BTreeMap;
 /// The storage key of the progress in the built-in course.
 const KEY: &str = "quorumscope.progress.v1";
 
-/// The storage key prefixes of current progress and journals.
-pub(super) const PREFIXES: &[&str] = &[KEY, "quorumscope.journal.v1"];
+/// The storage key of the student who signed in last. Its value is empty once they have signed out,
+/// and it is missing in a browser where no student has signed in.
+const PRESENT: &str = "quorumscope.student.v1";
+
+/// The storage key prefixes whose changes in other tabs concern this one.
+pub(super) const PREFIXES: &[&str] = &[KEY, "quorumscope.journal.v1", PRESENT];
 
 thread_local! {
     /// The stored work as this tab last read or wrote it, by key.
@@ -67,8 +71,46 @@ fn stored(key: &str) -> Option<Work> {
     work(&document(key), document(&journal_key(key)))
 }
 
-/// Loads the saved progress. If there is none, starts afresh with the learner's name and assignment
-/// keyword from the built-in course.
+/// The student who signed in last, in any tab; empty if they have signed out.
+pub(super) fn present_student() -> Option<String> {
+    window::stored(PRESENT)
+}
+
+/// Tells the other tabs who is at the computer. Practice leaves no mark where no student has been.
+pub(super) fn set_present_student(student: &str) {
+    let is_needed = !student.is_empty() || present_student().is_some();
+    if is_needed && !saving::write(PRESENT, student) {
+        // The previous student's entry would sign the new one out at once.
+        saving::remove(PRESENT);
+    }
+}
+
+/// The current and the archived progress in the built-in course, the latest first.
+fn built_in_progress() -> impl Iterator<Item = Progress> {
+    let all = stored(KEY)
+        .into_iter()
+        .chain(archived(KEY).into_iter().rev());
+    all.map(|work| work.progress)
+}
+
+/// Whether a student has signed in to this browser. Earlier versions did not record that, so work
+/// in the built-in course and the `others` of the open lessons count too.
+pub(super) fn has_students(others: &[Work]) -> bool {
+    let has_student = |progress: &Progress| !work::student(progress).is_empty();
+    present_student().is_some()
+        || others.iter().any(|other| has_student(&other.progress))
+        || built_in_progress().any(|progress| has_student(&progress))
+}
+
+/// The keyword of a student's work in the built-in course. Their new work gets it if no link gives
+/// one.
+pub(super) fn usual_keyword(who: &str) -> String {
+    let own = built_in_progress().find(|progress| work::belongs_to(progress, who, ""));
+    own.map(|progress| progress.course).unwrap_or_default()
+}
+
+/// Loads the saved progress. If there is none, starts afresh with the name from the built-in
+/// course, unless that is a student's: somebody else may be at the computer by now.
 pub(super) fn load(key: &str) -> Work {
     let unsaved = UNSAVED.with_borrow(|all| all.get(key).cloned());
     saving::PROGRESS_IS_UNSAVED.set(unsaved.is_some());
@@ -76,7 +118,8 @@ pub(super) fn load(key: &str) -> Work {
         return work;
     }
     let work = stored(key).unwrap_or_else(|| {
-        let Progress { who, course, .. } = stored(KEY).unwrap_or_default().progress;
+        let practice = stored(KEY).filter(|built_in| work::student(&built_in.progress).is_empty());
+        let Progress { who, course, .. } = practice.unwrap_or_default().progress;
         let progress = Progress {
             who,
             course,

@@ -22,7 +22,7 @@ pub(super) fn banner(context: &PageContext, study: &Study) -> Option<Html> {
             </p>
             <p class="choices">
                 { button(t!("Back to my work"), CourseAction::EndViewing) }
-                if work::may_merge(own, &study.progress) { { button(t!("Add it to my work"), CourseAction::KeepViewed(true)) } }
+                if !study.is_locked() && work::may_merge(own, &study.progress) { { button(t!("Add it to my work"), CourseAction::KeepViewed(true)) } }
                 if Package::launched().is_none() { { button(t!("Continue this work instead"), CourseAction::KeepViewed(false)) } }
             </p>
         </div>

@@ -214,6 +214,9 @@ fn chosen_language(state: &State) -> Option<&'static str> {
 fn restore_bookmarks(state: &mut State) {
     state.bookmarks = Bookmarks::read(state.environment.entry_state());
     state.bookmarks.set(Bookmarks::PAGE, "");
+    if state.environment.is_loaded_from_history() {
+        state.bookmarks.set(Bookmarks::STUDENT, "");
+    }
     state.ui.dialogs.draft = state.bookmarks.get(Bookmarks::DRAFT).unwrap_or_default();
     let baseline = state.bookmarks.get(Bookmarks::BASELINE);
     if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {

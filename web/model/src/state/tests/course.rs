@@ -39,7 +39,7 @@ impl Library for Lessons {
         let saved = SAVED.with_borrow(|all| all.get(&key(curriculum)).cloned());
         (saved.unwrap_or_default(), Ownership::default())
     }
-    fn admit(&self, _: &Study) -> bool {
+    fn admit(&self, _: &mut Study) -> bool {
         false
     }
     fn resumes(&self) -> bool {

@@ -1,0 +1,165 @@
+//! Signs students in and out, and closes a student's work when somebody else may be at the computer.
+//!
+//! A tab remembers its visitor in its history entry, which outlasts a reload. Local storage has the
+//! student who signed in last. A tab whose visitor is not that student is signed out, so signing in
+//! or out also takes effect in all other tabs, and in the entries that Back leads to.
+
+use super::controller::Course;
+use super::{records, storage};
+use crate::browser::lms::Package;
+use crate::browser::{app, drafts};
+use gloo_events::EventListener;
+use quorumscope_course::progress::Progress;
+use quorumscope_model::action::Change;
+use quorumscope_model::state::course::{set_visitor, visitor};
+use quorumscope_model::study::visitor::Visitor;
+use quorumscope_model::study::{CourseAction, Study, work};
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+thread_local! {
+    static RETURNS: OnceCell<Option<EventListener>> = const { OnceCell::new() };
+}
+
+/// Asks again who is there when Back shows a page that the browser has kept in memory.
+pub(super) fn watch_returns() {
+    let listen = || {
+        let window = web_sys::window()?;
+        Some(EventListener::new(&window, "pageshow", |event| {
+            let was_kept = js_sys::Reflect::get(event, &"persisted".into());
+            if was_kept.is_ok_and(|flag| flag.is_truthy()) {
+                app::send(Change::Study(CourseAction::AskAgain));
+            }
+        }))
+    };
+    RETURNS.with(|listener| _ = listener.get_or_init(listen));
+}
+
+/// Gives lessons in which nobody has worked yet to the student who is signed in, so that they are
+/// not asked a second time.
+pub(super) fn name_blank_work(study: &mut Study) {
+    let ownership = &study.ownership;
+    let Some(visitor) = ownership.visitor.clone().filter(|_| study.is_locked()) else {
+        return;
+    };
+    let is_blank = study.progress.steps.is_empty()
+        && work::student(&study.progress).is_empty()
+        && !drafts::has_any(&study.progress);
+    let mut others = ownership.others.iter();
+    let has_earlier_work = others.any(|other| work::belongs_to(&other.progress, &visitor.who, ""));
+    let named = Progress {
+        course: storage::usual_keyword(&visitor.who),
+        who: visitor.who.clone(),
+        ..Progress::default()
+    };
+    if is_blank
+        && !has_earlier_work
+        && ownership.assignment.is_none()
+        && ownership.suspended.is_none()
+        && work::student(&named) == visitor.student()
+    {
+        records::replace(study, named);
+    }
+}
+
+impl Course<'_> {
+    /// Signs in the owner of the open work.
+    pub(super) fn sign_in(&mut self) {
+        if let Some(study) = &self.ui.place.study {
+            let owner = Visitor::of(&study.progress);
+            self.sign_in_as(owner);
+        }
+    }
+
+    /// Signs in the student of the open work if it has one, and otherwise an anonymous visitor. A
+    /// name on practice was then only stored, so a host page is not told it.
+    pub(super) fn sign_in_student(&mut self) {
+        if let Some(study) = &self.ui.place.study {
+            let owner = Some(Visitor::of(&study.progress));
+            self.sign_in_as(
+                owner
+                    .filter(|owner| !owner.student().is_empty())
+                    .unwrap_or_default(),
+            );
+        }
+    }
+
+    fn sign_in_as(&mut self, visitor: Visitor) {
+        let student = visitor.student();
+        if Package::launched().is_none() {
+            storage::set_present_student(&student);
+        }
+        self.update_study(|study| {
+            study.change_ownership(|ownership| {
+                ownership.has_students |= !student.is_empty();
+                ownership.may_correct_id = false;
+            });
+        });
+        set_visitor(self, Some(visitor));
+    }
+
+    /// Signs out in every tab, and shows the form. With `may_correct_id`, the form has the
+    /// student's name and ID, and their work follows a corrected ID.
+    pub(super) fn sign_out(&mut self, may_correct_id: bool) {
+        if Package::launched().is_none() {
+            storage::set_present_student("");
+        }
+        set_visitor(self, None);
+        self.notice = None;
+        self.update_study(|study| {
+            study.change_ownership(|ownership| ownership.may_correct_id = may_correct_id);
+            study.asks_name = may_correct_id || study.needs_name();
+        });
+        self.reopen_page();
+    }
+
+    /// Signs out in this tab alone.
+    pub(super) fn ask_again(&mut self) {
+        set_visitor(self, None);
+        self.update_study(|study| {
+            study.change_ownership(|ownership| ownership.may_correct_id = false);
+        });
+        let study = self.ui.place.study.as_ref();
+        if study.is_some_and(|study| !study.asks_name && study.needs_name()) {
+            self.ask_name_if_needed();
+        }
+    }
+
+    /// Signs this tab out if another tab has signed somebody else in, or its student out.
+    pub(super) fn follow_present_student(&mut self) {
+        let Some(present) = storage::present_student().filter(|_| Package::launched().is_none())
+        else {
+            return;
+        };
+        let ownership = self.ui.place.study.as_ref().map(|study| &study.ownership);
+        let is_first_student = ownership.is_some_and(|ownership| !ownership.has_students);
+        let shown = ownership.and_then(|ownership| ownership.visitor.clone());
+        let must_ask = match shown.or_else(|| visitor(self)) {
+            Some(visitor) => visitor.student() != present,
+            None => is_first_student,
+        };
+        if is_first_student {
+            self.update_study(|study| {
+                study.change_ownership(|ownership| ownership.has_students = true);
+            });
+        }
+        if must_ask {
+            self.ask_again();
+        }
+    }
+
+    /// While the form is shown, reads the stored work again. Another tab may have put another
+    /// student's work in its place, and signing in must start from that.
+    pub(super) fn reload_locked_work(&mut self) {
+        self.update_study(|study| {
+            if study.asks_name && !study.ownership.is_from_lms {
+                let (progress, stored) = records::load_saved(&study.curriculum);
+                study.progress = Rc::new(progress);
+                study.change_ownership(|ownership| {
+                    ownership.journal = stored.journal;
+                    ownership.others = stored.others;
+                });
+            }
+        });
+    }
+}
