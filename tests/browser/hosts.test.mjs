@@ -38,6 +38,16 @@ test('one seek sends the host every decision', async () => {
   assert.ok(decisions > 200 && decisions === result.sent.reply, `${decisions} decisions`);
 });
 
+test('loadScenario leaves a paused run paused, and a seek during playback is reported', async () => {
+  const { host } = await openPageOf('api');
+  await call(host, 'subscribe', { events: ['stateChange'] });
+  const loaded = await call(host, 'loadScenario', { link: '?preset=crashed-primary' });
+  assert.deepEqual([loaded.result.playing, loaded.result.now_ms], [false, 0]);
+  await call(host, 'play');
+  await call(host, 'seek', { ms: 777 });
+  await heard(host, () => heard.some(({ event, data }) => event === 'stateChange' && data.playing && data.now_ms >= 777));
+});
+
 for (const [kind, sandbox] of Object.entries({ 'with all rights': undefined, sandboxed: 'allow-scripts' })) {
   test(`in a plain frame, ${kind}, the run can be played`, async () => {
     const { frame } = await openPageOf('plain', sandbox);

@@ -61,6 +61,8 @@ pub struct Playback {
     chosen_speed: Option<f64>,
     is_looping: bool,
     has_stepped: bool,
+    /// How often the run has been moved to another instant.
+    moves: u32,
     rest: Option<Rest>,
 }
 
@@ -72,6 +74,7 @@ impl Default for Playback {
             chosen_speed: None,
             is_looping: false,
             has_stepped: false,
+            moves: 0,
             rest: None,
         }
     }
@@ -102,6 +105,12 @@ impl Playback {
     /// Whether the present instant was reached by a step, so that the caption describes that step.
     pub(crate) const fn has_stepped(&self) -> bool {
         self.has_stepped
+    }
+
+    /// A number that changes whenever the run is moved, also while it plays.
+    #[must_use]
+    pub const fn moves(&self) -> u32 {
+        self.moves
     }
 
     /// Whether the run restarts at its end.

@@ -1,6 +1,8 @@
 //! Event notifications for the host page, derived from changes to the view.
 
 use super::{calls, player, status};
+use crate::playback::Playback;
+use crate::ui::StepDirection;
 use crate::view::View;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{Claim, value_name};
@@ -68,19 +70,32 @@ struct Snapshot {
     now: Time,
     playing: bool,
     ended: bool,
+    is_seeking: bool,
+    moves: u32,
+    /// How many presses have led past an end of a presented figure.
+    exits: u32,
     /// Identifies the run, by pointer.
     scenario: Option<Rc<Scenario>>,
 }
 
 impl Snapshot {
-    fn of(view: &View) -> Self {
+    fn of(view: &View, playback: &Playback) -> Self {
+        let exit = view.figure.as_ref().and_then(|figure| figure.exit);
         Self {
+            is_seeking: view.clock.busy,
+            moves: playback.moves(),
+            exits: exit.map_or(0, |(_, earlier)| earlier + 1),
             events: view.present.events,
             now: view.present.now,
             playing: view.clock.playing,
             ended: view.is_over(),
             scenario: Some(Rc::clone(&view.scenario)),
         }
+    }
+
+    /// Whether the run was moved since an earlier state, and has played all the while.
+    const fn was_moved_in_play(&self, before: &Self) -> bool {
+        self.playing && before.playing && self.moves != before.moves
     }
 
     fn is_same_run(&self, other: &Self) -> bool {
@@ -113,8 +128,8 @@ impl Notifier {
     }
 
     /// The pending native and player.js notifications.
-    pub fn poll(&mut self, view: &View) -> (Vec<Value>, Vec<Value>) {
-        let now = Snapshot::of(view);
+    pub fn poll(&mut self, view: &View, playback: &Playback) -> (Vec<Value>, Vec<Value>) {
+        let now = Snapshot::of(view, playback);
         let before = std::mem::replace(&mut self.reported, now);
         (
             self.native_notifications(view, &before),
@@ -123,11 +138,13 @@ impl Notifier {
     }
 
     fn native_notifications(&self, view: &View, before: &Snapshot) -> Vec<Value> {
-        let mut notifications = Vec::new();
         let now = &self.reported;
+        let mut notifications = returned_keys(view, now.exits.saturating_sub(before.exits));
         let same = now.is_same_run(before);
         let playback_changed = now.playing != before.playing || now.ended != before.ended;
-        let state_changed = !same || playback_changed || !now.playing && now.now != before.now;
+        let is_moved = now.was_moved_in_play(before) || !now.playing && now.now != before.now;
+        let has_arrived = before.is_seeking && !now.is_seeking;
+        let state_changed = !same || playback_changed || is_moved || has_arrived;
         if state_changed && self.topics.contains(&Topic::StateChange) {
             notifications.push(calls::event("stateChange", &status::state(view)));
         }
@@ -167,7 +184,8 @@ impl Notifier {
         let now = &self.reported;
         let at = json!({ "seconds": status::seconds(now.now),
             "duration": status::seconds(status::duration(view)) });
-        let seeked = now.now < before.now || !now.playing && !before.playing;
+        let is_paused = !now.playing && !before.playing;
+        let seeked = now.now < before.now || is_paused || now.was_moved_in_play(before);
         let happened = [
             ("play", now.playing && !before.playing, Value::Null),
             ("seeked", now.now != before.now && seeked, Value::Null),
@@ -189,6 +207,16 @@ impl Notifier {
         }
         notifications
     }
+}
+
+/// One `key` event for each of the last `count` presses that have led out of a presented figure.
+fn returned_keys(view: &View, count: u32) -> Vec<Value> {
+    let key = match view.figure.as_ref().and_then(|figure| figure.exit) {
+        Some((StepDirection::Forward, _)) => "PageDown",
+        Some((StepDirection::Back, _)) => "PageUp",
+        None => return Vec::new(),
+    };
+    vec![calls::event("key", &json!({ "key": key })); count as usize]
 }
 
 /// The notification payload.

@@ -67,6 +67,7 @@ impl Playback {
             Command::Loop(on) => self.is_looping = on,
             Command::Moved { is_step } => {
                 self.has_stepped = is_step;
+                self.moves = self.moves.wrapping_add(1);
                 self.rest = self.rest.map(Rest::without_departure);
                 self.clock.reset_progress();
             }

@@ -1,9 +1,8 @@
-//! Tells the host page where a figure that is presented stands, and when a key leads out of it.
+//! Tells the host page where a figure that is presented stands.
 
 use super::prepare;
 use crate::browser::loader::post_event;
 use js_sys::{Object, Reflect};
-use quorumscope_model::ui::StepDirection;
 use quorumscope_model::view::figure::FigureView;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -14,33 +13,29 @@ pub(super) struct Props {
     pub(super) figure: Rc<FigureView>,
 }
 
-fn post(event: &str, fields: &[(&str, JsValue)]) {
+fn post_step(fields: &[(&str, JsValue)]) {
     let data = Object::new();
     for (name, value) in fields {
         let _: Result<bool, JsValue> = Reflect::set(&data, &(*name).into(), value);
     }
-    post_event(event, &data);
+    post_event("step", &data);
 }
 
 #[component]
 pub(super) fn Reports(Props { figure }: &Props) -> Html {
     let steps = figure.current().map(|instant| instant.lead.len() + 1);
+    let is_changed = figure.original.is_some();
     // The host has no use for the instants of a run that a question has changed.
-    let at = figure.chosen_moment().filter(|_| figure.original.is_none());
-    use_effect_with((figure.step, steps, at), |&(step, steps, at)| {
+    let at = figure.chosen_moment().filter(|_| !is_changed);
+    let position = (figure.step, steps, at, is_changed);
+    use_effect_with(position, |&(step, steps, at, is_changed)| {
         if let Some(steps) = steps {
-            let [step, steps] = [step + 1, steps].map(|number| (number as u32).into());
-            let at = at.map_or(JsValue::NULL, |at| at.ms().into());
-            post("step", &[("step", step), ("steps", steps), ("at_ms", at)]);
-        }
-    });
-    use_effect_with(figure.exit, |exit| {
-        let key = exit.map(|(direction, _)| match direction {
-            StepDirection::Forward => "PageDown",
-            StepDirection::Back => "PageUp",
-        });
-        if let Some(key) = key {
-            post("key", &[("key", key.into())]);
+            post_step(&[
+                ("step", (step as u32 + 1).into()),
+                ("steps", (steps as u32).into()),
+                ("at_ms", at.map_or(JsValue::NULL, |at| at.ms().into())),
+                ("changed", is_changed.into()),
+            ]);
         }
     });
     // A question from the class must not wait for the network, or need one.

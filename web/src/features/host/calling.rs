@@ -13,7 +13,7 @@ use quorumscope_export::Stretch;
 use quorumscope_model::action::{Action, Change, Navigation, StepChoice, UiAction};
 use quorumscope_model::embed::calls::{self, Call, CallError};
 use quorumscope_model::embed::{HostMessage, player, status};
-use quorumscope_model::playback::Command;
+use quorumscope_model::playback::{Command, Pause};
 use quorumscope_model::state::State;
 use quorumscope_model::state::host;
 use quorumscope_model::ui::Picture;
@@ -65,6 +65,7 @@ impl Calling<'_> {
     }
 
     fn handle_call(&mut self, call: Call) -> Result<Value, CallError> {
+        let stays_paused = matches!(call, Call::Load(_)) && !self.page.playback.is_playing();
         let action = match call {
             Call::Load(scenario) => {
                 quorumscope_model::edit::setup::check(&scenario).map_err(refused)?;
@@ -86,7 +87,11 @@ impl Calling<'_> {
                 for _ in 0..count {
                     (self.page).dispatch(UiAction::ShowStep(StepChoice::Beside(direction)).into());
                 }
-                return Ok(self.state());
+                // A presentation sends its next press after the reply, and must know by then
+                // whether this one has led to another figure.
+                let state = self.state();
+                self.host.post_changes(self.page);
+                return Ok(state);
             }
             Call::Reset => Action::Navigation(Navigation::Restart),
             Call::Play(on) if on == self.page.playback.is_playing() => return Ok(self.state()),
@@ -103,6 +108,10 @@ impl Calling<'_> {
         };
         self.page.edits.action_error = None;
         self.page.dispatch(action);
+        // The page plays a preset as soon as it is opened, but a host page has `play` for that.
+        if stays_paused {
+            self.page.playback.apply(Command::Pause(Pause::Automatic));
+        }
         match self.page.edits.action_error.take() {
             Some(problem) => Err(refused(problem)),
             None => Ok(self.state()),

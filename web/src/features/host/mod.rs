@@ -19,7 +19,6 @@ use quorumscope_model::embed::{self, height, player};
 use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::study::work::Statements;
 use quorumscope_model::ui::Notice;
-use quorumscope_model::view::View;
 use quorumscope_model::view::mode::Appearance;
 use serde_json::json;
 use std::cell::Cell;
@@ -65,7 +64,7 @@ impl Controller for Connection {
     fn on(&self, page: &mut State, signal: Signal<'_>) {
         let mut host = HOST.take();
         match (signal, &mut host) {
-            (Signal::ViewChanged, Some(host)) => host.post_changes(&page.view),
+            (Signal::ViewChanged, Some(host)) => host.post_changes(page),
             (Signal::ViewChanged, None) => host = connect(page),
             (Signal::Answered(answer), Some(host)) => host.post_answer(answer),
             _ => {}
@@ -85,7 +84,7 @@ fn connect(page: &State) -> Option<HostPage> {
     }
     let mut host = HostPage::new(&page.options)?;
     host.announce_ready(page.notice.as_ref());
-    host.post_changes(&page.view);
+    host.post_changes(page);
     Some(host)
 }
 
@@ -196,9 +195,9 @@ impl HostPage {
     }
 
     /// Posts the changes since the last call.
-    pub(crate) fn post_changes(&mut self, view: &View) {
+    pub(crate) fn post_changes(&mut self, page: &State) {
         let channel = &self.channel;
-        let (native, player_js) = self.notifier.poll(view);
+        let (native, player_js) = self.notifier.poll(&page.view, &page.playback);
         for message in native {
             channel.post(&message, &channel.origin);
         }

@@ -2,11 +2,13 @@
 
 use super::Page;
 use super::figure::{instant, open};
-use crate::action::{Action, Change, Edit, StepChoice, UiAction};
+use crate::action::{Action, Change, Edit, Navigation, StepChoice, UiAction};
 use crate::edit::by_hand::Intervention;
 use crate::edit::sliders::Move;
+use crate::embed::notifications::{Notifier, Topic};
 use crate::ui::StepDirection::{self, Back, Forward};
 use crate::view::figure::FigureView;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_systems as systems;
@@ -24,6 +26,12 @@ impl Page {
     fn turn(&mut self, direction: StepDirection) {
         self.finish(key(direction));
         self.follow_steps();
+    }
+
+    /// The names of the events that a host page gets now.
+    fn host_events(&self, notifier: &mut Notifier) -> Vec<String> {
+        let (events, _) = notifier.poll(&self.state.view, &self.state.playback);
+        Vec::from_iter((events.iter()).map(|event| event["event"].as_str().unwrap().to_owned()))
     }
 
     /// The run and the sentence on show.
@@ -110,4 +118,31 @@ fn a_press_waits_for_the_steps_of_a_changed_run() {
     page.act(key(Forward));
     page.turn(Forward);
     assert_eq!(page.presented().step, 2);
+}
+
+#[test]
+fn the_host_page_gets_a_key_for_each_press_past_the_end() {
+    let mut page = open("?figure&preset=three-phases&present=999");
+    let mut notifier = Notifier::default();
+    assert!(page.host_events(&mut notifier).is_empty());
+    for _ in 0..3 {
+        page.act(key(Forward));
+    }
+    assert_eq!(page.host_events(&mut notifier), ["key"; 3]);
+    page.turn(Back);
+    assert!(page.host_events(&mut notifier).is_empty());
+}
+
+#[test]
+fn the_host_page_hears_of_a_seek_during_playback() {
+    let mut page = Page::open("?embed=1&autoplay=0");
+    let mut notifier = Notifier::default();
+    notifier.subscribe(&[Topic::StateChange]);
+    page.act(Navigation::Toggle);
+    assert_eq!(page.host_events(&mut notifier), ["stateChange"]);
+    page.frame();
+    assert!(page.host_events(&mut notifier).is_empty());
+    page.act(Navigation::Seek(Time(100_000)));
+    assert!(page.state.playback.is_playing());
+    assert_eq!(page.host_events(&mut notifier), ["stateChange"]);
 }
