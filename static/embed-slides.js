@@ -13,8 +13,10 @@ const DECKS = '.reveal, [data-bespoke-view], .slidev-layout, .remark-slide, #imp
 const NO_FIGURE = ['lesson', 'chapter', 'course', 'route', 'tour', 'reveal', 'beside'];
 /** What says how an element sits in its page, or starts by itself. */
 const NOT_COPIED = /^(id|class|style|slot|height|hidden|inert|tabindex|autoplay|loop|runonclick|loading)$|^(data-|aria-|on)/;
-/** The signs with which site generators link to a heading. */
-const PERMALINK = /^[\s#¶§\u200b]+|[\s#¶§\u200b]+$/g;
+/** The text of the link that site generators add to a heading. */
+const PERMALINK = /^[\s#¶§\u200b]*$/;
+/** What the reader has not been shown, such as a solution that is folded away. */
+const CONCEALED = '[hidden], details:not([open]) > :not(summary)';
 
 /**
  * @param {Document} page
@@ -25,11 +27,18 @@ export function slidesOf(page, pageOf) {
   let heading = page.title;
   const slides = [];
   for (const node of page.querySelectorAll('h1, h2, h3, h4, h5, h6, quorumscope-run')) {
-    if (!(node instanceof HTMLElement) || node.closest(`[hidden], ${DECKS}`)) continue;
-    if (node instanceof HTMLHeadingElement) heading = node.textContent.replace(PERMALINK, '');
+    if (!(node instanceof HTMLElement) || node.closest(`${CONCEALED}, ${DECKS}`)) continue;
+    if (node instanceof HTMLHeadingElement) heading = headingText(node);
     else if (isPresentable(node)) slides.push({ original: node, heading, copy: () => copyOf(node, pageOf(node)) });
   }
   return slides;
+}
+
+/** @param {HTMLHeadingElement} heading */
+function headingText(heading) {
+  const copy = /** @type {HTMLElement} */ (heading.cloneNode(true));
+  for (const link of copy.querySelectorAll('a')) if (PERMALINK.test(link.textContent)) link.remove();
+  return copy.textContent.trim();
 }
 
 /** @param {Element} element */
@@ -39,7 +48,7 @@ function isPresentable(element) {
 }
 
 /**
- * It has no still: that shows the last step, and would give the point away.
+ * The copy has no still. `embed-slide.js` shows that only if the figure cannot load.
  * @param {Element} original
  * @param {string} page
  */

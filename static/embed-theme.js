@@ -7,6 +7,7 @@
 
 /** A lightness this near to the middle, as of a grey quotation, says nothing about the theme. */
 const UNCERTAIN = 0.2;
+const SVG = /^data:image\/svg|\.svg(\?|$)/;
 
 /**
  * The theme that a figure's attribute or link sets, or else that of its site.
@@ -61,9 +62,16 @@ export function themeProbe(onChange) {
 export function showStillIn(theme, slot, element) {
   slot.classList.toggle('dark', theme === 'dark');
   const [image, other] = element.querySelectorAll('img');
-  const isReplaced = theme === 'dark' && image && !other && /^data:image\/svg|\.svg(\?|$)/.test(image.src);
+  const isReplaced = theme === 'dark' && image && !other && SVG.test(image.src);
   slot.style.setProperty('--quorumscope-still', isReplaced ? `url(${JSON.stringify(darkened(image.src))})` : 'normal');
 }
+
+/**
+ * The address of a figure's picture in that figure's theme.
+ * @param {Element} element
+ * @param {HTMLImageElement} image
+ */
+export const stillSource = (element, image) => (themeOf(element) === 'dark' && SVG.test(image.src) ? darkened(image.src) : image.src);
 
 /**
  * WebKit ignores the media query in an SVG image, so a still is also dark as the target `#dark`.

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { command } from './controls.mjs';
 import { linked, openWithStills } from './figures.mjs';
-import { accessible, becomes, openPage } from './harness.mjs';
+import { accessible, becomes, openPage, withoutWaiting } from './harness.mjs';
 
 const SCRIPT = '<script src="{page}embed.js" async></script>';
 const PROJECTOR = { width: 1024, height: 768, calm: true };
@@ -114,6 +114,81 @@ test('a question from the class is a click, and going back undoes it', async () 
   await becomes(() => sentence(frame), before);
 });
 
+const START = '<a href="#quorumscope-present">Present</a>';
+const threeFigures = ['three-phases', 'parallelism', 'wrong-answers']
+  .map((preset) => `<h2>${preset}</h2>${linked(`{page}?preset=${preset}&figure&motion=0`)}`).join('');
+const stepCount = (page) => slide(page).locator('.steps i').count();
+
+/** Presses keys faster than the figures answer. */
+const hammer = (page, keys) => withoutWaiting(page, async () => {
+  for (const key of keys) await page.keyboard.press(key);
+});
+
+test('no quick press is lost, whether the dialog or a figure has the focus', async () => {
+  const page = await present(START + threeFigures);
+  const first = await stepCount(page);
+  await hammer(page, Array(first).fill('PageDown'));
+  await becomes(() => place(page), '2.1');
+  const second = await stepCount(page);
+  await hammer(page, [...Array(second + 1).fill('PageDown'), 'PageUp', 'PageUp', 'PageDown']);
+  await becomes(() => place(page), '3.1');
+  await slide(page).locator('.sentence').click();
+  await hammer(page, Array(second + 2).fill('PageUp'));
+  await becomes(() => place(page), `1.${first - 1}`);
+});
+
+for (const [part, pattern] of [['program', /\.wasm$/], ['page', /preset=parallelism/]]) {
+  test(`a figure whose ${part} cannot load is its still and one step, until the network returns`, async () => {
+    const page = await openWithStills(SCRIPT + START + threeFigures, { ...PROJECTOR, serviceWorkers: 'block' });
+    let isDown = true;
+    await page.route(pattern, (route, request) => {
+      const isOfSecond = /parallelism/.test(request.url() + request.frame().url());
+      return isDown && isOfSecond ? route.abort() : route.continue();
+    });
+    await page.getByRole('link', { name: 'Present', exact: true }).click();
+    await slide(page).locator('main[data-drawn="true"]').waitFor();
+    const steps = await stepCount(page);
+    const still = page.locator('dialog .still:not([hidden])');
+    await still.waitFor();
+    await hammer(page, Array(steps).fill('PageDown'));
+    await becomes(() => place(page), '2.1');
+    assert.match(await still.getByRole('img').getAttribute('src'), /still\.svg$/);
+    await turn(page, 'PageDown', '3.1');
+    await turn(page, 'PageUp', '2.1');
+    await still.getByText('could not be loaded').waitFor();
+    isDown = false;
+    await page.context().setOffline(true);
+    await page.context().setOffline(false);
+    await slide(page).locator('main[data-drawn="true"]').waitFor();
+    await turn(page, 'PageUp', `2.${await stepCount(page) - 1}`);
+    // The browser logs the downloads that have failed.
+    page.problems.length = 0;
+  });
+}
+
+test('the fragment starts it, under whole headings and without a folded solution', async () => {
+  const figure = linked('{page}?preset=three-phases&figure&motion=0');
+  const page = await openWithStills(`${SCRIPT}<h2>Leases in C#<a href="#leases">#</a></h2>${figure}
+    <details><summary>Solution</summary><h3>The answer</h3>${figure}</details><details open><summary>More</summary>${figure}</details>`, PROJECTOR);
+  await page.goto(`${page.url()}#quorumscope-present=2.3`);
+  await slide(page).locator('main[data-drawn="true"]').waitFor();
+  assert.deepEqual([await heading(page), await page.locator('dialog .bar span').textContent()], ['Leases in C#', '2 / 2']);
+  assert.deepEqual([place(page), new URL(page.url()).hash], ['2.3', '']);
+  await turn(page, 'Escape', null);
+});
+
+test('after a question, the address keeps the step at which it was asked', async () => {
+  const page = await present(START + twoFigures);
+  await turn(page, 'PageDown', '1.2');
+  const before = await sentence(slide(page));
+  await slide(page).getByRole('switch').click();
+  await slide(page).getByRole('button', { name: 'Reset' }).waitFor();
+  await page.keyboard.press('PageDown');
+  await becomes(() => slide(page).locator('.steps .past').count(), 3);
+  await page.reload();
+  await becomes(() => sentence(slide(page)), before);
+});
+
 test('the sentence grows with the window, and a finger turns the steps on a phone', async () => {
   const page = await present(`<a href="?quorumscope-present">Present</a>${twoFigures}`, { width: 390, height: 844, touch: true });
   await page.getByRole('button', { name: 'Next step' }).tap();
@@ -163,4 +238,19 @@ test('the page presents its run, and Escape returns to the moment on show', asyn
     await page.locator('dialog.presentation').waitFor({ state: 'hidden' });
     await becomes(clock, presses ? `${(moment * 1000).toFixed(1)} ms` : start);
   }
+});
+
+test('the page passes on the presses that come before its figure has loaded', async () => {
+  const page = await openPage({ path: '?preset=three-phases&autoplay=0&motion=0', ...PROJECTOR });
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  await page.route(/present=/, (route) => released.then(() => route.continue()));
+  await withoutWaiting(page, async () => {
+    await command(page, 'Present');
+    await page.locator('dialog.presentation iframe').waitFor();
+    for (const key of ['PageDown', 'ArrowRight']) await page.keyboard.press(key);
+  });
+  release();
+  const frame = page.frameLocator('dialog.presentation iframe');
+  await frame.locator('main[data-drawn="true"]').waitFor();
+  await becomes(() => frame.locator('.steps .past').count(), 3);
 });

@@ -22,6 +22,9 @@ let offer = { message: 'A new version of Quorumscope is available.', reload: 'Re
 /** Whether the site is known to have another version than this page. */
 export const isOutdated = () => outdated;
 
+/** Showing a dialog moves the focus into it, and a frame must not take that from its host page. */
+const hasKeyboard = () => !isFramed || document.hasFocus();
+
 /** Whether a notice has been given and not withdrawn. The visitor may have closed it. */
 export const hasNotice = () => current?.isConnected === true;
 
@@ -32,7 +35,8 @@ export const hasNotice = () => current?.isConnected === true;
 export function showError(message) {
   if (stopped || outdated) return undefined;
   const dialog = replaceDialog(message, [...waysOut(), closeButton('Close')]);
-  dialog.show();
+  if (hasKeyboard()) dialog.show();
+  else dialog.setAttribute('open', '');
   return dialog;
 }
 
@@ -50,7 +54,7 @@ export function showFatal(message, details) {
   // Escape frees the page for reading, and leaves the ways out on it.
   dialog.onclose = () => dialog.show();
   // A browser that is too old for the program may have no dialogs either.
-  if (dialog.showModal) dialog.showModal();
+  if (hasKeyboard() && dialog.showModal) dialog.showModal();
   else dialog.setAttribute('open', '');
 }
 

@@ -1,6 +1,6 @@
 // The order of start-up, and the global `quorumscope`, which `web/src/browser/loader.rs` calls.
 
-import { flag, isFramed } from './address.js';
+import { flag, isFramed, parameter } from './address.js';
 import { applyAppearance, followTheme } from './appearance.js';
 import { build } from './build.js';
 import { chapter, previewChapter } from './chapter.js';
@@ -87,8 +87,11 @@ async function whenWanted() {
   if (flag('runonclick')) {
     await waitForClick();
   } else if (isFramed) {
+    // A presentation needs `ready` at once, to tell this page from the browser's error page.
+    const isPresented = parameter('present') !== undefined;
+    if (isPresented) announceReady();
     // A host page may wait for `ready` before it shows or calls the frame.
-    const timer = setTimeout(announceReady, READY_DELAY_MS);
+    const timer = isPresented ? 0 : setTimeout(announceReady, READY_DELAY_MS);
     await Promise.race([whenNear(), holdCalls()]);
     clearTimeout(timer);
   }

@@ -4,18 +4,19 @@ use crate::browser::window;
 use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{dismissed, use_dialog};
 use crate::widgets::{PageContext, icon_button};
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Reflect;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Navigation, UiAction};
 use quorumscope_model::address::share::presentation_link;
+use quorumscope_model::embed::calls::CONTEXT;
 use quorumscope_model::ui::Dialog;
-use serde::Deserialize;
-use std::cell::Cell;
+use serde::{Deserialize, Serialize};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{MessageEvent, Window};
+use web_sys::{Element, MessageEvent, Window};
 use yew::prelude::*;
 
 pub(super) struct Entry;
@@ -37,6 +38,63 @@ struct Posted {
 struct Details {
     key: Option<String>,
     at_ms: Option<f64>,
+}
+
+/// The call that moves the figure by some steps.
+#[derive(Serialize)]
+struct StepCall {
+    context: &'static str,
+    v: u8,
+    id: u8,
+    method: &'static str,
+    params: Steps,
+}
+
+#[derive(Serialize)]
+struct Steps {
+    unit: &'static str,
+    count: i32,
+}
+
+/// Passes on the keys that the dialog gets: before the figure has the focus, or on *Close*.
+struct Remote {
+    frame: NodeRef,
+    /// The directions of the presses so far; `None` once the figure can take them.
+    waiting: RefCell<Option<Vec<i32>>>,
+}
+
+impl Remote {
+    fn window(&self) -> Option<Window> {
+        let window = Reflect::get(&self.frame.get()?.into(), &"contentWindow".into()).ok()?;
+        window.is_object().then(|| window.unchecked_into())
+    }
+
+    fn press(&self, count: i32) -> Option<()> {
+        if let Some(waiting) = self.waiting.borrow_mut().as_mut() {
+            waiting.push(count);
+            return None;
+        }
+        let call = StepCall {
+            context: CONTEXT,
+            v: 1,
+            id: 0,
+            method: "step",
+            params: Steps {
+                unit: "sentence",
+                count,
+            },
+        };
+        let call = serde_wasm_bindgen::to_value(&call).ok()?;
+        self.window()?.post_message(&call, "*").ok()
+    }
+
+    /// Gives the figure the presses that have waited, and the focus.
+    fn hand_over(&self) -> Option<()> {
+        for count in self.waiting.take().unwrap_or_default() {
+            self.press(count);
+        }
+        self.window()?.focus().ok()
+    }
 }
 
 #[component]
@@ -68,9 +126,12 @@ fn Slide(context: &PageContext) -> Html {
         let close = context.on(UiAction::ShowDialog(None));
         move |()| {
             let left_at = Rc::new(Cell::new(None));
-            let listener = listen(frame, Rc::clone(&left_at), close);
+            let waiting = RefCell::new(Some(Vec::new()));
+            let remote = Rc::new(Remote { frame, waiting });
+            let keys = forward_keys(Rc::clone(&remote));
+            let events = listen(remote, Rc::clone(&left_at), close);
             move || {
-                drop(listener);
+                drop((keys, events));
                 if let Some(at) = left_at.get() {
                     act.emit(Navigation::PauseAt(at).into());
                 }
@@ -83,20 +144,45 @@ fn Slide(context: &PageContext) -> Html {
     }
 }
 
+/// Sends the keys of a presenter's remote to the figure.
+fn forward_keys(remote: Rc<Remote>) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let options = EventListenerOptions::enable_prevent_default();
+    let on_key = move |event: &Event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
+            return;
+        };
+        let target = event.target().and_then(|target| target.dyn_into().ok());
+        let is_on_button = target.is_some_and(|target: Element| target.tag_name() == "BUTTON");
+        let count = match &*event.key() {
+            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+            " " if is_on_button => return,
+            " " if event.shift_key() => -1,
+            "PageDown" | "ArrowRight" | "ArrowDown" | " " => 1,
+            "PageUp" | "ArrowLeft" | "ArrowUp" => -1,
+            _ => return,
+        };
+        event.prevent_default();
+        remote.press(count);
+    };
+    Some(EventListener::new_with_options(
+        &window, "keydown", options, on_key,
+    ))
+}
+
 /// Gives the figure the keys once it is drawn, and follows its steps and its Escape.
 fn listen(
-    frame: NodeRef,
+    remote: Rc<Remote>,
     left_at: Rc<Cell<Option<Time>>>,
     close: Callback<()>,
 ) -> Option<EventListener> {
     let window = web_sys::window()?;
     let hear = move |event: &Event| {
         let event = event.dyn_ref::<MessageEvent>()?;
-        let source = Reflect::get(&frame.get()?.into(), &"contentWindow".into()).ok()?;
-        (JsValue::from(event.source()) == source).then_some(())?;
+        (JsValue::from(event.source()) == JsValue::from(remote.window()?)).then_some(())?;
         let Posted { event, data } = serde_wasm_bindgen::from_value(event.data()).ok()?;
         match (&*event, data.key.as_deref()) {
-            ("ready", _) => source.unchecked_into::<Window>().focus().ok()?,
+            ("drawn", _) => remote.hand_over()?,
             ("key", Some("Escape")) => close.emit(()),
             ("step", _) if let Some(ms) = data.at_ms => {
                 left_at.set(Some(Time((ms * 1e3).round() as u64)));
