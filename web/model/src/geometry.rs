@@ -132,6 +132,27 @@ impl Rect {
         Self { x, y, ..self }
     }
 
+    /// This rectangle, moved as little as possible to lie inside `outer` and, if there is room for
+    /// that, outside `obstacle`.
+    #[must_use]
+    pub fn clear_of(self, obstacle: Self, outer: Self) -> Self {
+        let inside = self.clamp_to(outer);
+        let Self { x, y, w, h } = inside;
+        let candidates = [
+            inside,
+            rect(obstacle.right(), y, w, h),
+            rect(x, obstacle.bottom(), w, h),
+            rect(obstacle.x - w, y, w, h),
+            rect(x, obstacle.y - h, w, h),
+        ];
+        // A place that touches the obstacle may overlap it by a rounding error.
+        let is_clear = |place: &Self| place.gap(obstacle) > -0.5;
+        let places = candidates.into_iter().map(|place| place.clamp_to(outer));
+        let distance = |place: &Self| place.center().distance(inside.center()) as u32;
+        let nearest = places.filter(is_clear).min_by_key(distance);
+        nearest.unwrap_or(inside)
+    }
+
     /// Where the line from its center to a point crosses its edge.
     #[must_use]
     pub(crate) fn edge_towards(self, towards: Point) -> Point {

@@ -24,6 +24,10 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Card, Principal, Row, Text};
 use std::borrow::Cow;
 
+/// An open card keeps clear of up to this many nodes, and tries this many steps across the stage.
+const MAX_AVOIDED: usize = 32;
+const GRID_STEPS: u8 = 24;
+
 /// The padding at the left and right of a card.
 const PAD: f32 = 8.0;
 /// The height of the title bar, and the padding below the last row.
@@ -226,19 +230,34 @@ pub(super) fn draw_expanded(
 
 /// Where a node's card opens, if its rows need this size.
 pub(super) fn open_place(place: NodePlace, (width, height): (f32, f32), layout: &Layout) -> Rect {
-    let middle = match place.card {
-        // It opens downwards, so that the rows already shown stay in place.
-        Some(shown) => place.at.offset(0.0, (height - shown.rect.h) / 2.0),
-        // Beside a dot, towards the middle of the stage.
-        None => {
-            let direction = (layout.size.0 / 2.0 - place.at.x).signum();
-            place
-                .at
-                .offset(direction * (place.radius + 18.0 + width * 0.55), 0.0)
-        }
-    };
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-4.0);
-    Rect::from_center(middle, (width * GROWTH, height)).clamp_to(stage)
+    let around = |middle| Rect::from_center(middle, (width * GROWTH, height)).clamp_to(stage);
+    // A card opens downwards, so that the rows already shown stay in place.
+    if let Some(shown) = place.card {
+        return around(place.at.offset(0.0, (height - shown.rect.h) / 2.0));
+    }
+    let direction = (layout.size.0 / 2.0 - place.at.x).signum();
+    let aside = direction * (place.radius + 18.0 + width * 0.55);
+    let beside = around(place.at.offset(aside, 0.0));
+    // On a narrow stage, the place beside a dot may be over other nodes. The nearest place that
+    // hides the fewest is then taken from a grid.
+    let hidden = |card: &Rect| {
+        let is_hidden = |node: &&NodePlace| card.intersects(node.bounds());
+        let others = layout.nodes.iter().filter(is_hidden).count();
+        (card.intersects(place.bounds()), others)
+    };
+    // Among many small nodes every place hides some, and a far card would only be harder to find.
+    if hidden(&beside) == (false, 0) || layout.nodes.len() > MAX_AVOIDED {
+        return beside;
+    }
+    let fractions = (0..=GRID_STEPS).map(|step| f32::from(step) / f32::from(GRID_STEPS));
+    let grid = fractions.clone().flat_map(|across| {
+        let point = move |down: f32| at(layout.size.0 * across, layout.size.1 * down);
+        fractions.clone().map(point)
+    });
+    let cost = |card: &Rect| (hidden(card), card.center().distance(beside.center()) as u32);
+    let places = grid.map(around).chain([beside]);
+    places.min_by_key(cost).unwrap_or(beside)
 }
 
 /// Restricts a card to what the viewpoint node knows, if there is one.

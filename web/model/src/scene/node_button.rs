@@ -10,7 +10,8 @@ use crate::run::present::Present;
 use quorumscope_engine::model::protocol::NodeId;
 
 /// The bounds of a node's card once it is open, if that card is built. A schematic opens none.
-fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
+#[must_use]
+pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rect> {
     let board = layout.schematic.is_none().then_some(&present.board)?;
     let slot = board
         .arrangement
@@ -220,6 +221,22 @@ mod tests {
         let layout = Layout::of(NARROW_FRAME, &present);
         let has_place = |is_busy| free_place((120.0, 32.0), &present, &layout, is_busy).is_some();
         assert_eq!([true, false].map(has_place), [false, true]);
+    }
+
+    #[test]
+    fn on_a_phone_the_open_card_of_a_dot_hides_no_node() {
+        let scenario = Scenario::parse(r#"{ "nodes": 10 }"#).unwrap();
+        let present = seek(&mut Session::open(&scenario), Time(1_000));
+        let layout = Layout::of((390.0, 380.0), &present);
+        for dot in layout.nodes.iter().filter(|node| node.card.is_none()) {
+            let card = open_place(*dot, (120.0, 90.0), &layout);
+            let mut nodes = layout.nodes.iter();
+            assert!(
+                nodes.all(|node| !card.intersects(node.bounds())),
+                "{card:?}"
+            );
+        }
+        assert!(layout.nodes.iter().any(|node| node.card.is_none()));
     }
 
     #[test]

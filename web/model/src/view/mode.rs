@@ -86,6 +86,12 @@ impl Mode {
         self.has_sliders && matches!(self.appearance, Appearance::Player)
     }
 
+    /// Whether it is a figure in which a diagram, a chart or a table takes the place of the stage.
+    #[must_use]
+    pub fn is_figure_without_stage(&self) -> bool {
+        self.appearance == Appearance::Figure && self.hidden.contains(&Part::Stage)
+    }
+
     /// Whether it has the menus, forms and gestures that edit the script, the links and the layout.
     #[must_use]
     pub const fn offers_editors(&self) -> bool {

@@ -60,8 +60,10 @@ fn OpenMenu(context: &PageContext) -> Html {
     let takes_focus = view.ui.tools.menu_cause != MenuCause::Click || page != from;
     use_effect_with((opening, page, from), {
         let menu = menu.clone();
+        let scale = view.ui.viewport.scale;
+        let pressed = view.ui.tools.menu.unwrap_or(at(0.0, 0.0));
         move |_| {
-            focus::fit_to_viewport(&menu);
+            focus::fit_to_viewport(&menu, at(pressed.x * scale, pressed.y * scale));
             if takes_focus {
                 focus::enter(&menu, from);
             }
@@ -135,6 +137,9 @@ fn press_outside(close: Callback<()>) -> Option<EventListener> {
 
 /// The corner of a node's first page with this many items.
 fn beside(view: &View, node: NodeId, count: usize) -> Option<Point> {
+    if view.ui.mode.is_figure_without_stage() {
+        return view.ui.tools.menu;
+    }
     // The items grow with the text, and their place is found in scene units.
     let zoom = view.ui.viewport.scale / view.ui.viewport.text_scale;
     let height = count.div_ceil(2) as f32 * COMPACT_ROW + 4.0;

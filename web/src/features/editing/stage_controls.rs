@@ -5,10 +5,12 @@ use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
 use quorumscope_model::edit::by_hand::{Intervention, in_effect};
-use quorumscope_model::geometry::{Point, Rect};
+use quorumscope_model::geometry::{Point, Rect, rect};
 use quorumscope_model::scene::layout::Layout;
+use quorumscope_model::scene::node_button;
 use quorumscope_model::scene::partition::Border;
 use quorumscope_model::text::hundredths;
+use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
 use quorumscope_model::view::mode::Appearance;
 use quorumscope_model::visibility::Fact;
@@ -33,6 +35,16 @@ fn centred(area: Rect, view: &View) -> String {
     format!("left:{x}px;top:{y}px")
 }
 
+/// The open card of the selected node, which a control must not cover.
+fn selected_card(view: &View, layout: &Layout) -> Option<Rect> {
+    let selection = &view.ui.selection;
+    let Some(Target::Node(node)) = selection.current else {
+        return None;
+    };
+    let card = node_button::open_card(node, &view.present, layout);
+    card.filter(|_| selection.collapsed != selection.current)
+}
+
 /// The line of a partition as a target for the pointer, and a button on it.
 pub(super) fn heal(context: &PageContext) -> Option<Html> {
     let view = &context.view;
@@ -54,22 +66,29 @@ pub(super) fn heal(context: &PageContext) -> Option<Html> {
     } else {
         t!("Heal")
     };
+    let card = selected_card(view, &layout);
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
+    let place = card.map_or(border.label, |card| {
+        border.label.clear_of(card.inflate(REACH), stage)
+    });
     let transform = format!("scale({})", hundredths(view.ui.viewport.scale));
     Some(html! {
         <>
             <svg class="partition" aria-hidden="true">
-                <path d={path(&border, &layout)} {transform} stroke-width={hundredths(2.0 * REACH)} onclick={&onclick} />
+                <path d={path(&border, &layout, card)} {transform} stroke-width={hundredths(2.0 * REACH)} onclick={&onclick} />
             </svg>
-            <button type="button" class="button on-stage" style={centred(border.label, view)} aria-label={label} {title} {onclick}>{ text }</button>
+            <button type="button" class="button on-stage" style={centred(place, view)} aria-label={label} {title} {onclick}>{ text }</button>
         </>
     })
 }
 
-/// The pieces of the line as SVG, without those that would take a click from a node.
-fn path(border: &Border, layout: &Layout) -> String {
+/// The pieces of the line as SVG, without those that would take a click from a node or its card.
+fn path(border: &Border, layout: &Layout, card: Option<Rect>) -> String {
     let is_clear = |point: Point| {
-        let mut nodes = layout.nodes.iter();
-        !nodes.any(|shape| shape.bounds().inflate(REACH).contains(point))
+        let nodes = layout.nodes.iter().map(|shape| shape.bounds());
+        !nodes
+            .chain(card)
+            .any(|area| area.inflate(REACH).contains(point))
     };
     let mut path = String::new();
     for [from, to] in border.pieces.iter().filter(|piece| is_clear(piece[0])) {

@@ -1,6 +1,7 @@
 //! The context menu's keyboard navigation and positioning.
 
 use crate::browser::window::document;
+use quorumscope_model::geometry::{Point, rect};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
 use yew::NodeRef;
@@ -93,24 +94,40 @@ pub(super) fn key(menu: &NodeRef, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Moves the menu until all of it is in the window.
-pub(super) fn fit_to_viewport(menu: &NodeRef) {
-    /// The menu's minimum distance from the window's edges, in pixels.
-    const EDGE: f64 = 8.0;
+/// Moves the menu until all of it is in the window, and none of it is over the point that has
+/// opened it. A second tap there would otherwise apply a fault. `pressed` is in the same CSS pixels
+/// as the menu's position.
+pub(super) fn fit_to_viewport(menu: &NodeRef, pressed: Point) {
+    /// The menu's minimum distance from the window's edges, and from that point, in pixels.
+    const EDGE: f32 = 8.0;
+    const FINGER: f32 = 14.0;
     let root = document().and_then(|document| document.document_element());
     let (Some(menu), Some(root)) = (menu.cast::<HtmlElement>(), root) else {
         return;
     };
     let style = menu.style();
     let _ = style.remove_property("transform");
-    let rect = menu.get_bounding_client_rect();
-    let back = |end: f64, start: f64, size: i32| {
-        let over = (end - (f64::from(size) - EDGE)).max(0.0);
-        -over.min((start - EDGE).max(0.0))
-    };
-    let (dx, dy) = (
-        back(rect.right(), rect.left(), root.client_width()),
-        back(rect.bottom(), rect.top(), root.client_height()),
+    let bounds = menu.get_bounding_client_rect();
+    let wanted = rect(
+        bounds.left() as f32,
+        bounds.top() as f32,
+        bounds.width() as f32,
+        bounds.height() as f32,
     );
-    let _ = style.set_property("transform", &format!("translate({dx:.0}px,{dy:.0}px)"));
+    let x = wanted.x - menu.offset_left() as f32 + pressed.x;
+    let y = wanted.y - menu.offset_top() as f32 + pressed.y;
+    let finger = rect(x, y, 0.0, 0.0).inflate(FINGER);
+    let window = rect(
+        0.0,
+        0.0,
+        root.client_width() as f32,
+        root.client_height() as f32,
+    );
+    let place = wanted.clear_of(finger, window.inflate(-EDGE));
+    let shift = format!(
+        "translate({:.0}px,{:.0}px)",
+        place.x - wanted.x,
+        place.y - wanted.y
+    );
+    let _ = style.set_property("transform", &shift);
 }
