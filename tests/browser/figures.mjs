@@ -39,6 +39,15 @@ export async function frameOf(host, selector) {
   return frame;
 }
 
+/** @type {(page: Page, selector: string) => Promise<import('playwright-core').FrameLocator>} Scrolls to a figure, and waits until it is live. */
+export async function liveFigure(page, selector) {
+  const element = page.locator(`${selector} quorumscope-run`);
+  await element.evaluate((figure) => figure.scrollIntoView({ block: 'center' }));
+  const isShown = (figure) => figure.querySelector('iframe')?.checkVisibility({ opacityProperty: true }) ?? false;
+  await becomes(() => element.evaluate(isShown), true, `${selector} is live`);
+  return element.frameLocator('iframe');
+}
+
 /** @type {(host: Page, selector: string) => Promise<string>} What a reader sees of a figure. */
 export const shown = (host, selector) => host.locator(selector).evaluate((figure) => {
   const isSeen = (part) => part.checkVisibility({ opacityProperty: true, visibilityProperty: true });

@@ -61,9 +61,10 @@ use timestamps::Detail;
 
 /// The minimum width of the node name column.
 const GUTTER: f32 = 46.0;
-/// The heights of the phase labels at the top and the time axis at the bottom.
-const HEADER: f32 = 26.0;
-const FOOTER: f32 = 18.0;
+/// The height of the phase labels at the top.
+pub const HEADER: f32 = 26.0;
+/// The height of the time axis at the bottom.
+pub const FOOTER: f32 = 18.0;
 /// The narrowest and the widest window, in microseconds.
 const SPAN_LIMITS: (f64, f64) = (50.0, 3.6e9);
 

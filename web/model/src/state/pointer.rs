@@ -18,9 +18,6 @@ use quorumscope_engine::model::protocol::NodeId;
 /// The minimum width for two canvases side by side, in pixels at the default text size.
 const MIN_WIDE_WIDTH: f32 = 1_200.0;
 
-/// How far a message's menu stays from the pointer, so that the message is still seen.
-const MENU_GAP: f32 = 12.0;
-
 /// Handles a pointer event on a picture; returns whether to render at once.
 pub(crate) fn on_pointer(state: &mut State, contact: Contact) -> bool {
     let Contact {
@@ -169,7 +166,7 @@ fn offer_faults(state: &mut State, point: Point, cause: MenuCause) {
         }
         // In a lesson, a message may be the answer to a question.
         Some(Target::Message(_, to)) if to.0 < total && state.ui.is_own_run() => {
-            set_menu(state, Some(at(point.x + MENU_GAP, point.y + MENU_GAP)));
+            set_menu(state, Some(point));
         }
         _ => {}
     }
@@ -178,10 +175,20 @@ fn offer_faults(state: &mut State, point: Point, cause: MenuCause) {
 /// Selects the node whose button a key has pressed.
 pub(crate) fn press(state: &mut State, node: NodeId) {
     if click(state, &[Target::Node(node)])
-        && let Some(shape) = state.view.layout().nodes.get(node.index())
+        && let Some(point) = position_of(state, node)
     {
-        offer_faults(state, shape.at, MenuCause::Key);
+        offer_faults(state, point, MenuCause::Key);
     }
+}
+
+/// Where a node is on the stage, or where its name ends in a diagram that replaces the stage.
+fn position_of(state: &State, node: NodeId) -> Option<Point> {
+    if !state.ui.mode.is_figure_without_stage() {
+        return Some(state.view.layout().nodes.get(node.index())?.at);
+    }
+    let mut regions = state.pictures.diagram.hit_regions.iter();
+    let name = regions.find(|region| region.target == Target::Node(node));
+    Some(name.map_or(at(0.0, 0.0), |name| name.to))
 }
 
 /// Opens the context menu at `node`, or else at the selected node, or else in a corner of the
@@ -191,11 +198,10 @@ pub(crate) fn open_menu_at_node(state: &mut State, node: Option<NodeId>) {
         state.ui.selection.select(Some(Target::Node(node)));
     }
     state.update_focus();
-    let layout = state.view.layout();
     let node = state.ui.selection.current.and(state.track.focus.node);
-    let position = node.and_then(|node| layout.nodes.get(node.index()));
-    let corner = at(12.0, layout.size.1 - 48.0);
-    set_menu(state, Some(position.map_or(corner, |position| position.at)));
+    let position = node.and_then(|node| position_of(state, node));
+    let corner = at(12.0, state.view.layout().size.1 - 48.0);
+    set_menu(state, Some(position.unwrap_or(corner)));
 }
 
 /// Opens the context menu for a point of a picture.
@@ -208,6 +214,7 @@ pub(crate) fn open_context_menu(state: &mut State, picture: Picture, x: f32, y: 
     state.ui.selection.select(target);
     let position = match picture {
         Picture::Stage => at(x, y),
+        _ if state.ui.mode.is_figure_without_stage() => at(x, y),
         // The stage lies above the diagram.
         Picture::Diagram | Picture::Chart => at(
             x * scale / state.ui.viewport.scale,
@@ -376,12 +383,14 @@ fn click_chart(state: &mut State, x: f32, y: f32) {
 /// Selects the clicked element of the diagram, and seeks to its time.
 fn click_diagram(state: &mut State, x: f32, y: f32) {
     set_menu(state, None);
-    let last = state.ui.selection.current;
+    let has_timeline = state.ui.mode.abilities().has_timeline;
+    // In a figure, many arrows are within reach, and a second press means the nearest again.
+    let last = state.ui.selection.current.filter(|_| has_timeline);
     let Some(target) = state.pictures.target_at(Picture::Diagram, x, y, last) else {
         let membership = state.track.scenario.membership;
         let fraction = Window::fraction(x, state.pictures.diagram_width, &membership);
         // A figure's diagram has an axis of its own, and stays at its rest.
-        if fraction < 0.0 || !state.ui.mode.abilities().has_timeline {
+        if fraction < 0.0 || !has_timeline {
             return;
         }
         let micros = window(state).time_at(fraction, &state.track.marks.scale);
@@ -394,9 +403,8 @@ fn click_diagram(state: &mut State, x: f32, y: f32) {
     state.update_focus();
     inspect_selection(state);
     // Without a timeline, the click has no other job.
-    if matches!(target, Target::Message(..)) && !state.ui.mode.abilities().has_timeline {
-        let zoom = state.ui.viewport.scale_of(Picture::Diagram) / state.ui.viewport.scale;
-        return offer_faults(state, at(x * zoom, y * zoom), MenuCause::Click);
+    if matches!(target, Target::Node(_) | Target::Message(..)) && !has_timeline {
+        return offer_faults(state, at(x, y), MenuCause::Click);
     }
     if let Some((event, _)) = state.track.focus.event {
         state.navigate(&Navigation::GoTo(event));

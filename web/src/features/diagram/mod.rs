@@ -1,5 +1,7 @@
 //! The space-time diagram.
 
+mod lanes;
+
 use crate::browser::surface::Surface;
 use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
@@ -27,6 +29,11 @@ impl Feature for Entry {
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        // The page measures its scale on the stage. Without one, presses would miss in large type.
+        if state.ui.mode.is_figure_without_stage() {
+            state.ui.viewport.text_scale = theme.scale;
+            state.ui.viewport.scale = theme.scale;
+        }
         let (version, now) = (pictures::diagram_version(state), state.track.session.now());
         CANVASES.with_borrow_mut(|[first, second]| {
             let built = first.show(version, theme, &mut |size| {
@@ -88,6 +95,7 @@ fn diagram(context: &PageContext, canvas: &NodeRef) -> Html {
         <div class="spacetime" hidden={!context.view.ui.bottom.panel.has(BottomPanel::SpaceTime) || context.view.is_aligned()}>
             if let Some(label) = first_label(context) { <b>{ label }</b> }
             <canvas ref={canvas.clone()} data-picture="diagram" {onwheel} role="img" aria-label={description}></canvas>
+            { lanes::buttons(context) }
         </div>
     }
 }

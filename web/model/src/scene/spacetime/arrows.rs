@@ -7,7 +7,6 @@ use super::sketch::{Arrow, Sketch};
 use crate::geometry::{Point, at};
 use crate::run::colours;
 use crate::scene::shapes::{COLOURS, colour, star};
-use crate::ui::Target;
 use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::trace::DropReason;
@@ -114,7 +113,7 @@ fn draw_arrow(scene: &mut Scene, sketch: &Sketch<'_>, arrow: &Arrow, opacity: Op
             .polygon(middle, 5.0, &spikes, Some(Ink::Bad), None)
             .faded(alpha);
     }
-    let target = Target::Message(arrow.transit.message, arrow.transit.to);
+    let target = arrow.target();
     scene.hit_line(from, to, HIT_RADIUS, target);
     if arrow.lost.is_some() && sources.shows_faults() {
         scene.hit_disc(to, 9.0, target);

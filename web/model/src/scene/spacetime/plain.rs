@@ -31,6 +31,9 @@ const SIZE: f32 = 13.0;
 const MARGIN: f32 = 10.0;
 /// So many messages are few enough to show them all.
 const FEW_MESSAGES: usize = 40;
+/// How far from an arrow or a name a press still selects it. The diagram has no zoom, so this must
+/// do for a finger.
+const REACH: f32 = 12.0;
 
 /// Draws a run that rests at the end of its `replay`; `None` if it needs the full diagram, for its many nodes or
 /// messages, or because it is about timestamps or critical sections.
@@ -101,10 +104,13 @@ fn draw_on(
     if sources.now < replay.end {
         draw_playhead(&mut scene, sources, &sketch.grid);
     }
-    // A figure has no inspector for a message or an event.
+    // Nodes and messages have menus, but a figure has no inspector for an event.
     scene
         .hit_regions
-        .retain(|region| matches!(region.target, Target::Node(_)));
+        .retain(|region| matches!(region.target, Target::Node(_) | Target::Message(..)));
+    for region in &mut scene.hit_regions {
+        region.radius = REACH;
+    }
     Some(scene)
 }
 
@@ -152,7 +158,7 @@ fn draw_lane(scene: &mut Scene, sketch: &Sketch<'_>, node: NodeId) {
     let name = name.filter(|name| *name == title.full || title.short == title.full);
     let end = at(grid.left() - MARGIN, y);
     scene.text(end, name.unwrap_or(title.short), SIZE, Ink::Ink, Align::End);
-    scene.hit_line(at(MARGIN, y), end, LINE / 2.0, Target::Node(node));
+    scene.hit_line(at(MARGIN, y), end, REACH, Target::Node(node));
     let history = sources.event_log.history.iter();
     let changes = history
         .filter(|past| past.node == node && past.at <= sources.now)

@@ -3,6 +3,7 @@
 use super::super::Scene;
 use super::{Grid, Sources, arrows, bands, markers};
 use crate::run::marks::{sample, stride};
+use crate::ui::Target;
 use crate::visibility::Fact;
 use quorumscope_engine::analysis::space_time::{self, Kind, Marker};
 use quorumscope_engine::base::time::{Span, Time};
@@ -39,6 +40,13 @@ pub(super) struct Arrow {
     /// Whether it belongs to the comparison run.
     pub(super) is_ghost: bool,
     pub(super) alpha: f32,
+}
+
+impl Arrow {
+    /// What a press on it selects.
+    pub(super) const fn target(&self) -> Target {
+        Target::Message(self.transit.message, self.transit.to)
+    }
 }
 
 /// An event marker on a node's lane.

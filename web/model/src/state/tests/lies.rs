@@ -1,10 +1,11 @@
 //! Lies and other faults of single messages, made by hand.
 
 use super::{Page, figure, link_to};
-use crate::action::{Change, History, Navigation, Pointer};
+use crate::action::{Change, Contact, History, Navigation, Pointer};
 use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::message_faults::{lies, of_network, sent_by};
-use crate::ui::Target;
+use crate::state::features::diagram;
+use crate::ui::{Picture, PointerPhase, Target};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -209,4 +210,45 @@ fn a_figure_takes_a_lie_from_the_menu_and_forgets_it_on_reset() {
     assert!(sentence.contains("its own"), "{sentence}");
     let original = page.state.view.figure.as_ref().unwrap().original.clone();
     assert_eq!(original, Some(before));
+}
+
+#[test]
+fn a_tap_on_any_delivered_message_of_a_figures_diagram_opens_its_menu() {
+    for preset in ["three-phases", "heartbeats-late", "full-queue"] {
+        let mut page = figure::open(&format!("?figure&preset={preset}&view=spacetime"));
+        let scene = diagram::scene(&page.state, (640.0, 296.0));
+        let regions = scene.hit_regions.clone();
+        page.state.pictures.diagram = scene.into();
+        let mut arrived = delivered(&*page.whole_run());
+        arrived.retain(|transit| transit.sent < page.now());
+        // Later ones may still wait in the router's queue.
+        arrived.truncate(if preset == "full-queue" {
+            1
+        } else {
+            usize::MAX
+        });
+        assert!(!arrived.is_empty(), "{preset}");
+        for transit in arrived {
+            let target = Target::Message(transit.message, transit.to);
+            let Some(arrow) = regions.iter().find(|region| region.target == target) else {
+                panic!("{preset}: {transit:?} cannot be pressed");
+            };
+            let point = arrow.at.lerp(arrow.to, 0.37);
+            for phase in [PointerPhase::Down, PointerPhase::Up] {
+                page.act(Pointer::Contact(Contact {
+                    picture: Picture::Diagram,
+                    phase,
+                    id: 1,
+                    is_touch: true,
+                    position: (point.x, point.y),
+                }));
+            }
+            let ui = &page.state.ui;
+            assert!(
+                matches!(ui.selection.current, Some(Target::Message(..))),
+                "{preset}"
+            );
+            assert_eq!(ui.tools.menu, Some(point), "{preset}");
+        }
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::super::arrows;
 use super::super::sketch::{Arrow, Sketch};
+use super::REACH;
 use super::events::cross;
 use super::placing::{Label, Placing};
 use crate::geometry::Point;
@@ -42,6 +43,7 @@ pub(super) fn draw(
             if arrow.arrival <= sketch.sources.now {
                 arrows::arrowhead(scene, ends.0, ends.1, Ink::Warn, arrow.alpha);
             }
+            scene.hit_line(ends.0, ends.1, REACH, arrow.target());
             let text = t!("late");
             is_unnamed(text).then(|| Label::of_mark(text, Ink::Warn, ends.0, grid))
         } else {

@@ -4,7 +4,7 @@ use super::super::arrows::arrowhead;
 use super::super::sketch::{Arrow, Sketch};
 use super::events::cross;
 use super::placing::{Label, Placing};
-use super::{MARGIN, SIZE};
+use super::{MARGIN, REACH, SIZE};
 use crate::geometry::{at, rect};
 use crate::scene::shapes::style;
 use crate::scene::{Align, Ink, Scene};
@@ -125,6 +125,7 @@ impl Router {
                 let head = leaves.lerp(at(grid.x(arrow.arrival), bottom), part.min(1.0));
                 scene.line(leaves, head, ink, 1.6);
                 arrowhead(scene, leaves, head, ink, 1.0);
+                scene.hit_line(leaves, head, REACH, arrow.target());
             }
         }
         label
