@@ -83,6 +83,8 @@ function pathsOf(files) {
  */
 function startUpFiles(path) {
   const part = partOf(path);
+  // A figure that opens without a network must also answer its controls.
+  if (part === 'figure' && !navigator.connection?.saveData) return pathsOf(['editing', 'replays', 'conflicts'].flatMap((name) => NEEDS[name] ?? []));
   const files = NEEDS[part === 'links' ? 'reading' : /^whole_(\w+)/.exec(part)?.[1]];
   return files ? pathsOf(files.filter((file) => !NEEDS[part]?.includes(file))) : [];
 }

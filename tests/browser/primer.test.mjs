@@ -6,10 +6,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { theSite } from './chromium.mjs';
+import { liveFigure } from './figures.mjs';
 import { accessible, becomes, fitsSideways, hasSavedDownloads, openHost, openPage } from './harness.mjs';
 import { DIST } from './site.mjs';
-
-/** @import { Page } from 'playwright-core' */
 
 const IDEAS = 33;
 const HTML = readFileSync(join(DIST, 'primer/index.html'), 'utf8');
@@ -19,15 +18,6 @@ const WITH_STILLS = { skip: !HTML.includes('data:image/svg') && 'the development
 const SIZE_LIMIT = 93_000;
 
 const openPrimer = (path = '', options = {}) => openPage({ path: `primer/${path}`, started: false, ...options });
-
-/** @type {(page: Page, selector: string) => Promise<import('playwright-core').FrameLocator>} */
-async function liveFigure(page, selector) {
-  const element = page.locator(`${selector} quorumscope-run`);
-  await element.evaluate((figure) => figure.scrollIntoView({ block: 'center' }));
-  const isShown = (figure) => figure.querySelector('iframe')?.checkVisibility({ opacityProperty: true }) ?? false;
-  await becomes(() => element.evaluate(isShown), true, `${selector} is live`);
-  return element.frameLocator('iframe');
-}
 
 test('the contents lead to a figure that comes alive, and whose snippet works on another site', async () => {
   const page = await openPrimer();
@@ -147,6 +137,27 @@ test('a presentation that was given once is given again without a network, with 
   await slide.locator('main[data-drawn="true"]').waitFor();
   assert.equal(await slide.locator('.notice:visible').count(), 0);
   // The browser logs what the figure after that could not download.
+  page.problems.length = 0;
+});
+
+test('after one visit, the button of the first figure works without a network', WITH_STILLS, async () => {
+  const page = await openPrimer('', { serviceWorkers: 'allow', calm: true });
+  await liveFigure(page, 'main > figure');
+  await hasSavedDownloads(await (await page.locator('main > figure iframe').elementHandle()).contentFrame());
+  const worker = await (await page.request.get(new URL('../sw.js', page.url()).href)).text();
+  const needs = JSON.parse(/^const NEEDS = (.*);$/m.exec(worker)[1]);
+  await becomes(() => page.evaluate(async (files) => {
+    const requests = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+    return files.filter((file) => !requests.flat().some(({ url }) => url.endsWith(`/${file}`))).join();
+  }, ['embed.js', ...needs.editing, ...needs.replays]), '');
+  await page.context().setOffline(true);
+  await page.reload();
+  const figure = await liveFigure(page, 'main > figure');
+  const before = await figure.locator('.sentence').innerText();
+  await figure.getByRole('button', { name: /^Crash/ }).click();
+  await becomes(async () => await figure.locator('.sentence:not(.pending)').innerText() !== before, true);
+  assert.equal(await figure.locator('.notice:visible').count(), 0);
+  // The browser logs what a neighbouring figure could not download.
   page.problems.length = 0;
 });
 
