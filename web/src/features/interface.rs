@@ -97,6 +97,12 @@ pub(crate) enum Inset<'a> {
         &'a str,
         &'a Callback<(String, Result<Drawn, String>)>,
     ),
+    /// The same for the figure on show, as its reader has changed it.
+    Printout(
+        &'a PageContext,
+        &'a str,
+        &'a Callback<(String, Result<Drawn, String>)>,
+    ),
     /// The controls of some fields of the scenario on stage.
     Fields(&'a [Field], &'a PageContext),
     /// The controls that make a hand-out of the open page's lessons.

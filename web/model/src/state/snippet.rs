@@ -19,6 +19,8 @@ use crate::run::staging::Staging;
 use crate::scene::Ink;
 use crate::scene::svg::themed::{colour, image_url, inert};
 use crate::ui::{BottomPanel, Theme};
+use crate::view::View;
+use crate::view::figure::TellingInstant;
 use crate::view::telling::Request;
 use picture::Still;
 use quorumscope_engine::base::time::Time;
@@ -64,6 +66,8 @@ pub struct Snippet {
     /// The language that the link names.
     pub language: Option<&'static str>,
     warnings: Vec<String>,
+    /// The steps of a live figure, which then need no replay.
+    told: Option<TellingInstant>,
 }
 
 impl Snippet {
@@ -122,7 +126,19 @@ impl Snippet {
             caption: figure.caption,
             theme,
             language: shown.language,
+            told: None,
         })
+    }
+
+    /// Makes its still that of the live figure in a view. No link describes a figure that the reader
+    /// has changed: its twin and its sentence also depend on the author's run.
+    #[must_use]
+    pub fn as_shown(mut self, view: &View) -> Self {
+        self.told = (view.figure.as_ref()).and_then(|figure| figure.current().cloned());
+        if let (Some(twin), Some(second)) = (&mut self.twin, &view.comparison) {
+            Rc::make_mut(&mut twin.run).scenario = Scenario::clone(&second.scenario);
+        }
+        self
     }
 
     /// What the link asks for, and the figure does not have.

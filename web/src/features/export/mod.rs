@@ -49,14 +49,16 @@ impl Feature for Entry {
             Inset::Pictures(context, on_image) => Some(html! {
                 <pictures::Pictures context={context.clone()} on_image={on_image.clone()} />
             }),
-            Inset::Snippet(context, link, on_written) => {
+            Inset::Snippet(context, link, on_written)
+            | Inset::Printout(context, link, on_written) => {
                 let (figure, mut scenario) = (&context.view.figure, context.view.whole_scenario());
                 // The author's words hold only for the author's run.
                 if figure.as_ref().is_some_and(|own| own.original.is_some()) {
                     scenario = Rc::new(scenario.without_commentary());
                 }
+                let shown = matches!(inset, Inset::Printout(..)).then(|| Rc::clone(&context.view));
                 Some(html! {
-                    <snippet::SnippetWriter {scenario} link={link.to_owned()} on_written={on_written.clone()} />
+                    <snippet::SnippetWriter {scenario} {shown} link={link.to_owned()} on_written={on_written.clone()} />
                 })
             }
             _ => None,

@@ -6,6 +6,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::External;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
+use quorumscope_model::view::View;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,6 +16,8 @@ pub(super) struct Props {
     pub(super) scenario: Rc<Scenario>,
     /// The address of the live figure.
     pub(super) link: AttrValue,
+    /// The page whose changed figure is drawn as it stands, for print.
+    pub(super) shown: Option<Rc<View>>,
     /// Receives that address with its forms, or with the reason why there are none.
     pub(super) on_written: Callback<(String, Result<Drawn, String>)>,
 }
@@ -38,13 +41,17 @@ async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
 #[component]
 pub(super) fn SnippetWriter(props: &Props) -> Html {
     let (scenario, on_written) = (Rc::clone(&props.scenario), props.on_written.clone());
+    let shown = props.shown.clone();
     use_effect_with(props.link.clone(), move |link| {
         let link = link.to_string();
         let is_wanted = Rc::new(Cell::new(true));
         let on_removal = Rc::clone(&is_wanted);
         tasks::spawn(async move {
             let (page, language) = (window::home().unwrap_or_default(), language::current());
-            let snippet = prepared(&scenario, &link).await;
+            let mut snippet = prepared(&scenario, &link).await;
+            if let Some(view) = &shown {
+                snippet = snippet.map(|snippet| snippet.as_shown(view));
+            }
             let work = async { Ok(snippet?.draw(&page, &language).await) };
             let written = tasks::in_slices(Box::pin(work), &|| is_wanted.get()).await;
             if let Some(written) = written {

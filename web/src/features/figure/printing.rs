@@ -76,5 +76,5 @@ fn Drawing(props: &Props) -> Html {
             link.extend(["&", &name, "=", &encoded(&value)]);
         }
     }
-    loader::inset(Inset::Snippet(&props.context, &link, &on_written)).unwrap_or_default()
+    loader::inset(Inset::Printout(&props.context, &link, &on_written)).unwrap_or_default()
 }

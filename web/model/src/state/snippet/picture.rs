@@ -47,7 +47,10 @@ impl Still {
         if snippet.shows_failures() {
             return Self::of_table(snippet).await;
         }
-        let instant = &snippet.request().tell().await;
+        let instant = &match &snippet.told {
+            Some(told) => told.clone(),
+            None => snippet.request().tell().await,
+        };
         let mut state = page_at(snippet, instant).await;
         let view = Rc::clone(&state.view);
         let of_preset = snippet.preset.and_then(title_alone);

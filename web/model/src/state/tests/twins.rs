@@ -304,3 +304,15 @@ fn of_two_long_points_the_figure_rests_on_the_violation() {
     let sentence = shown(&open("?preset=two-of-four&figure=f&twin=nodes:7")).sentence;
     assert!(sentence.starts_with("A:"), "{sentence}");
 }
+
+#[test]
+fn the_printout_of_a_changed_figure_has_its_sentence_and_both_changed_runs() {
+    let mut page = open("?preset=three-generals-liar&twin=three-generals-traitor&figure=n:3..4");
+    page.finish(Action::Edit(Edit::moving("nodes", Move::Size(4))));
+    let view = &page.state.view;
+    let link = "?twin=three-generals-traitor&figure=n:3..4";
+    let printout = Snippet::of(&view.scenario, link).unwrap().as_shown(view);
+    let drawn = finish(printout.draw("", "en"));
+    assert_eq!(drawn.sentence, *shown(&page).sentence);
+    assert_eq!(printout.request().twin.unwrap().scenario.servers(), 4);
+}
