@@ -86,3 +86,30 @@ test('on a phone the menu fits, and a fault with options leads to its form', asy
   assert.equal(await from.inputValue(), '1');
   await becomes(() => from.evaluate((field) => field.getBoundingClientRect().bottom < innerHeight), true, 'the form is in sight');
 });
+
+test('on a phone, no menu opens under the finger', async () => {
+  const page = await openPage({ path: `${PAUSED}&n=10`, width: 390, height: 844, touch: true });
+  for (const node of await page.locator('.stage .actor:not(.client)').all()) {
+    const box = await node.boundingBox();
+    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    await page.touchscreen.tap(x, y);
+    await page.getByRole('menu').waitFor();
+    const isUnderFinger = await page.evaluate((point) => Boolean(document.elementFromPoint(...point).closest('.deeds')), [x, y]);
+    assert.equal(isUnderFinger, false, `node ${await node.getAttribute('data-node')}`);
+    await page.keyboard.press('Escape');
+    await page.getByRole('menu').waitFor({ state: 'hidden' });
+  }
+});
+
+test('the form of a fault opens in sight, from the menu and from its button', async () => {
+  const page = await openPage({ path: PAUSED });
+  const isInSight = () => page.locator('form.theory').evaluate((form) => {
+    const [inner, outer] = [form, form.closest('.pane')].map((part) => part.getBoundingClientRect());
+    return inner.top >= outer.top && (inner.bottom <= outer.bottom || inner.top < outer.top + 16);
+  });
+  await openMenu(page, 1);
+  for (const next of ['More actions', 'Slow down…']) await item(page, next).click();
+  await becomes(isInSight, true);
+  await page.locator('[data-fault="omit"]').click();
+  await becomes(isInSight, true);
+});

@@ -17,7 +17,7 @@ use quorumscope_model::ui::Target;
 use quorumscope_model::view::View;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -35,9 +35,13 @@ type FieldError = (&'static str, String);
 #[component]
 pub(super) fn FaultForm(props: &FormProps) -> Html {
     let parse_error = use_state(|| None::<(Draft, FieldError)>);
-    use_effect_with(props.fault, |fault| {
-        let fault = *fault;
-        move || restore_focus(fault)
+    let form = use_node_ref();
+    use_effect_with(props.fault, {
+        let form = form.clone();
+        move |&fault| {
+            scroll_into_panel(&form);
+            move || restore_focus(fault)
+        }
     });
     let Some(fault) = actions::find(props.fault) else {
         return html! { <form hidden=true></form> };
@@ -95,7 +99,7 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             .unwrap_or_else(|| field(view, fault, parameter, &draft, &error, &set))
     };
     html! {
-        <form class="theory" {onsubmit}>
+        <form ref={form} class="theory" {onsubmit}>
             <h2>{ t(fault.title) }</h2>
             <p class="lead">{ t(fault.description) }{ " " }{ how }</p>
             { for fields.map(field) }
@@ -103,6 +107,22 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             <button key="do" type="submit" class="button strong">{ t!("Apply now, at {at} ms", at = decimal(view.present.now.ms(), 1)) }</button>
         </form>
     }
+}
+
+/// Scrolls the panel until the form, which lies below all buttons, is in sight. The page does not
+/// scroll, because the stage must stay in sight too.
+fn scroll_into_panel(form: &NodeRef) -> Option<()> {
+    /// The room that is left around the form, in pixels.
+    const MARGIN: f64 = 8.0;
+    let form = form.cast::<Element>()?;
+    let panel = form.closest(".pane").ok()??;
+    let inner = form.get_bounding_client_rect();
+    let outer = panel.get_bounding_client_rect();
+    // Of a form that is taller than the panel, the top is shown.
+    let distance =
+        (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - MARGIN - outer.top());
+    panel.set_scroll_top(panel.scroll_top() + distance.max(0.0) as i32);
+    Some(())
 }
 
 /// How the stage helps to fill in the form.
