@@ -119,7 +119,14 @@ fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
     };
     scene.rounded_rect(area, (area.w / 2.0).min(4.0), Some(fill), edge);
     let pen = Pen::new(size, entry.fill != Fill::Plain, ink);
-    if let Some(text) = pen.shrink(&entry.text, area.w - 2.0) {
+    // A box without room for its word gets a sign, so that it does not read as a missing report.
+    let sign = Text::from(match entry.fill {
+        Fill::Lie => "×",
+        Fill::Plain => "–",
+        Fill::Missing | Fill::Value(_) => "•",
+    });
+    let mut forms = [&entry.text, &sign].into_iter();
+    if let Some(text) = forms.find_map(|text| pen.shrink(text, area.w - 2.0)) {
         text.draw(scene, area.center().offset(0.0, 0.5), Align::Middle);
     }
 }

@@ -173,3 +173,16 @@ fn it_is_legible_in_figures_beside_small_nodes_and_in_the_inspector() {
         }
     }
 }
+
+#[test]
+fn the_report_of_the_traitor_is_never_blank() {
+    let scenario = with_servers(&preset("hidden-certificate"), 7);
+    let present = seek(&mut table(&scenario), point(&scenario));
+    for size in SIZES {
+        let scene = render(&present, size).1;
+        assert!(
+            has_text(&scene, "hides") || has_text(&scene, "×"),
+            "{size:?}"
+        );
+    }
+}
