@@ -140,6 +140,7 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
     }
     drop_unchecked_additions(recorded, &mut here);
     keep_whole_run_rates(recorded, &mut here);
+    keep_explanations(recorded, &mut here);
     let differs = difference(recorded, &here, "");
     Ok(ReplayComparison {
         same: differs.is_none(),
@@ -152,6 +153,28 @@ fn against_report(recorded: &Value, scenario: &Scenario) -> Result<ReplayCompari
         },
         event: None,
     })
+}
+
+/// Keeps what a report says about its run: its sentences and its causes. They change with the version
+/// and the language, while the run does not.
+fn keep_explanations(recorded: &Value, here: &mut Value) {
+    let mut pointers = Vec::from_iter(
+        ["/outcome/causes", "/outcome/confirmed", "/stalled/reason"].map(String::from),
+    );
+    for (list, name) in [
+        ("properties", "reason"),
+        ("properties", "why_not_guaranteed"),
+        ("no_effect", "reason"),
+        ("warnings", "reason"),
+    ] {
+        let length = recorded[list].as_array().map_or(0, Vec::len);
+        pointers.extend((0..length).map(|index| format!("/{list}/{index}/{name}")));
+    }
+    for pointer in &pointers {
+        if let (Some(then), Some(now)) = (recorded.pointer(pointer), here.pointer_mut(pointer)) {
+            now.clone_from(then);
+        }
+    }
 }
 
 /// Keeps the rates and the bottleneck of a version whose throughput refers to the whole run.

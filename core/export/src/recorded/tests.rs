@@ -86,6 +86,30 @@ fn a_report_from_before_outcomes_is_the_same_as_its_replay() {
 }
 
 #[test]
+fn a_report_with_other_causes_and_sentences_is_the_same_as_its_replay() {
+    let repaired = r#"{ "latency": 40, "workload": { "requests": 12 }, "script": [
+        { "at_ms": 500, "do": "crash", "node": 0 }, { "at_ms": 3000, "do": "restart", "node": 0 },
+        { "at_ms": 4500, "do": "pause", "node": 2 }, { "at_ms": 5200, "do": "isolate", "node": 3 }
+    ] }"#;
+    let world = replay(&Scenario::parse(repaired).unwrap(), false, Time::NEVER).unwrap();
+    let mut told = report(world.as_ref());
+    // Version 0.23.0 also blamed the crash.
+    let causes = told["outcome"]["causes"].as_array_mut().unwrap();
+    causes.insert(0, serde_json::json!({ "action": 0 }));
+    told["outcome"]["confirmed"] = false.into();
+    told["outcome"]["says"] = "Other words.".into();
+    told["stalled"]["reason"] = "Other words.".into();
+    for property in told["properties"].as_array_mut().unwrap() {
+        property["reason"] = "Other words.".into();
+        property["why_not_guaranteed"] = "Other words.".into();
+    }
+    let replayed = verdict(&told.to_string());
+    assert!(replayed.same, "{}", replayed.says);
+    told["outcome"]["kind"] = "tolerated".into();
+    assert!(!verdict(&told.to_string()).same);
+}
+
+#[test]
 fn a_report_may_lack_only_a_setting_that_is_off_and_a_metric_that_is_null() {
     let world = replay(&Scenario::default(), false, Time::NEVER).unwrap();
     let mut told = report(world.as_ref());
