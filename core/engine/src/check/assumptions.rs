@@ -31,6 +31,10 @@ const MAX_PAIRS: usize = 128;
 const UNDETECTED_CORRUPTION: &str =
     "Messages are corrupted in transit, and no checksum detects it: any node may appear Byzantine.";
 
+/// The same if only some nodes' messages may be, and those nodes are more than quorums tolerate.
+const TOO_MUCH_CORRUPTION: &str = "A node's messages are corrupted, and no checksum detects it. That counts as a Byzantine fault, \
+    and the run has more of those than its quorums tolerate.";
+
 /// The setting that changes how many traitors it takes to fool a client.
 ///
 /// The engine declares it because the guarantee of correct replies, which all voting systems share,
@@ -85,6 +89,8 @@ pub struct FaultAssumptions {
     pub changed: bool,
     /// The upper bound on message latency without faults, with the load's queues; `None` if there is none.
     pub max_latency: Option<Span>,
+    /// The delay that the only ongoing slowdown adds, if it affects just one direction.
+    pub one_way_delay: Option<Span>,
     /// How many servers have a clock that has drifted or was set.
     pub faulty_clocks: u32,
     /// Correct servers that are up, not silenced, and have lost no state.
@@ -150,6 +156,7 @@ impl FaultAssumptions {
                 .latency
                 .upper_bound()
                 .map(|bound| bound + scenario.excused_wait(world.queueing().0)),
+            one_way_delay: one_way_delay(&acted),
             faulty_clocks,
             available: correct.len() as u32,
             largest_connected: largest_connected(world, &correct),
@@ -161,9 +168,8 @@ impl FaultAssumptions {
             workload: scenario.workload.clone(),
             is_fifo: scenario.is_fifo(),
             history: History::default(),
-            void_reason: void_reason(scenario).or_else(|| {
-                is_corruption_unbounded(scenario, &acted, now).then_some(UNDETECTED_CORRUPTION)
-            }),
+            void_reason: void_reason(scenario)
+                .or_else(|| unbounded_corruption(scenario, &acted, now)),
         }
         .with_history(world, &acted, &[])
         .amended(world)
@@ -195,6 +201,7 @@ impl FaultAssumptions {
                 .latency
                 .upper_bound()
                 .map(|bound| bound + scenario.processing()),
+            one_way_delay: None,
             faulty_clocks: 0,
             available,
             largest_connected: available,
@@ -429,10 +436,14 @@ fn void_reason(scenario: &Scenario) -> Option<&'static str> {
     set.map(|parameter| parameter.voids_guarantees)
 }
 
-/// Whether undetected corruption affects all nodes' messages, or more nodes than quorums tolerate.
+/// Says so if undetected corruption affects all nodes' messages, or more nodes than quorums tolerate.
 /// A node whose messages are corrupted appears Byzantine, so it counts towards f, which a smaller
 /// quorum lowers.
-fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: Time) -> bool {
+fn unbounded_corruption(
+    scenario: &Scenario,
+    acted: &[BegunAction<'_>],
+    now: Time,
+) -> Option<&'static str> {
     let mut affected = Vec::new();
     for action in acted
         .iter()
@@ -440,7 +451,7 @@ fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: 
         .filter(|it| it.delivers_corruption(scenario.spec))
     {
         let Some(node) = action.args.node("node") else {
-            return true;
+            return Some(UNDETECTED_CORRUPTION);
         };
         affected.extend(Some(node).filter(|it| !affected.contains(it)));
     }
@@ -451,7 +462,17 @@ fn is_corruption_unbounded(scenario: &Scenario, acted: &[BegunAction<'_>], now: 
     };
     let faulty = (affected.len() + others().count()) as u32;
     let exceeds = |sizes: Quorums| faulty > sizes.f || !sizes.safe_with(faulty);
-    !affected.is_empty() && scenario.quorums().is_some_and(exceeds)
+    (!affected.is_empty() && scenario.quorums().is_some_and(exceeds)).then_some(TOO_MUCH_CORRUPTION)
+}
+
+/// See [`FaultAssumptions::one_way_delay`]. Two slowdowns may make up for each other.
+fn one_way_delay(acted: &[BegunAction<'_>]) -> Option<Span> {
+    let mut slowdowns = (acted.iter())
+        .filter(|begun| begun.action.fault.name == names::SLOW && begun.ended.is_none());
+    let args = &slowdowns.next()?.action.args;
+    let has_direction = args.node("from").or(args.node("to")).is_some() && !args.flag("both");
+    args.span("extra_ms")
+        .filter(|delay| *delay > Span::ZERO && has_direction && slowdowns.next().is_none())
 }
 
 /// Whether a node's clock has drifted or was set by now, even if it shows true time again.

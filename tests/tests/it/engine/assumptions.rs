@@ -117,6 +117,34 @@ fn systems_without_quorums_get_no_quorum_warnings() {
 }
 
 #[test]
+fn corruption_at_one_node_is_too_much_for_a_small_quorum_and_blames_no_other_node() {
+    let answer = &quorumscope_engine::check::common_properties::ANSWER;
+    let mut tested = Vec::new();
+    for system in quorumscope_systems::ALL {
+        let document = |quorum: u32| {
+            json!({ "protocol": system.spec.name, "nodes": 4, "quorum": quorum, "script": [
+                { "do": "omit", "node": 3, "cause": "corruption", "checksum": false }] })
+        };
+        let is_corrupted = Scenario::from_value(&document(1)).is_ok_and(|scenario| {
+            scenario.quorums().is_some() && scenario.script[0].delivers_corruption(scenario.spec)
+        });
+        if !is_corrupted {
+            continue;
+        }
+        tested.push(system.spec.name);
+        let small = assumptions(&document(1), 1000).guarantee(answer);
+        let why = small.why_not().unwrap();
+        assert!(why.starts_with("A node's messages are corrupted"), "{why}");
+        let usual = assumptions(&document(3), 1000).guarantee(answer);
+        assert_eq!(usual, Guarantee::Promised, "{}", system.spec.name);
+    }
+    assert!(
+        tested.contains(&"pbft") && tested.contains(&"hotstuff"),
+        "{tested:?}"
+    );
+}
+
+#[test]
 fn undetected_corruption_on_all_links_voids_guarantees() {
     let noise = |more: Value| {
         let mut action = json!({ "at_ms": 50, "do": "omit", "cause": "corruption", "per_mille": 1000, "until_ms": 90 });

@@ -73,10 +73,17 @@ declare!(
                     t!("The clocks are not synchronized, or message delay is unbounded.").into(),
                 );
             }
+            // Such an error stays with or without slewing, so it is the better reason.
+            let asymmetry = assumptions.one_way_delay.map(|delay| {
+                t!(
+                    "A delay of {time} in one direction causes a clock error of half that.",
+                    time = delay.to_string()
+                )
+            });
             if settings.slew {
-                return Guarantee::Never(
-                    t!("Slewing corrects a clock that is ahead only gradually.").into(),
-                );
+                return Guarantee::Never(asymmetry.unwrap_or_else(|| {
+                    t!("Slewing corrects a clock that is ahead only gradually.").into()
+                }));
             }
             let late = |max_delay: Span| max_delay.times(4) > settings.period;
             if settings.mode == Mode::Berkeley && assumptions.max_latency.is_some_and(late) {
@@ -84,15 +91,12 @@ declare!(
                     t!("A poll reply may miss the coordinator's deadline.").into(),
                 );
             }
-            match assumptions.disturbed
-                || assumptions.byzantine > 0
-                || assumptions.faulty_clocks > 0
-            {
-                true => Guarantee::NotNow(
-                    t!("A fault has disturbed the messages or the clocks.").into(),
-                ),
-                false => Guarantee::Promised,
+            if assumptions.disturbed || assumptions.byzantine > 0 || assumptions.faulty_clocks > 0 {
+                return Guarantee::NotNow(asymmetry.unwrap_or_else(|| {
+                    t!("A fault has disturbed the messages or the clocks.").into()
+                }));
             }
+            Guarantee::Promised
         })
         .claims(&[ClaimFilter::SetClock])
         .checker(|scenario| {
