@@ -4,6 +4,7 @@
 //! counts, there is no such account, and the run has its usual one.
 
 mod held;
+mod replies;
 mod struck;
 
 use super::causes;
@@ -12,6 +13,7 @@ use super::written::MAX_EVENTS;
 use crate::votes;
 use held::{Held, Poll, Stop};
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::declarations::account::{Account, Source, Step};
 use quorumscope_engine::declarations::overview::Voting;
@@ -21,7 +23,7 @@ use quorumscope_engine::model::removable;
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
-use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::text::template::{Fields, Rendered, say};
 use quorumscope_engine::world::{World, open};
 use struck::{Fate, Struck};
 
@@ -37,9 +39,13 @@ const AT_LAST: &str = text!(
 const SHORT: &str = text!(
     "{Who} has only {count} of {quorum} votes[ for {value}]: {missing:that|those} of {missing} {missing:is|are} missing."
 );
+const UNPROPOSED: &str = text!(
+    "{Who} lacks the proposal[ of {value}], although it has {count:# vote|# votes} for it: {others:that|those} of {others}."
+);
+const LEFT_BEHIND: &str = text!("In the end, {behind} {behind:is|are} behind the others.");
 
-/// The account of a run whose last fault strikes one vote. A violation matters more, and a node that
-/// lacks a rule may count otherwise.
+/// The account of a run whose last fault strikes one vote or reply. A violation matters more, and a
+/// node that lacks a rule may count otherwise.
 pub(super) async fn of(scenario: &Scenario) -> Option<Account> {
     let is_fault = |action: &FaultInjection| action.is_failure() || action.liar().is_some();
     let last = scenario.script.iter().rposition(is_fault)?;
@@ -54,26 +60,33 @@ pub(super) async fn of(scenario: &Scenario) -> Option<Account> {
     let world = &*whole_run(scenario, MAX_EVENTS).await?;
     (world.properties().iter().all(PropertyStatus::holds)).then_some(())?;
     let struck = Struck::by(world, last)?;
-    let voting = votings.iter().find(|voting| struck.is_of(world, voting))?;
-    let (voters, quorum) = electorate(world, voting)
-        .filter(|last| electorate(&*open(scenario), voting).as_ref() == Some(last))?;
-    let label = struck.vote(world, voting)?;
-    let poll = Poll {
-        world,
-        voting,
-        label,
-        voters,
-        quorum,
+    let mut point = match votings.iter().find(|voting| struck.is_of(world, voting)) {
+        Some(voting) => of_vote(world, voting, struck)?.point(action.at)?,
+        None => replies::point(world, &struck, action.at)?,
     };
-    let count = Count::of(poll, struck)?;
-    let (mut cause, mut point) = (causes::of_action(world, action), count.point(action.at)?);
+    let mut cause = causes::of_action(world, action);
     let transit = struck.transit;
     for step in [&mut cause, &mut point] {
         step.messages = vec![transit.message];
         step.nodes.extend([transit.from, transit.to]);
-        step.nodes = Vec::from_iter(count.all_nodes().filter(|node| step.nodes.contains(node)));
+        let all_nodes = (0..scenario.total_nodes()).map(NodeId);
+        step.nodes = Vec::from_iter(all_nodes.filter(|node| step.nodes.contains(node)));
     }
     Some(Account::new(vec![cause], point, Source::Count))
+}
+
+/// The count that a struck vote is part of, unless the voters change during the run.
+fn of_vote<'a>(world: &'a dyn World, voting: &'static Voting, struck: Struck) -> Option<Count<'a>> {
+    let (voters, quorum) = electorate(world, voting)
+        .filter(|last| electorate(&*open(world.scenario()), voting).as_ref() == Some(last))?;
+    let poll = Poll {
+        world,
+        voting,
+        label: struck.vote(world, voting)?,
+        voters,
+        quorum,
+    };
+    Count::of(poll, struck)
 }
 
 /// The voters, and the size of a quorum.
@@ -86,6 +99,16 @@ fn electorate(world: &dyn World, voting: &Voting) -> Option<(Vec<NodeId>, usize)
     Some((servers.collect(), sizes.quorum as usize))
 }
 
+/// The correct voters that have executed less than another by the end of the run.
+fn laggards(poll: &Poll<'_>) -> Vec<NodeId> {
+    let reached = |node: NodeId| poll.world.executed(node).last().map(|entry| entry.sequence);
+    let mut correct = poll.voters.clone();
+    correct.retain(|node| Condition::of(poll.world, *node).is_correct());
+    let furthest = poll.voters.iter().filter_map(|node| reached(*node)).max();
+    correct.retain(|node| reached(*node) < furthest);
+    correct
+}
+
 /// The votes for one value at the recipient of a struck message.
 struct Count<'a> {
     poll: Poll<'a>,
@@ -94,13 +117,19 @@ struct Count<'a> {
     value: u64,
     /// The voters of this count whose messages any fault of the script has struck.
     hindered: Vec<NodeId>,
+    /// The correct recipients of struck messages that end the run with less executed than others.
+    behind: Vec<NodeId>,
 }
 
 impl<'a> Count<'a> {
     fn of(poll: Poll<'a>, struck: Struck) -> Option<Self> {
         let (world, transit) = (poll.world, struck.transit);
         let (held, status) = (poll.held_by(transit.to), world.node_status(transit.to));
-        let value = held.leading(poll.quorum)?;
+        let value = if transit.forged && struck.is_proposal(world) {
+            held.genuine()?
+        } else {
+            held.leading(poll.quorum)?
+        };
         let votes = held.votes_for(value)?;
         let is_repeat =
             (votes.iter()).any(|&(at, voter)| voter == transit.from && at < transit.sent);
@@ -121,7 +150,14 @@ impl<'a> Count<'a> {
                 })
         };
         let all = (0..world.scenario().script.len()).filter_map(|index| Struck::by(world, index));
-        let senders = Vec::from_iter(all.filter(is_in_count).map(|other| other.transit.from));
+        let all = Vec::from_iter(all);
+        let mut behind = laggards(&poll);
+        behind.retain(|node| all.iter().any(|other| other.transit.to == *node));
+        let senders = Vec::from_iter(
+            all.into_iter()
+                .filter(is_in_count)
+                .map(|other| other.transit.from),
+        );
         let hindered = Vec::from_iter(
             poll.voters
                 .iter()
@@ -135,6 +171,7 @@ impl<'a> Count<'a> {
             held,
             value,
             hindered,
+            behind,
         })
     }
 
@@ -145,14 +182,40 @@ impl<'a> Count<'a> {
     /// The point, after the fault that `began` at an instant.
     fn point(&self, began: Time) -> Option<Step> {
         let votes = self.held.votes_for(self.value)?;
-        let earliest = match self.struck.fate {
-            Fate::Delayed => Time(began.0 + 1),
-            _ => Time(began.0 + 1).max(self.struck.ended),
-        };
-        match votes.get(self.poll.quorum.checked_sub(1)?) {
-            Some(&(at, last)) => self.reached(&votes, at.max(earliest), last),
+        let earliest = self.struck.settled(began);
+        let transit = self.struck.transit;
+        let mut complete = votes.get(self.poll.quorum.checked_sub(1)?).copied();
+        // Votes for a proposal are of no use to a node until it has that proposal.
+        if self.struck.is_proposal(self.poll.world) {
+            let proposal = votes.iter().find(|(_, voter)| *voter == transit.from);
+            match (proposal, complete) {
+                (Some(&late), Some((at, _))) if late.0 > at => complete = Some(late),
+                (None, _) if transit.forged || complete.is_some() => {
+                    return self.unproposed(&votes, earliest);
+                }
+                _ => {}
+            }
+        }
+        match complete {
+            Some((at, last)) => self.reached(&votes, at.max(earliest), last),
             None => self.missed(&votes, earliest),
         }
+    }
+
+    /// The votes for a proposal that never reaches the node.
+    fn unproposed(&self, votes: &[(Time, NodeId)], earliest: Time) -> Option<Step> {
+        let has_voted = |node: &NodeId| votes.iter().any(|(_, voter)| voter == node);
+        // A node that votes for the value has learnt it in another way.
+        if has_voted(&self.struck.transit.to) {
+            return None;
+        }
+        let others = Vec::from_iter(self.all_nodes().filter(has_voted));
+        let fields = self.fields(others.len())?.nodes("others", &others);
+        let step = Step::naming(votes.last()?.0.max(earliest), say(UNPROPOSED, &fields));
+        if self.behind.is_empty() {
+            return Some(step);
+        }
+        Some(followed_by(step, say(LEFT_BEHIND, &fields)))
     }
 
     /// The votes at an instant by which the `last` voter has completed the quorum.
@@ -161,10 +224,6 @@ impl<'a> Count<'a> {
         let has_voted = |node: &NodeId| votes.iter().any(|vote| vote.0 <= at && vote.1 == *node);
         let mut others = Vec::from_iter(self.all_nodes().filter(has_voted));
         let mut fields = self.fields(others.len())?.node("sender", last);
-        // Votes for a proposal that it lacks are of no use to a node.
-        if self.struck.is_proposal(self.poll.world) && !has_voted(&transit.from) {
-            return None;
-        }
         if has_voted(&transit.to) {
             fields = fields.node("itself", transit.to);
         }
@@ -194,7 +253,10 @@ impl<'a> Count<'a> {
         }));
         let settled = votes.last()?.0.max(earliest);
         let overtaken = ahead.iter().map(|(at, _)| settled.max(*at)).max();
+        // The missing vote of this node may in turn keep another from its quorum.
+        let has_other_victim = (self.behind.iter()).any(|node| *node != self.struck.transit.to);
         let (at, sequel) = match (overtaken, self.held.stop) {
+            (Some(at), _) if has_other_victim => (at, LEFT_BEHIND),
             (Some(at), stop) if stop.is_none_or(|(end, _)| at < end) => {
                 (at, text!("It falls behind {others}."))
             }
@@ -209,11 +271,8 @@ impl<'a> Count<'a> {
             "others",
             &Vec::from_iter(ahead.iter().map(|(_, node)| *node)),
         );
-        let mut step = Step::naming(at, say(SHORT, &fields));
-        let sequel = Step::naming(at, say(sequel, &fields));
-        step.sentence = format!("{} {}", step.sentence, sequel.sentence);
-        step.nodes.extend(sequel.nodes);
-        (at >= settled).then_some(step)
+        let step = Step::naming(at, say(SHORT, &fields));
+        (at >= settled).then(|| followed_by(step, say(sequel, &fields)))
     }
 
     fn fields(&self, count: usize) -> Option<Fields<'a>> {
@@ -226,6 +285,7 @@ impl<'a> Count<'a> {
         let name = votes::name(world, self.poll.voting, label)?;
         let fields = Fields::new(membership)
             .node("who", node)
+            .nodes("behind", &self.behind)
             .number("count", count as u64)
             .number("quorum", self.poll.quorum as u64);
         // A candidate's votes are for itself.
@@ -234,4 +294,12 @@ impl<'a> Count<'a> {
             Some(name).filter(|name| *name != membership.short(node)),
         ))
     }
+}
+
+/// A step with one more sentence, and with the nodes that this names.
+fn followed_by(mut step: Step, sequel: Rendered) -> Step {
+    let sequel = Step::naming(step.at, sequel);
+    step.sentence = format!("{} {}", step.sentence, sequel.sentence);
+    step.nodes.extend(sequel.nodes);
+    step
 }

@@ -4,11 +4,13 @@ use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::{Source, Step};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::open;
 use quorumscope_explain::account::{self, Focus};
 use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::story;
 use quorumscope_systems as systems;
 use quorumscope_testkit::read;
 use serde_json::{Value, json};
@@ -88,6 +90,7 @@ fn assert_is_true(point: &Step, scenario: &Scenario, struck: &Transit) {
         return;
     }
     let (_, list) = says.split_once(": ").unwrap();
+    let list = list.split(". ").next().unwrap();
     let numbers = list.split(|sign: char| !sign.is_ascii_digit());
     let named = Vec::from_iter(numbers.flat_map(str::parse).map(NodeId));
     assert!(named.iter().all(|voter| has_arrived(*voter)), "{says}");
@@ -177,4 +180,89 @@ fn the_sentence_follows_one_fault_and_then_a_second() {
     let short = says(&[(1, "other-digest"), (2, "other-digest")]);
     let missing = "Replica 3 has only 2 of 3 votes for m1: those of replicas 1 and 2 are missing. ";
     assert!(short.starts_with(missing), "{short}");
+}
+
+/// The first message of a kind between two nodes, in a run without faults.
+fn message(system: &str, kind: &str, from: u16, to: u16) -> Transit {
+    let mut world = open(&scenario(system, &[]));
+    world.record(true);
+    world.run_until(Time::NEVER, u64::MAX);
+    let arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let mut all = arrows.map(|arrow| arrow.transit);
+    let found = all.find(|own| {
+        let name = world.kinds()[usize::from(own.kind)].name;
+        name == kind && own.from.0 == from && own.to.0 == to
+    });
+    found.expect(kind)
+}
+
+/// The ending after faults of the first messages of some kinds, each with its sender and recipient.
+fn ending(system: &str, faults: &[(&str, u16, u16, &str)]) -> String {
+    let script = faults
+        .iter()
+        .map(|&(kind, from, to, how)| strike(system, &message(system, kind, from, to), how));
+    let point = count(&scenario(system, &Vec::from_iter(script)));
+    point.map(|point| point.sentence).unwrap_or_default()
+}
+
+#[test]
+fn a_fault_of_a_reply_ends_on_what_its_client_has_counted() {
+    let specs = systems::ALL.iter().map(|system| system.spec);
+    let compares_replies = |spec: &&Spec| spec.choices.iter().any(|lie| lie.name == "false-result");
+    let names = Vec::from_iter(specs.filter(compares_replies).map(|spec| spec.name));
+    assert!(names.len() >= 3, "{names:?}");
+    for system in names {
+        let faults = [("reply", 1, 4, "false-result"), ("reply", 2, 4, "drop")];
+        let says = ending(system, &faults);
+        let counted = "2 matching replies, from replicas 0 and 3.";
+        let says = says.replace("validator", "replica");
+        assert!(
+            says.contains("request m1") && says.ends_with(counted),
+            "{system}: {says}"
+        );
+        let lost = [0, 1, 2].map(|from| ("reply", from, 4, "drop"));
+        let says = ending(system, &lost);
+        assert!(
+            says.contains("request m1, and asked again"),
+            "{system}: {says}"
+        );
+    }
+}
+
+#[test]
+fn a_false_proposal_ends_on_the_votes_that_its_recipient_cannot_use() {
+    for lie in ["null-proposal", "other-request"] {
+        let says = ending("pbft", &[("pre-prepare", 0, 3, lie)]);
+        let counted = "Replica 3 lacks the proposal of m1, although it has 2 votes for it: those of replicas 1 and 2.";
+        assert!(says.starts_with(counted), "{lie}: {says}");
+    }
+}
+
+#[test]
+fn the_replica_that_ends_behind_is_named() {
+    let faults = [
+        ("commit", 3, 1, "other-digest"),
+        ("pre-prepare", 0, 2, "drop"),
+    ];
+    let says = ending("pbft", &faults);
+    assert!(
+        says.ends_with("In the end, replica 1 is behind the others."),
+        "{says}"
+    );
+}
+
+#[test]
+fn a_message_that_is_no_vote_ends_on_its_own_request() {
+    for (system, kind, from, to) in [
+        ("tendermint", "request", 4, 3),
+        ("hotstuff", "request", 4, 3),
+    ] {
+        let run = scenario(
+            system,
+            &[strike(system, &message(system, kind, from, to), "drop")],
+        );
+        let stories = finish(story::of(&run));
+        let says = &stories[0].beats.last().unwrap().says;
+        assert!(says.contains("m1"), "{system}: {says}");
+    }
 }

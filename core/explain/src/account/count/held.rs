@@ -152,6 +152,13 @@ impl Held {
         )
     }
 
+    /// The value with the most votes, of those that no forged vote is for.
+    pub(super) fn genuine(&self) -> Option<u64> {
+        let values = self.ballots.iter().map(|ballot| ballot.value);
+        let counted = values.filter_map(|value| Some((self.votes_for(value)?.len(), value)));
+        counted.max().map(|(_, value)| value)
+    }
+
     /// When each vote for a value came, and from whom. The trace does not show whether a node has
     /// accepted a forged one, so with such a vote there is no count.
     pub(super) fn votes_for(&self, value: u64) -> Option<Vec<(Time, NodeId)>> {

@@ -76,6 +76,14 @@ impl Struck {
         (is_alone || fate == Fate::Lie).then_some(first)
     }
 
+    /// The first instant at which a picture shows its fate, after the fault that `began` earlier.
+    pub(super) fn settled(&self, began: Time) -> Time {
+        match self.fate {
+            Fate::Delayed => Time(began.0 + 1),
+            _ => Time(began.0 + 1).max(self.ended),
+        }
+    }
+
     /// Whether messages of its kind are votes in this step.
     pub(super) fn is_of(&self, world: &dyn World, voting: &Voting) -> bool {
         voting.votes.contains(&kind_name(&self.transit, world))

@@ -14,7 +14,8 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::cue::{Role, Sign};
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::parameter::Args;
+use quorumscope_engine::model::protocol::{self, NodeId, Op};
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::world::{World, issued_requests};
@@ -97,6 +98,27 @@ pub(super) fn lateness(
     let latency = request.end().unwrap_or(now).min(now).since(request.at);
     let late = Span(latency.0.saturating_sub(usual_latency(request, calm)?.0));
     (late > delay.times(LATE_DELAYS)).then_some(late)
+}
+
+/// Whether the message that the arguments of an action describe is about a request.
+fn belongs_to(message: &Args, op: Op, world: &dyn World) -> bool {
+    let mut kinds = world.kinds().iter();
+    let kind = kinds.find(|kind| message.names("kinds").contains(&kind.name));
+    let Some((kind, sequence)) = kind.zip(message.number("sequence")) else {
+        return false;
+    };
+    match kind.about {
+        protocol::About::Request => {
+            sequence == i64::from(op.number)
+                && [message.node("from"), message.node("to")].contains(&Some(op.client))
+        }
+        protocol::About::Number => {
+            let decided = world.event_log().decided.get(&sequence.unsigned_abs());
+            let mut ops = decided.into_iter().flat_map(|decided| decided.ops.iter());
+            ops.any(|own| own.client == op.client && own.number == op.number)
+        }
+        protocol::About::State | protocol::About::View => false,
+    }
 }
 
 async fn advance(world: &mut dyn World, to: Time) {
@@ -197,8 +219,21 @@ impl Plot<'_> {
         let answered = all.iter().filter_map(|it| Some((it.response?.0, **it)));
         let answered = answered.filter(|it| it.0 <= state.at);
         // One that was under way may have passed the faulty node already.
-        let witness = answered.min_by_key(|(end, it)| (it.at < self.onset.at, *end));
+        let witness = answered.min_by_key(|(end, request)| {
+            (!self.strikes(request), request.at < self.onset.at, *end)
+        });
         witness.map(|witness| witness.1).or(victim)
+    }
+
+    /// Whether the story is that of a fault of one message, which belongs to this request.
+    fn strikes(&self, request: &RequestRecord) -> bool {
+        let scenario = self.scenario();
+        let mut actions = self.onset.changes.iter().filter_map(|change| change.action);
+        actions.any(|index| {
+            let action = &scenario.script[index];
+            matches!(action.fault.name, names::TAMPER | names::DICTATE)
+                && belongs_to(&action.args, request.op, &*self.run.world)
+        })
     }
 
     /// Why work that waits at the end of the story stands still, if the run shows that it does.

@@ -1,0 +1,68 @@
+//! What a client has counted, after a fault of one of the replies that it compares.
+
+use super::struck::Struck;
+use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::account::Step;
+use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::text;
+use quorumscope_engine::text::template::{Fields, say};
+use quorumscope_engine::trace::EventKind;
+use quorumscope_engine::world::World;
+
+const ACCEPTS: &str = text!(
+    "{Who} accepts the result of request {request}: it has {count:# reply|# matching replies}, from {others}."
+);
+const HAD_ACCEPTED: &str = text!(
+    "{Who} has already accepted the result of request {request}: it had {count:# reply|# matching replies}, from {others}."
+);
+const ASKED_AGAIN: &str = text!(
+    "{Who} had too few matching replies to request {request}, and asked again. Now it has {count}, from {others}."
+);
+
+/// The step in which the recipient of a struck reply accepts a result. There is none for another
+/// message, or if the replies in the trace are not those that the client claims to have counted.
+pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<Step> {
+    let (reply, scenario) = (struck.transit, world.scenario());
+    if scenario.quorums().is_none() || !scenario.membership.is_client(reply.to) {
+        return None;
+    }
+    let operations = Operations::of(world);
+    let number = operations.carried(&reply)?.number;
+    let mut arrived: Vec<(NodeId, u64)> = Vec::new();
+    let mut has_asked_again = false;
+    let events = world.event_log().events.iter();
+    for event in events.filter(|event| event.node == reply.to) {
+        match event.kind {
+            EventKind::Delivered(other)
+                if other.kind == reply.kind && other.label.sequence == reply.label.sequence =>
+            {
+                arrived.push((other.from, other.label.digest));
+            }
+            EventKind::Sent { label, .. } if label.sequence == reply.label.sequence => {
+                has_asked_again |= event.at > began;
+            }
+            EventKind::Claimed(Claim::Answered { op, result, by, .. }) if op.number == number => {
+                let mut senders = Vec::from_iter((0..scenario.servers()).map(NodeId));
+                senders.retain(|sender| arrived.contains(&(*sender, result)));
+                let fields = Fields::new(&scenario.membership)
+                    .node("who", reply.to)
+                    .text("request", operations.name(op))
+                    .number("count", by)
+                    .nodes("others", &senders);
+                let at = event.at.max(struck.settled(began));
+                let template = if has_asked_again {
+                    ASKED_AGAIN
+                } else if at > event.at {
+                    HAD_ACCEPTED
+                } else {
+                    ACCEPTS
+                };
+                let step = Step::naming(at, say(template, &fields));
+                return (senders.len() == by as usize).then_some(step);
+            }
+            _ => {}
+        }
+    }
+    None
+}
