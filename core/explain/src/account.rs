@@ -1,7 +1,7 @@
 //! The account of a run: what it means, in a few steps that end on its point.
 //!
 //! An account is a function of the scenario. It is [`written`] if an author's words fit the run.
-//! A fault of one vote ends on what its recipient has counted (`count`). Otherwise the point is the
+//! A fault of one vote or reply ends on what its recipient has counted (`count`). Otherwise the point is the
 //! first sentence of the outcome's reason, so the two cannot disagree (`ending`). Steps that nobody
 //! has written are inferred (`lead`): the faults, their detection and the recovery, or the phases of
 //! a run without faults.
@@ -61,7 +61,7 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     let mut account = match (point, moment) {
         (Some(account), _) => account,
         (None, Some(moment)) => ending::at(scenario, &stories, moment).await,
-        (None, None) => ending::of(scenario, &stories, added_at).await,
+        (None, None) => ending::of(scenario, &stories, added).await,
     };
     let run = Recording::until(scenario, account.point.at).await;
     account.lead = match has_lead {

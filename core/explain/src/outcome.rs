@@ -139,12 +139,20 @@ pub struct Outcome {
     property: Option<usize>,
     is_confirmed: bool,
     bottleneck: Option<Value>,
+    past_violation: Option<PastViolation>,
+}
+
+/// A violation in the past tense.
+#[derive(Clone, Debug, PartialEq)]
+struct PastViolation {
+    /// From when on an ending tells it so.
+    from: Time,
+    sentence: String,
 }
 
 impl Outcome {
     /// The faults and settings without which the failure that is told is gone or smaller. If no
-    /// single fault explains it, they are all faults that acted and
-    /// had a part in it.
+    /// single fault explains it, they are the faults that it needs, and those that can stand in for one.
     #[must_use]
     pub fn causes(&self) -> &[Cause] {
         &self.causes
@@ -215,6 +223,19 @@ impl Outcome {
     #[must_use]
     pub fn sentences(&self) -> [&str; 2] {
         [&self.reason.fact, &self.reason.cause]
+    }
+
+    /// The words that close the run at an instant: what happened, and any violation so far. A
+    /// violation that may be over by then is told in the past tense.
+    #[must_use]
+    pub fn ending(&self, now: Time) -> String {
+        match &self.past_violation {
+            Some(past) if past.from <= now && self.kind == OutcomeKind::Violated => {
+                past.sentence.clone()
+            }
+            Some(past) if past.from <= now => word::joined(&[&self.reason.fact, &past.sentence]),
+            _ => self.reason.fact.clone(),
+        }
     }
 
     /// For a violation of agreement, the voters for each of the two conflicting values.

@@ -63,6 +63,7 @@ const COPIES: &[&str] = &[
     "No property could be checked",
     "holds in the whole run",
     "with or without this action",
+    "was violated at {time}",
     "Without the later faults and repairs",
     "At that time",
     "ended at its time limit",

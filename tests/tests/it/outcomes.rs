@@ -1,5 +1,6 @@
 //! The outcome of a run: its kind, and its reason against the trace.
 
+mod bystanders;
 mod causes;
 mod evidence;
 mod faulty;

@@ -23,14 +23,15 @@ const MAX_EVENTS: u64 = 50_000_000;
 /// So many requests are a load.
 const MANY_REQUESTS: usize = 20;
 
-/// The first sentence of the reason, where all that it says has happened. That is never before the
-/// story of an action that was `added_at` an instant.
-pub(super) async fn of(scenario: &Scenario, stories: &[Story], added_at: Option<Time>) -> Account {
+/// The outcome's ending, where all that it says has happened. That is never before the story of an
+/// action that the reader has `added`.
+pub(super) async fn of(scenario: &Scenario, stories: &[Story], added: Option<usize>) -> Account {
+    let added_at = added.map(|index| scenario.script[index].at);
     let trials = Trials::with_budget(u64::MAX);
     let is_long = |world: &dyn World| world.events() > MAX_EVENTS;
     let world = trials.run_until(scenario, Time::NEVER, &is_long).await;
     let world = &*world.expect("the budget has no limit");
-    let Some((mut at, outcome)) = outcome::conclusion(world, stories).await else {
+    let Some((mut at, mut outcome)) = outcome::conclusion(world, stories).await else {
         return inferred(so_far(world), Callouts::Any);
     };
     if added_at > Some(at) {
@@ -38,6 +39,13 @@ pub(super) async fn of(scenario: &Scenario, stories: &[Story], added_at: Option<
             .iter()
             .rfind(|story| Some(story.start()) >= added_at);
         at = story.map_or(world.now(), Story::end);
+        // An earlier violation says nothing about what the reader has done.
+        if outcome.kind() == OutcomeKind::Violated
+            && let Some((later, own)) = outcome::deciding_event(scenario, added, stories).await
+        {
+            at = at.max(later);
+            outcome = own;
+        }
     }
     let mut account = of_outcome(&outcome, world, at.min(scenario.until));
     // The reader's own action must stay in the picture.
@@ -70,7 +78,7 @@ fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
     let nodes = witness
         .map(|witness| &witness.nodes)
         .filter(|nodes| nodes.len() > 1);
-    let mut point = Step::new(at, outcome.sentences()[0]);
+    let mut point = Step::new(at, outcome.ending(at));
     point.title = Some(outcome.heading(world.scenario().spec));
     point.nodes = nodes.cloned().unwrap_or_default();
     let mut account = inferred(point, violated.map_or(Callouts::Off, Callouts::First));

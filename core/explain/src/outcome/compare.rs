@@ -1,6 +1,7 @@
 //! Compares a run with replays of changed scenarios, and gathers the evidence for its reason.
 
 pub(super) mod bottleneck;
+mod bystanders;
 pub(super) mod causes;
 pub(super) mod diagnosis;
 pub(super) mod factors;
@@ -20,6 +21,7 @@ use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::{ActionKind, names};
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use std::cell::OnceCell;
 
@@ -64,6 +66,31 @@ pub(crate) struct Seen {
     pub(super) is_ahead: bool,
     /// The property that is violated with or without the action which the reason is about.
     pub(super) old_violation: Option<&'static Property>,
+    /// The violation that the reason is about, or else the gravest.
+    pub(super) violation: Option<Breach>,
+}
+
+/// When a property was first violated.
+#[derive(Clone, Copy)]
+pub(crate) struct Breach {
+    pub(super) property: &'static Property,
+    pub(super) at: Time,
+    /// When a fault next begins or ends. From then on, the witness may no longer describe the run.
+    pub(super) outdated: Option<Time>,
+}
+
+impl Breach {
+    fn new(scenario: &Scenario, property: &'static Property, at: Time) -> Self {
+        let faults = scenario.script.iter();
+        let faults =
+            faults.filter(|action| action.is_failure() || action.kind() == ActionKind::Repair);
+        let changes = faults.flat_map(|action| [Some(action.at), action.until]);
+        Self {
+            property,
+            at,
+            outdated: changes.flatten().filter(|change| *change > at).min(),
+        }
+    }
 }
 
 impl Evidence {
@@ -123,6 +150,7 @@ impl Evidence {
         let (run, trials) = (Record::of(world, explainer), Trials::of(world));
         let mut seen = Seen {
             witness: Some(told(world, witness)),
+            violation: Some(Breach::new(scenario, property, witness.at)),
             ..Seen::default()
         };
         if trials.afford(world) {
@@ -144,10 +172,16 @@ impl Evidence {
         let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
         // The second budget is for replays that only add detail.
         let (trials, spare) = (Trials::of(world), Trials::of(world));
-        let (run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
+        let (mut run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
+        // Any other finding has more to tell than a wait that is over.
+        if !matches!(finding, Finding::Tolerated | Finding::Unguaranteed(_)) {
+            run.voters.holdup = None;
+        }
         let (kind, mut seen) = (finding.kind(), Seen::default());
         let incidental = Violation::gravest(world.properties(), &|it| !it.is_of_progress());
         seen.given_up = incidental.map(|it| it.property);
+        seen.violation =
+            incidental.map(|gravest| Breach::new(scenario, gravest.property, gravest.witness.at));
         seen.is_staged = kind == OutcomeKind::OutOfTime
             && timeouts::are_off(scenario, explainer.timeouts)
             && run

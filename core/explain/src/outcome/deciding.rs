@@ -93,6 +93,7 @@ pub async fn deciding_event(
     evidence.run.leaders.failover.take_if(|it| it.at < since);
     (evidence.run.leaders.disturbance).take_if(|disturbance| disturbance.at < since);
     evidence.seen.reaction.take_if(|(at, _)| *at < since);
+    (evidence.run.voters.holdup).take_if(|holdup| holdup.to < since || holdup.to > at);
     Some((at, outcome_at(evidence, at, has_future, old)))
 }
 
@@ -144,7 +145,9 @@ pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(
         run.acted().map(|fault| fault.action.at).max(),
         stories.last().map(Story::end),
         run.leaders.changes.last().map(|change| change.at),
-        run.voters.outage.as_ref().map(|outage| outage.to),
+        run.voters.last_outage().map(|outage| outage.to),
+        run.voters.holdup.as_ref().map(|holdup| holdup.to),
+        evidence.seen.violation.map(|violation| violation.at),
     ];
     let at = later
         .into_iter()
@@ -266,10 +269,12 @@ async fn instant(
         let responses = requests.filter_map(|request| Some(request.response?.0));
         responses.filter(|at| *at >= answered).min()
     };
+    let holdup_end = run.voters.holdup.as_ref().map(|holdup| holdup.to);
     // When the run took the turn that its reason tells.
     let turn = match finding {
         Finding::TimeoutTooShort => run.leaders.first_needless.as_ref().map(|it| it.timer.1),
-        Finding::Recovered => run.voters.outage.as_ref().map(|outage| outage.to),
+        Finding::Recovered => run.voters.last_outage().map(|outage| outage.to),
+        _ if holdup_end.is_some() => holdup_end,
         _ if seen.own.is_some() => None,
         _ => (run.leaders.failover.map(|failover| failover.at))
             .or(run.leaders.disturbance.map(|disturbance| disturbance.at)),

@@ -123,8 +123,21 @@ impl Record {
         explainer: &Explainer,
         trials: &Trials,
     ) {
-        self.voters = voters::history(world, explainer, self, trials).await;
+        let acted = Vec::from_iter(self.acted());
+        self.voters = voters::history(world, explainer, self, &acted, trials).await;
         self.leaders = leaders::history(world, explainer, trials).await;
+    }
+
+    /// Adds only the voters over time. Here a fault takes its voter away even if it meets no
+    /// message, because the work of a replay may be done by then.
+    pub(super) async fn add_shortages(
+        &mut self,
+        world: &dyn World,
+        explainer: &Explainer,
+        trials: &Trials,
+    ) {
+        let all = Vec::from_iter(&self.faults);
+        self.voters = voters::history(world, explainer, self, &all, trials).await;
     }
 
     /// Enters when the lasting faults end in the whole run, of which this is the beginning.

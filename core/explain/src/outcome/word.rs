@@ -20,8 +20,9 @@ use super::compare::factors::Cause;
 use super::explainer::Reason;
 pub(super) use super::explainer::scenario_fields as fields;
 use super::figure::Roll;
+use super::measure::voters::Outage;
 use super::measure::{Fault, Record};
-use super::{Grade, Outcome, OutcomeKind};
+use super::{Grade, Outcome, OutcomeKind, PastViolation};
 pub(crate) use contrasts::{clause, in_whole_run};
 use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
@@ -104,6 +105,7 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
         property: finding.property(run),
         is_confirmed: evidence.is_confirmed,
         bottleneck,
+        past_violation: past_violation(evidence),
     }
 }
 
@@ -244,6 +246,32 @@ fn roll_fields<'a>(run: &'a Record, roll: &Roll) -> Fields<'a> {
         .number("count", roll.answering() as u64)
         .number("n", roll.members.len() as u64)
         .number("quorum", roll.needed as u64)
+}
+
+fn outage_fields<'a>(run: &'a Record, outage: &Outage) -> Fields<'a> {
+    fields(&run.setup)
+        .number("count", outage.votes as u64)
+        .number("n", outage.roll.members.len() as u64)
+        .number("quorum", outage.roll.needed as u64)
+        .text("time", naming::since_start(outage.from))
+        .text("end", naming::since_start(outage.to))
+}
+
+/// The run's violation, for an ending that does not tell it as it happens.
+fn past_violation(evidence: &Evidence) -> Option<PastViolation> {
+    let breach = evidence.seen.violation?;
+    let from = match evidence.finding {
+        // Decisions that conflict do so for good.
+        Finding::Violated(_) if evidence.explainer.is_consensus => return None,
+        Finding::Violated(_) => breach.outdated?,
+        _ => breach.at,
+    };
+    let title = evidence.run.setup.spec.property_title(breach.property.name);
+    let time = naming::since_start(breach.at);
+    Some(PastViolation {
+        from,
+        sentence: t!("“{title}” was violated at {time}.", title, time),
+    })
 }
 
 /// Says that too few correct voters are left, if the votes of traitors could make up for them.

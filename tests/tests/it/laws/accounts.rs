@@ -283,10 +283,27 @@ fn nothing_is_said_twice(run: &Run, steps: &[Told]) -> Vec<String> {
 }
 
 fn the_ending_is_the_first_sentence_of_the_reason(run: &Run, steps: &[Told]) -> Vec<String> {
-    let (outcome, (_, told)) = (outcome::of(&*run.world).unwrap(), ending(steps));
+    let (outcome, (at, told)) = (outcome::of(&*run.world).unwrap(), ending(steps));
     let own = under_load(run, told).unwrap_or(told);
-    let is_same = outcome.sentences()[0].eq_ignore_ascii_case(own);
-    Vec::from_iter((!is_same).then(|| told.clone()))
+    // A violation that the reason is not about follows in a sentence of its own.
+    let (first, rest) = own.split_at(outcome.sentences()[0].len().min(own.len()));
+    let is_same = outcome.sentences()[0].eq_ignore_ascii_case(first);
+    let is_violated = |title: &String| rest.starts_with(&format!(" “{title}” was violated at"));
+    let properties = run.world.properties().iter();
+    let mut violations = properties.filter(|status| status.promise.name != "progress");
+    let must_tell = outcome.kind() != OutcomeKind::Violated
+        && violations.any(|status| {
+            status
+                .witnesses
+                .first()
+                .is_some_and(|first| first.at <= *at)
+        });
+    let is_complete = if must_tell {
+        run.violated().iter().any(is_violated)
+    } else {
+        rest.is_empty()
+    };
+    Vec::from_iter((!is_same || !is_complete).then(|| told.clone()))
 }
 
 /// The ending of a service without faults, which is shown while its queues are in use.

@@ -37,7 +37,22 @@ pub(super) const LAWS: &[Law] = &[
         &["At worst, {count}"],
         the_worst_instant_has_the_fewest_voters,
     ),
-    law(&["there was no quorum of"], an_outage_counts_all_votes),
+    law(&["there was no quorum of"], |said| {
+        an_outage_has_its_votes(said, |(_, all)| all)
+    }),
+    law(&["outages lasted from"], |said| {
+        an_outage_has_its_votes(said, |(_, all)| all) && outages_are_counted(said)
+    }),
+    law(&["This is the last of"], outages_are_counted),
+    law(&["The work waited from"], |said| {
+        let mut ends = said.run.states().iter().map(|state| state.at);
+        let is_awaited = |at: Time| {
+            said.run.scenario().clients() == 0
+                || said.run.requests().any(|request| request.is_open_at(at))
+        };
+        an_outage_has_its_votes(said, |(correct, _)| correct)
+            && ends.any(|at| said.is_time("end", at) && is_awaited(at))
+    }),
     law(&["There is a quorum."], |said| {
         let last = said.run.states().last().unwrap();
         2 * count(said.run, last, None).1 > said.run.voters().len() as u64
@@ -271,11 +286,29 @@ fn the_worst_instant_has_the_fewest_voters(said: &Statement<'_>) -> bool {
         && (changes_members(said.run) || fits(said.run) || fits(&Run::of(&felt)))
 }
 
-fn an_outage_counts_all_votes(said: &Statement<'_>) -> bool {
+/// An interval without a quorum is an outage only if work waits, so there may be more of those.
+fn outages_are_counted(said: &Statement<'_>) -> bool {
+    let intervals = |asker| {
+        let states = said.run.states().iter();
+        let mut is_short =
+            Vec::from_iter(states.map(|state| count(said.run, state, asker).1 < quorum(said.run)));
+        is_short.dedup();
+        is_short.into_iter().filter(|is_short| *is_short).count() as u64
+    };
+    changes_members(said.run)
+        || askers(said.run).any(|asker| (2..=intervals(asker)).contains(&said.number("outages")))
+}
+
+/// `counted` chooses between the correct voters and all votes.
+fn an_outage_has_its_votes(said: &Statement<'_>, counted: fn((u64, u64)) -> u64) -> bool {
     let states = said.run.states();
     let needed = said.number("quorum");
     let fits = |asker| {
-        let votes = Vec::from_iter(states.iter().map(|state| count(said.run, state, asker).1));
+        let votes = Vec::from_iter(
+            states
+                .iter()
+                .map(|state| counted(count(said.run, state, asker))),
+        );
         (0..states.len())
             .filter(|first| said.is_time("time", states[*first].at))
             .any(|first| {

@@ -1,7 +1,8 @@
 //! The laws of the sentences about requests, replays and bottlenecks.
 
+use super::quorums::quorum;
 use super::quotes;
-use super::run::Run;
+use super::run::{Run, State};
 use super::statement::{Law, Statement, law};
 use crate::outcomes::replays::without;
 use quorumscope_engine::base::time::{Span, Time};
@@ -44,6 +45,25 @@ pub(super) const LAWS: &[Law] = &[
     }),
     law(&["Because of {some}, {what}"], |said| {
         names_its_replay(said) && remedied(said).failed() == 0 && said.ends_truly(said.run)
+    }),
+    law(&["That is due to"], |said| {
+        // Without the faults that it does not name, the run still goes worse than without any.
+        let mut named = said.run.scenario().clone();
+        for (index, action) in named.script.iter_mut().enumerate() {
+            if action.is_failure() && !is_named(said, index) {
+                (action.at, action.until) = (named.until + Span(1), None);
+            }
+        }
+        let (named, calm) = (Run::of(&named), said.run.baseline());
+        let is_short = |state: &State| {
+            let voters = named.voters();
+            (voters.iter()).all(|voter| state.reach(*voter, &voters).0 < quorum(&named))
+        };
+        named.violated().len() > calm.violated().len()
+            || named.failed() > calm.failed()
+            || !named.is_done()
+            || named.latencies().max() > calm.latencies().max()
+            || named.states().iter().any(is_short)
     }),
     law(&["exceeds the capacity: "], |said| {
         outcome::bound(&*said.run.world).is_some_and(|bound| !bound.holds)

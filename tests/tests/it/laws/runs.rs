@@ -13,6 +13,29 @@ use serde_json::{Value, json};
 /// Links, each with further script actions.
 const RARE: &[(&str, &str)] = &[
     (
+        "?n=4&requests=12&latency=40",
+        r#"{"at_ms": 100, "do": "crash", "node": 3},
+            {"at_ms": 500, "until_ms": 2000, "do": "pause", "node": 2},
+            {"at_ms": 4000, "until_ms": 5500, "do": "pause", "node": 1}"#,
+    ),
+    (
+        "?n=4&requests=12&latency=40",
+        r#"{"at_ms": 100, "do": "crash", "node": 3},
+            {"at_ms": 500, "until_ms": 2000, "do": "pause", "node": 2},
+            {"at_ms": 4000, "do": "crash", "node": 1}"#,
+    ),
+    (
+        "?n=7&requests=12&latency=40",
+        r#"{"at_ms": 100, "until_ms": 400, "do": "isolate", "node": 1},
+            {"at_ms": 2000, "do": "crash", "node": 3}, {"at_ms": 2000, "do": "crash", "node": 4},
+            {"at_ms": 2000, "do": "crash", "node": 5}, {"at_ms": 2000, "do": "crash", "node": 6}"#,
+    ),
+    (
+        "?n=8&seed=924&f=1&attack=two-faced&latency=20..60",
+        r#"{"at_ms": 250, "do": "crash", "node": 5}, {"at_ms": 5250, "do": "restart", "node": 5},
+            {"at_ms": 750, "do": "isolate", "node": 3}"#,
+    ),
+    (
         "?gap=0&requests=96&concurrency=32&latency=5&processing_ms=1",
         "",
     ),

@@ -16,7 +16,7 @@ pub(super) const CUES: &str = "the cues";
 
 /// Only digits can fill these fields, which keeps a match from taking words for them.
 const NUMBERS: &[&str] = &[
-    "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open",
+    "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open", "outages",
 ];
 
 /// The values of a sentence's fields, by their names in lower case.

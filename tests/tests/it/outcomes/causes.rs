@@ -58,7 +58,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
     assert_outcome(
         &json!({ "script": script }),
         "no-quorum",
-        &json!([1, 2]),
+        &json!([2]),
         "Without any fault",
     );
     let three = json!({ "script": [crash(0, 0), crash(1, 0), crash(2, 0)] });

@@ -7,6 +7,7 @@ mod audit;
 mod buttons;
 mod by_hand;
 mod captions;
+mod causes;
 mod choices;
 mod clicker;
 mod combinations;

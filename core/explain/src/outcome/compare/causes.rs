@@ -2,13 +2,15 @@
 //!
 //! Removing one of several faults changes the schedule, and what the others strike. So a fault is
 //! named only if it is necessary and sufficient: the failure is gone without it, occurs with it
-//! alone, and is absent from the run without faults.
+//! alone, and is absent from the run without faults. Otherwise all faults share the blame, apart
+//! from the `bystanders`.
 
+use super::bystanders;
 use super::diagnosis::Finding;
 use super::factors::{self, Cause, Factor, without};
 use crate::outcome::explainer;
 use crate::outcome::explainer::Explainer;
-use crate::outcome::measure::{Fault, Record, violated_at, witnesses};
+use crate::outcome::measure::{Fault, Record, violated_at};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::property::{Property, PropertyStatus};
@@ -24,8 +26,8 @@ const PARTS: u64 = 3;
 /// Up to this many changed settings are also reset in pairs.
 const MAX_PAIRED: usize = 5;
 
-/// Up to this many faults are tried as bystanders of a violation.
-const MAX_BYSTANDERS: usize = 4;
+/// Up to this many faults that share the blame get a replay without just them.
+const MAX_NAMED: usize = 3;
 
 /// Whether a figure is clearly greater than another.
 pub(super) const fn exceeds(more: u64, less: u64) -> bool {
@@ -48,7 +50,7 @@ pub(crate) enum Gain {
 /// What a replay has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
-    /// It lacks the one fault that is to blame.
+    /// It lacks the one fault that is to blame, or the few that are left without the bystanders.
     Fault,
     /// It lacks all faults, because no single one explains the failure.
     AllFaults,
@@ -158,60 +160,36 @@ impl Inquiry<'_> {
                 partial.push(found);
             }
         }
-        Some(Contrast {
+        Some(self.of_several(calm, partial).await)
+    }
+
+    /// The contrast for a failure that no single fault explains, given the `calm` replay without all
+    /// faults, and the `partial` ones that have gained something without one.
+    async fn of_several(&self, calm: Contrast, mut partial: Vec<Contrast>) -> Contrast {
+        let mut blamed = calm.removed.clone();
+        let has_failure = self.finding.kind().is_failure() || self.run.voters.holdup.is_some();
+        if has_failure && !self.trials.is_exceeded() {
+            let bystanders = bystanders::among(self, &blamed).await;
+            blamed.retain(|cause| !bystanders.contains(cause));
+        }
+        let is_blamed = |fault: &&Fault| factors::is_among(fault, &blamed);
+        let culprits = Vec::from_iter(self.run.acted().filter(is_blamed));
+        let has_bystanders = (self.run.acted())
+            .any(|fault| factors::is_among(fault, &calm.removed) && !is_blamed(&fault));
+        if has_bystanders
+            && (1..=MAX_NAMED).contains(&culprits.len())
+            && let Some(found) = self.replay(&factors::actions(culprits)).await
+            && found.is_cure
+        {
+            return found;
+        }
+        partial.retain(|found| found.removed.iter().all(|cause| blamed.contains(cause)));
+        Contrast {
             scope: Scope::AllFaults,
             costliest: costliest(partial).map(Box::new),
-            blamed: self.without_bystanders(calm.removed.clone()).await,
+            blamed,
             ..calm
-        })
-    }
-
-    /// Of all faults, those that the told violation needs, and those that can stand in for one.
-    async fn without_bystanders(&self, mut blamed: Factor) -> Factor {
-        let (mut dropped, mut kept) = (Vec::<Factor>::new(), Vec::new());
-        for fault in factors::faults(self.run).into_iter().take(MAX_BYSTANDERS) {
-            match self.recurs_without(&[&dropped.concat()[..], &fault]).await {
-                true => dropped.push(fault),
-                false => kept.push(fault),
-            }
         }
-        let mut bystanders = dropped.concat();
-        // A group of faults may contain one that was dropped by itself.
-        kept.retain(|fault| !fault.iter().any(|cause| bystanders.contains(cause)));
-        for fault in &dropped {
-            let mut others = dropped.concat();
-            others.retain(|cause| !fault.contains(cause));
-            for needed in &kept {
-                if self.recurs_without(&[&others, needed]).await {
-                    bystanders.retain(|cause| !fault.contains(cause));
-                    break;
-                }
-            }
-        }
-        blamed.retain(|cause| !bystanders.contains(cause));
-        blamed
-    }
-
-    /// Whether the same nodes commit the told violation as early, with the same values, without
-    /// these faults. The time alone would not tell: other nodes may violate it at that very instant.
-    async fn recurs_without(&self, faults: &[&[Cause]]) -> bool {
-        let Some(property) = self.violated() else {
-            return false;
-        };
-        let Some(rest) = factors::lacking(self.scenario, &faults.concat()) else {
-            return false;
-        };
-        let (Some(replay), [told, ..]) = (
-            self.measure(&rest).await,
-            witnesses(&self.run.properties, property),
-        ) else {
-            return false;
-        };
-        witnesses(&replay.properties, property).iter().any(|own| {
-            own.at <= told.at
-                && own.nodes == told.nodes
-                && (own.sequence, &own.values) == (told.sequence, &told.values)
-        })
     }
 
     /// The replay without the actions that pass a test, if one of them has acted.
@@ -429,10 +407,12 @@ pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(
         }
         Finding::Recovered => {
             // A replay that is done before the outage has not prevented it.
-            let (outage, mut shortages) =
-                (run.voters.outage.as_ref()?, replay.voters.shortages.iter());
+            let outage = run.voters.last_outage()?;
+            let mut shortages = replay.voters.shortages.iter();
             let remains = shortages.any(|(from, to)| *from < outage.to && outage.from < *to);
-            let is_cure = !remains && replay.voters.outage.is_none() && !replay.is_unfinished;
+            // The earlier outages of the run have causes of their own.
+            let has_fewer = replay.voters.outages.len() < run.voters.outages.len();
+            let is_cure = !remains && has_fewer && !replay.is_unfinished;
             (faster.or(is_cure.then_some(Gain::Quorum))?, is_cure)
         }
         // Results other than responses and decisions have no order.

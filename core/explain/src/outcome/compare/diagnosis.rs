@@ -6,6 +6,7 @@ use super::patience::are_timeouts_to_blame;
 use super::sequel::{Sequel, sequel};
 use crate::outcome::OutcomeKind;
 use crate::outcome::explainer::Explainer;
+use crate::outcome::measure::voters::{Outage, Voters};
 use crate::outcome::measure::{Record, work};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::analysis::no_effect;
@@ -94,15 +95,11 @@ pub(crate) async fn diagnose(
     {
         return (run, Finding::NoQuorum);
     }
-    if let Some(outage) = &run.voters.outage
-        && sequel.is_none()
-        && run.requests.asked > 0
-        && is_unfelt(world, outage.to).await
-    {
-        run.voters.outage = None;
+    if sequel.is_none() && run.requests.asked > 0 {
+        forget_unfelt(world, &mut run.voters).await;
     }
     // Longer timeouts would also outlast an outage.
-    let has_recovered = sequel.is_none() && run.voters.outage.is_some();
+    let has_recovered = sequel.is_none() && !run.voters.outages.is_empty();
     if !has_recovered && are_timeouts_to_blame(world, explainer, (&run, sequel), trials).await {
         return (run, Finding::TimeoutTooShort);
     }
@@ -155,11 +152,23 @@ async fn baseline(world: &dyn World) -> Option<Box<dyn World>> {
     Trials::of(world).run(&world.scenario().baseline()).await
 }
 
-/// Whether each request that was open at an instant took no longer than it does without faults.
-async fn is_unfelt(world: &dyn World, at: Time) -> bool {
+/// Removes the outages that have delayed no request. If the longest has not, the run had none.
+async fn forget_unfelt(world: &dyn World, voters: &mut Voters) {
+    if voters.outages.is_empty() && voters.holdup.is_none() {
+        return;
+    }
     let Some(calm) = baseline(world).await else {
-        return false;
+        return;
     };
+    let is_felt = |outage: &Outage| !is_unfelt(world, &*calm, outage.to);
+    let longest = (voters.outages.iter().rev()).max_by_key(|outage| outage.length());
+    let has_outage = longest.is_some_and(is_felt);
+    (voters.outages).retain(|outage| has_outage && is_felt(outage));
+    voters.holdup.take_if(|holdup| !is_felt(holdup));
+}
+
+/// Whether each request that was open at an instant took no longer than it does in the `calm` run.
+fn is_unfelt(world: &dyn World, calm: &dyn World, at: Time) -> bool {
     let latency = |request: &RequestRecord| Some(request.response?.0.since(request.at).0);
     let mut open = issued_requests(world)
         .filter(|request| request.at <= at && request.response.is_none_or(|end| end.0 >= at));

@@ -1,11 +1,11 @@
 //! The voters of a run over time.
 
-use super::Record;
+use super::{Fault, Record};
 use crate::outcome::explainer::Explainer;
 use crate::outcome::replay::{replay, until};
 use crate::outcome::trials::{LONGEST_RUN, Trials};
 use quorumscope_engine::analysis::voters::{Roll, best_roll_by, is_lone_client};
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::trace::EventKind::{ActionEnded, ActionStarted, RandomCrash, Repaired};
@@ -16,12 +16,24 @@ use quorumscope_engine::world::{World, issued_requests};
 pub(crate) struct Voters {
     /// The roll with the fewest correct voters to spare.
     pub(crate) worst: Option<Roll>,
-    /// The longest outage that has ended, of those for whose end work had to wait.
-    pub(crate) outage: Option<Outage>,
+    /// The outages that have ended, and for whose end work had to wait, in their order.
+    pub(crate) outages: Vec<Outage>,
     /// The intervals without a quorum that have ended, whether or not work waited.
     pub(crate) shortages: Vec<(Time, Time)>,
+    /// The last interval for whose end work had to wait, and in which the correct voters alone were
+    /// no quorum. Traitors could have completed one.
+    pub(crate) holdup: Option<Outage>,
+    /// The intervals without a quorum of correct voters that have ended, whether or not work waited.
+    pub(crate) correct_shortages: Vec<(Time, Time)>,
     /// Whether a fault ended too late for a replay to reach it.
     pub(crate) is_partial: bool,
+}
+
+impl Voters {
+    /// The outage that a reason explains.
+    pub(crate) fn last_outage(&self) -> Option<&Outage> {
+        self.outages.last()
+    }
 }
 
 /// An interval without a quorum.
@@ -34,6 +46,17 @@ pub(crate) struct Outage {
     pub(crate) votes: usize,
 }
 
+impl Outage {
+    pub(crate) fn length(&self) -> Span {
+        self.to.since(self.from)
+    }
+
+    /// Whether one of these intervals covers all of it.
+    pub(crate) fn is_within(&self, intervals: &[(Time, Time)]) -> bool {
+        (intervals.iter()).any(|(from, to)| *from <= self.from && self.to <= *to)
+    }
+}
+
 /// An outage that has not ended yet.
 struct Shortage {
     from: Time,
@@ -42,9 +65,19 @@ struct Shortage {
 }
 
 impl Shortage {
-    fn note(&mut self, at: Time, votes: usize, roll: Roll) {
-        self.counts.pop_if(|(since, ..)| *since == at);
-        self.counts.push((at, votes, roll));
+    /// Enters the votes at an instant if they are too few. Otherwise it ends and returns the
+    /// `current` shortage.
+    fn follow(current: &mut Option<Self>, at: Time, short: Option<(usize, Roll)>) -> Option<Self> {
+        let Some((votes, roll)) = short else {
+            return current.take();
+        };
+        let shortage = current.get_or_insert(Self {
+            from: at,
+            counts: Vec::new(),
+        });
+        shortage.counts.pop_if(|(since, ..)| *since == at);
+        shortage.counts.push((at, votes, roll));
+        None
     }
 
     /// `None` if it took no time.
@@ -151,19 +184,20 @@ pub(super) fn cut_off(
         .filter(|_| !is_short(&[]))
 }
 
-/// Replays a run up to the last end of a fault. From then on, voters can only be lost.
+/// Replays a run up to the last end of one of these `faults`. From then on, voters can only be lost.
 pub(super) async fn history(
     world: &dyn World,
     explainer: &Explainer,
     record: &Record,
+    faults: &[&Fault],
     trials: &Trials,
 ) -> Voters {
     let mut found = Voters {
         worst: record.roll.clone(),
         ..Voters::default()
     };
-    let ends = record
-        .acted()
+    let ends = faults
+        .iter()
         .filter_map(|begun| match begun.action.fault.name {
             names::WEAR => Some(record.end),
             _ => begun.action.until,
@@ -172,7 +206,10 @@ pub(super) async fn history(
         return found;
     };
     let spare = |roll: &Roll| roll.answering() as i64 - roll.needed as i64;
-    let (setup, mut current, mut before) = (&record.setup, None::<Shortage>, None);
+    let setup = &record.setup;
+    let mut of_all = None;
+    let mut of_correct = None;
+    let mut before = None;
     let past = replay(world, &mut |past, events| {
         let to = past.now();
         // Of several changes at one instant, only the last counts.
@@ -191,28 +228,26 @@ pub(super) async fn history(
             let mut clients = (setup.servers()..setup.total_nodes()).map(NodeId);
             let asker = clients.find(|client| past.node_status(*client).up);
             let asker = asker.or(waiting.first().copied());
-            before = Some((to, correct_roll(past, explainer, asker.as_slice())));
-            if let Some(roll) = shortage(past, explainer, asker.as_slice()) {
-                let shortage = current.get_or_insert(Shortage {
-                    from: to,
-                    counts: Vec::new(),
-                });
-                shortage.note(to, roll.votes(past), roll);
-            } else if let Some(shortage) = current.take() {
-                let from = shortage.from;
-                // Another client may have reached a quorum meanwhile.
-                let has_waited = !waiting.is_empty()
+            // Another client may have reached a quorum meanwhile.
+            let has_waited = |outage: &Outage| {
+                !waiting.is_empty()
                     && !issued_requests(past)
-                        .any(|request| request.at >= from && request.response.is_some());
-                found.shortages.push((from, to));
-                let longest = found
-                    .outage
-                    .as_ref()
-                    .map(|outage| outage.to.since(outage.from));
-                if has_waited && to.since(from) > longest.unwrap_or_default() {
-                    found.outage = shortage.ended(to);
-                }
+                        .any(|request| request.at >= outage.from && request.response.is_some())
+            };
+            let short = shortage(past, explainer, asker.as_slice());
+            let short = short.map(|roll| (roll.votes(past), roll));
+            if let Some(over) = Shortage::follow(&mut of_all, to, short) {
+                found.shortages.push((over.from, to));
+                found.outages.extend(over.ended(to).filter(has_waited));
             }
+            let correct = correct_roll(past, explainer, asker.as_slice());
+            let short = correct.clone().filter(Roll::is_short);
+            let short = short.map(|roll| (roll.answering(), roll));
+            if let Some(over) = Shortage::follow(&mut of_correct, to, short) {
+                found.correct_shortages.push((over.from, to));
+                found.holdup = over.ended(to).filter(has_waited).or(found.holdup.take());
+            }
+            before = Some((to, correct));
         }
         found.is_partial = past.events() > LONGEST_RUN;
         until(to > last || found.is_partial)

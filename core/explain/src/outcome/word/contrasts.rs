@@ -74,10 +74,10 @@ pub(super) fn replay(evidence: &Evidence) -> Option<String> {
     };
     if let (Gain::Slowest(usual), Some((own, ..))) = (&contrast.gain, run.requests.slowest) {
         // Beside an outage, a delay that is mostly due to something else would seem to be its length.
-        let outage = run.voters.outage.as_ref();
+        let outage = run.voters.last_outage();
         if matches!(evidence.finding, Finding::Recovered)
             && (contrast.is_cure || contrast.scope != Scope::Fault)
-            && outage.is_some_and(|outage| *usual + outage.to.since(outage.from).times(2) < own)
+            && outage.is_some_and(|outage| *usual + outage.length().times(2) < own)
         {
             return None;
         }
@@ -135,11 +135,30 @@ pub(super) fn fails_anyway(evidence: &Evidence) -> Option<String> {
         .then(|| t!("The run fails without any fault too.").into())
 }
 
-/// Lists the faults that acted, unless the replay's sentence or the picture names one.
+/// Lists the faults that acted, without any that replays have cleared. It is silent where the
+/// replay's sentence or the picture names them.
 pub(super) fn faults(evidence: &Evidence) -> Option<String> {
+    let run = &evidence.run;
     let is_named = chosen(evidence).is_some_and(|contrast| contrast.scope == Scope::Fault)
-        && !is_blame_shared(evidence);
-    all_faults(&evidence.run).filter(|_| !is_named && !shows_all_faults(evidence))
+        && !is_blame_shared(evidence)
+        && replay(evidence).is_some();
+    if is_named || shows_all_faults(evidence) {
+        return None;
+    }
+    let mut contrasts = evidence.contrasts.iter();
+    let Some(contrast) = contrasts.find(|contrast| contrast.is_of_faults()) else {
+        return all_faults(run);
+    };
+    let blamed = (run.faults.iter()).filter(|fault| is_among(fault, &contrast.blamed));
+    let blamed = Vec::from_iter(blamed);
+    let has_cleared =
+        (run.acted()).any(|fault| fault.action.is_failure() && !blamed.contains(&fault));
+    let has_failure = evidence.finding.kind().is_failure() || run.voters.holdup.is_some();
+    if has_failure && has_cleared && !blamed.is_empty() {
+        let some = naming::faults(&run.setup, &blamed);
+        return Some(t!("That is due to {some}.", some));
+    }
+    all_faults(run)
 }
 
 fn is_blame_shared(evidence: &Evidence) -> bool {

@@ -5,7 +5,7 @@ use super::figures::{late_messages, stall_figure};
 use super::naming::{setting, since_start};
 use super::{
     Dated, Draft, broken_assumption, broken_client, clause, fields, given_up, held, limit,
-    needs_traitor, roll_fields,
+    needs_traitor, outage_fields, roll_fields,
 };
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
@@ -164,24 +164,27 @@ fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     let fields = roll_fields(run, &roll).nodes("asker", run.cut_off.as_slice());
     // The others may have gone on without the node that is cut off.
     let elsewhere = held::failover(run).filter(|_| run.cut_off.is_some());
+    let outages = run.voters.outages.len() + 1;
+    let counted = (outages > 1).then(|| t!("This is the last of {outages} outages.", outages));
     Some(Draft {
         lead: plain(say(template, &fields).text).showing(Figure::Roll(roll)),
-        offers: with_causes(evidence, elsewhere),
+        offers: with_causes(evidence, counted.or(elsewhere)),
         dated: Dated::Turn,
     })
 }
 
 fn recovered(evidence: &Evidence) -> Option<Draft> {
     let run = &evidence.run;
-    let outage = run.voters.outage.as_ref()?;
-    let fields = fields(&run.setup)
-        .number("count", outage.votes as u64)
-        .number("n", outage.roll.members.len() as u64)
-        .number("quorum", outage.roll.needed as u64)
-        .text("time", since_start(outage.from))
-        .text("end", since_start(outage.to));
-    let template = "From {time} to {end} there was no quorum of {quorum}: at worst, {count} of {n} \
-        {many} could vote.";
+    let outage = run.voters.last_outage()?;
+    let outages = run.voters.outages.len() as u64;
+    let fields = outage_fields(run, outage).number("outages", outages);
+    let template = if outages > 1 {
+        "The last of {outages} outages lasted from {time} to {end}: at worst, {count} of {n} {many} \
+            could vote, and a quorum is {quorum}."
+    } else {
+        "From {time} to {end} there was no quorum of {quorum}: at worst, {count} of {n} \
+            {many} could vote."
+    };
     Some(Draft {
         lead: plain(say(template, &fields).text).showing(Figure::Roll(outage.roll.clone())),
         offers: with_causes(evidence, held::leader_changes(run).into_iter().next()),

@@ -4,12 +4,14 @@ use super::contrasts::{all_faults, faults, replay};
 use super::naming::{self, since_start};
 use super::results;
 use super::{
-    Dated, Draft, broken_assumption, clause, fields, given_up, limit, needs_traitor, roll_fields,
+    Dated, Draft, broken_assumption, clause, fields, given_up, limit, needs_traitor, outage_fields,
+    roll_fields,
 };
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::explainer::Reason;
 use crate::outcome::figure::Figure;
+use crate::outcome::measure::voters::Outage;
 use crate::outcome::measure::{Fault, Record};
 use quorumscope_engine::check::property::{Guarantee, Property};
 use quorumscope_engine::fault::names;
@@ -21,6 +23,9 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
     let Evidence { run, finding, .. } = evidence;
     if let Finding::NotAttacked(index, warning) = finding {
         return not_attacked(evidence, *index, warning);
+    }
+    if let Some(holdup) = &run.voters.holdup {
+        return held_up(evidence, holdup);
     }
     let own = evidence.seen.own.as_ref();
     let is_unstable = matches!(finding, Finding::Tolerated) && run.leaders.is_unstable();
@@ -89,6 +94,24 @@ pub(super) fn draft(evidence: &Evidence) -> Draft {
         },
         offers,
         dated,
+    }
+}
+
+/// The reason for work that has waited until the correct voters alone were a quorum again.
+fn held_up(evidence: &Evidence, holdup: &Outage) -> Draft {
+    let Evidence { run, finding, .. } = evidence;
+    let template = "The work waited from {time} to {end}: at worst, {count} of {n} {many} \
+        {count:was|were} correct and reachable, and a quorum is {quorum}.";
+    let fact = say(template, &outage_fields(run, holdup)).text;
+    let mut offers = vec![faults(evidence)];
+    if let Finding::Unguaranteed(property) = finding {
+        offers.extend(unguaranteed(evidence, *property));
+    }
+    offers.extend([replay(evidence), Some(run.achieved.clone())]);
+    Draft {
+        lead: Reason::new(fact, String::new()).showing(Figure::Roll(holdup.roll.clone())),
+        offers,
+        dated: Dated::Turn,
     }
 }
 

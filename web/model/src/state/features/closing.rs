@@ -1,6 +1,6 @@
 //! The caption of a run that is over: the point of its account.
 //!
-//! An inferred point is the first sentence of the reason, which the feature `outcome` works out. A
+//! An inferred point is the ending of the outcome, which the feature `outcome` works out. A
 //! lesson, a small frame and a user's program go without its replays, and state the bare result.
 
 use super::accounts;
@@ -36,7 +36,14 @@ impl Closing {
         match outcome {
             _ if self.is_written => {}
             Poll::Pending => return None,
-            Poll::Ready(Some(outcome)) => outcome.sentences()[0].clone_into(&mut line.text),
+            Poll::Ready(Some(outcome)) => {
+                let fact = outcome.sentences()[0];
+                line.text = outcome.ending(line.at);
+                // A violation in the past tense keeps its details.
+                if !line.text.starts_with(fact) {
+                    line.why = Some(t!("At that time: {some}", some = fact));
+                }
+            }
             Poll::Ready(None) => {}
         }
         Some(line)

@@ -94,7 +94,10 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let has_notes = !scenario.notes().is_empty();
     // The point of a pair's preset is about both runs, and the caption about the first.
     let is_of_pair = page.state.has_comparison() && told.source == Source::Preset;
-    if !(caption(&page).ends_with(&told.point.sentence) || is_bare || has_notes || is_of_pair) {
+    // A violation that is over has its details after the caption.
+    let details = view.caption.as_ref().and_then(|line| line.why.as_deref());
+    let closing = details.unwrap_or(caption(&page));
+    if !(closing.ends_with(&told.point.sentence) || is_bare || has_notes || is_of_pair) {
         faults.push(format!(
             "{name}: {:?} is not {:?}",
             caption(&page),

@@ -1,0 +1,187 @@
+//! Tells the faults that a failure needs from the bystanders, which were only there.
+//!
+//! A set of faults suffices if the same failure occurs in a replay that has no other. A fault is a
+//! cause if some sufficient set cannot do without it. So of three crashes of which any two take the
+//! quorum, all are causes, while a crash that was repaired before the outage is none.
+
+use super::causes::Inquiry;
+use super::diagnosis::Finding;
+use super::factors::{self, Cause, Factor};
+use crate::outcome::measure::{Fault, Record, violated_at, witnesses};
+use crate::outcome::trials::{LONGEST_RUN, Trials};
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::check::property::Property;
+use quorumscope_engine::fault::Written;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::World;
+
+/// The most replays of one search, which bounds the cost of a long script.
+const MAX_REPLAYS: usize = 64;
+/// The most events of those replays.
+const BUDGET: u64 = 2 * LONGEST_RUN;
+
+/// The actions among the `suspects` that have no part in the failure. There are none if the search
+/// exceeds its budget.
+pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Factor {
+    let mut search = Search::new(inquiry, suspects);
+    let mut bystanders = Vec::new();
+    for index in search.bystanders().await.unwrap_or_default() {
+        bystanders.extend_from_slice(&search.faults[index]);
+    }
+    bystanders
+}
+
+/// The search for one run's bystanders. Its sets of faults are indices into `faults`.
+struct Search<'a> {
+    inquiry: &'a Inquiry<'a>,
+    /// The run's scenario, with the nodes that its faults have struck in place of words such as
+    /// `leader`. Without an earlier fault, such a word may name another node.
+    scenario: Scenario,
+    faults: Vec<Factor>,
+    trials: Trials,
+    replays_left: usize,
+}
+
+impl<'a> Search<'a> {
+    fn new(inquiry: &'a Inquiry<'a>, suspects: &[Cause]) -> Self {
+        let mut scenario = inquiry.scenario.clone();
+        for action in &mut scenario.script {
+            action.written = Written::default();
+        }
+        let is_suspect = |fault: &&Fault| factors::is_among(fault, suspects);
+        let all = inquiry.run.faults.iter().filter(is_suspect);
+        let acted = all.clone().filter(|fault| fault.has_acted);
+        let mut faults = Vec::from_iter(acted.map(|fault| factors::actions([fault])));
+        // A fault without any effect may gain one in a replay, and so hide the need for another.
+        let idle = factors::actions(all.filter(|fault| !fault.has_acted));
+        if !idle.is_empty() {
+            faults.push(idle);
+        }
+        Self {
+            inquiry,
+            scenario,
+            faults,
+            trials: Trials::with_budget(BUDGET),
+            replays_left: MAX_REPLAYS,
+        }
+    }
+
+    /// The faults that no sufficient set needs; `None` if the replays cannot tell.
+    async fn bystanders(&mut self) -> Option<Vec<usize>> {
+        let mut spare = Vec::from_iter(0..self.faults.len());
+        let first = self.needed(&[], &spare).await?;
+        // A failure that needs no fault at all says nothing about which of them make it worse.
+        if first.is_empty() {
+            return None;
+        }
+        spare.retain(|fault| !first.contains(fault));
+        let mut sufficient = vec![first];
+        while let Some(set) = sufficient.pop() {
+            for replaced in &set {
+                let mut rest = set.clone();
+                rest.retain(|fault| fault != replaced);
+                while !spare.is_empty() && self.suffices(&[&rest[..], &spare].concat()).await? {
+                    let stand_ins = self.needed(&rest, &spare).await?;
+                    if stand_ins.is_empty() {
+                        break;
+                    }
+                    spare.retain(|fault| !stand_ins.contains(fault));
+                    sufficient.push([&rest[..], &stand_ins].concat());
+                }
+            }
+        }
+        Some(spare)
+    }
+
+    /// Those of the `candidates` that the failure needs beside the `given` faults. All of them
+    /// together must suffice. It drops halves before single faults, and late faults before early ones.
+    async fn needed(&mut self, given: &[usize], candidates: &[usize]) -> Option<Vec<usize>> {
+        let mut needed = candidates.to_vec();
+        let mut parts = Vec::from_iter(halves(candidates));
+        while let Some(part) = parts.pop() {
+            let mut rest = needed.clone();
+            rest.retain(|fault| !part.contains(fault));
+            if self.suffices(&[given, &rest].concat()).await? {
+                needed = rest;
+            } else if part.len() > 1 {
+                parts.extend(halves(part));
+            }
+        }
+        Some(needed)
+    }
+
+    /// Whether the same failure occurs with only these faults; `None` beyond the budget.
+    async fn suffices(&mut self, present: &[usize]) -> Option<bool> {
+        self.replays_left = self.replays_left.checked_sub(1)?;
+        let mut absent = Vec::new();
+        for (index, fault) in self.faults.iter().enumerate() {
+            if !present.contains(&index) {
+                absent.extend_from_slice(fault);
+            }
+        }
+        let Some(scenario) = factors::lacking(&self.scenario, &absent) else {
+            return Some(false);
+        };
+        let Inquiry {
+            run,
+            finding,
+            explainer,
+            ..
+        } = *self.inquiry;
+        let is_over = |world: &dyn World| match finding {
+            Finding::Violated(property) => violated_at(world.properties(), property).is_some(),
+            _ => false,
+        };
+        let trials = &self.trials;
+        let world = trials.run_until(&scenario, Time::NEVER, &is_over).await?;
+        let mut replay = Record::of(&*world, explainer);
+        if matches!(finding, Finding::TimeoutTooShort) {
+            replay.add_history(&*world, explainer, trials).await;
+        } else if matches!(finding, Finding::Recovered) || !finding.kind().is_failure() {
+            replay.add_shortages(&*world, explainer, trials).await;
+        }
+        (!trials.is_exceeded()).then(|| has_same_failure(finding, run, &replay))
+    }
+}
+
+fn halves(faults: &[usize]) -> impl Iterator<Item = &[usize]> {
+    faults.chunks(faults.len().div_ceil(2).max(1))
+}
+
+/// Whether a replay has the failure that the run's reason tells, and no smaller one.
+fn has_same_failure(finding: &Finding, run: &Record, replay: &Record) -> bool {
+    match finding {
+        Finding::Violated(property) => has_same_violation(property, run, replay),
+        Finding::RequestsFailed => replay.requests.failed >= run.requests.failed,
+        Finding::TimeoutTooShort if run.leaders.needless > 0 => {
+            replay.leaders.needless >= run.leaders.needless
+        }
+        Finding::Recovered => {
+            (run.voters.last_outage()).is_some_and(|last| last.is_within(&replay.voters.shortages))
+        }
+        Finding::NoQuorum | Finding::Stuck(_) if run.lacks_quorum() => {
+            let waits_for_client = run.broken_client.is_some() && replay.broken_client.is_some();
+            // A replay that is done before the outage has not prevented it.
+            !replay.has_votes || replay.is_unfinished && (replay.lacks_quorum() || waits_for_client)
+        }
+        Finding::OutOfTime(_) => {
+            replay.is_unfinished && replay.requests.answered <= run.requests.answered
+        }
+        _ if run.is_unfinished => replay.is_unfinished,
+        _ => (run.voters.holdup.as_ref())
+            .is_some_and(|holdup| holdup.is_within(&replay.voters.correct_shortages)),
+    }
+}
+
+/// Whether the same nodes commit the told violation as early, with the same values. The time alone
+/// would not tell: other nodes may violate the property at that very instant.
+fn has_same_violation(property: &Property, run: &Record, replay: &Record) -> bool {
+    let [told, ..] = witnesses(&run.properties, property) else {
+        return false;
+    };
+    witnesses(&replay.properties, property).iter().any(|own| {
+        own.at <= told.at
+            && own.nodes == told.nodes
+            && (own.sequence, &own.values) == (told.sequence, &told.values)
+    })
+}
