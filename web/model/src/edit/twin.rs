@@ -111,6 +111,13 @@ fn merged(base: &Scenario, first: &Scenario, twin: &Scenario) -> Scenario {
     for changes in [changes, differences(&resized, first)] {
         merged = read_over(&merged, &changes).0;
     }
+    // No link parameter resets a setting, so the differences lack those that the first run has reset.
+    for parameter in merged.spec.parameters {
+        let states = |run: &Scenario| run.settings.0.contains_key(parameter.name);
+        if states(base) && !states(first) {
+            merged.settings = merged.spec.with(&merged.settings, parameter.name, None);
+        }
+    }
     // A button appends its fault and its requests. In one run alone, they would be a second difference.
     for added in first.script.iter().skip(resized.script.len()) {
         let mut longer = merged.clone();

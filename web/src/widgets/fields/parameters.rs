@@ -15,7 +15,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::UiAction;
 use quorumscope_model::edit::setup::limits::{MAX_SPAN_MS, scale};
-use quorumscope_model::edit::setup::{Field, can_run};
+use quorumscope_model::edit::setup::{Field, can_run, with_quorum};
 use quorumscope_model::edit::stops::stops;
 use quorumscope_model::text::capital;
 use std::rc::Rc;
@@ -367,7 +367,7 @@ pub(crate) fn control(
             rate(number_setting(scenario, of, parameter, (min, max)), applies),
         ),
         _ if !applies => return None,
-        ParameterType::Votes => number(quorum_setting(scenario, parameter)?),
+        ParameterType::Votes => number(quorum_setting(context, parameter)?),
         ParameterType::Number { min, max } => {
             let mut setting = number_setting(scenario, of, parameter, (min, max));
             // A main setting with the cluster's own limit counts its nodes.
@@ -560,18 +560,18 @@ fn choice(
     }))
 }
 
-/// The quorum size; the default size is omitted from the scenario.
-fn quorum_setting(scenario: &Scenario, parameter: &'static Parameter) -> Option<Setting> {
+/// The quorum size.
+fn quorum_setting(context: &PageContext, parameter: &'static Parameter) -> Option<Setting> {
+    let scenario = &context.view.scenario;
     let spec = scenario.spec;
     let count = spec.quorums?;
     let defaults = spec.with(&scenario.settings, parameter.name, None);
     let theory = count(&defaults, &scenario.membership).quorum;
     let all = f64::from(scenario.servers());
     let value = f64::from(count(&scenario.settings, &scenario.membership).quorum);
-    let change = move |s: &mut Scenario, v: f64| {
-        let other = v as u32 != theory;
-        ParameterGroup::System.set(s, parameter.name, other.then_some(Value::Number(v as i64)));
-    };
+    let is_fixed = context.view.has_fixed_quorum();
+    let change =
+        move |run: &mut Scenario, size: f64| *run = with_quorum(run, size as u32, is_fixed);
     let setting = Setting::integer(
         parameter.name,
         t(parameter.title),

@@ -8,6 +8,7 @@ mod failures;
 mod figure;
 mod ideas;
 mod marks;
+mod orders;
 mod pictures;
 
 use super::Page;

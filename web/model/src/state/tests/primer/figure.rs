@@ -5,7 +5,7 @@ use super::super::{CONTROLLERS, Page};
 use super::section;
 use crate::action::{Action, Change, Edit, StepChoice, UiAction};
 use crate::address::figure::choices;
-use crate::edit::setup::Field;
+use crate::edit::setup::{Field, with_quorum};
 use crate::edit::sliders::Move;
 use crate::failure_table::Table;
 use crate::scene::Scene;
@@ -74,6 +74,12 @@ impl Figure {
             Field::Latency => {
                 let mean = Span::from_ms(number().into());
                 Edit::moving("mean-latency", Move::Latency(mean))
+            }
+            Field::System(index) if spec.parameters[index].value_type == ParameterType::Votes => {
+                let size = number().into();
+                let is_fixed = self.view().has_fixed_quorum();
+                let change = move |run: &Scenario| with_quorum(run, size, is_fixed);
+                Edit::of_field(field.name(spec).into(), Box::new(change))
             }
             _ => {
                 let words = [(name.to_owned(), value.clone())];

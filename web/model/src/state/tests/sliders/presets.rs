@@ -66,3 +66,39 @@ fn clients_that_the_kept_attack_overrules_get_a_warning() {
     );
     assert_eq!(warnings("?preset=lying-primary&f=99"), [""; 0]);
 }
+
+/// A move as the control of a field makes it.
+fn operate(page: &mut Page, field: Field, change: Move) {
+    let id = field.name(page.state.view.scenario.spec);
+    let edit = match change {
+        Move::Other(run) => Edit::of_field(id.into(), Box::new(move |_| (*run).clone())),
+        change => Edit::moving(id, change),
+    };
+    page.act(Action::Edit(edit));
+    page.act(UiAction::LeaveField);
+    await_limit(page);
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn each_slider_of_an_opening_preset_moves_back_to_that_preset() {
+    let mut wrong = Vec::new();
+    for opening in systems::known().into_iter().map(opening_run) {
+        let Some(preset) = systems::presets::of(&opening) else {
+            continue;
+        };
+        for field in Field::main(&opening) {
+            for change in positions(&opening, field).into_iter().step_by(2).take(3) {
+                let mut page = Page::open(&format!("?preset={}&autoplay=0", preset.name));
+                operate(&mut page, field, change);
+                let moved = query(&page).to_owned();
+                let back = way_back(&page.state.view.scenario, &opening, field);
+                operate(&mut page, field, back);
+                if page.state.view.scenario.canonical() != opening.canonical() {
+                    wrong.push(format!("{field:?}: {moved}, and then {}", query(&page)));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}

@@ -1,0 +1,34 @@
+//! The control of the quorum size.
+
+use quorumscope_engine::model::parameter::{Parameter, ParameterType, Value};
+use quorumscope_engine::scenario::Scenario;
+
+fn parameter(scenario: &Scenario) -> Option<&'static Parameter> {
+    let mut parameters = scenario.spec.parameters.iter();
+    parameters.find(|parameter| parameter.value_type == ParameterType::Votes)
+}
+
+/// Whether a scenario gives its quorum as a number, which then stays when the cluster is resized.
+pub(crate) fn has_fixed_quorum(scenario: &Scenario) -> bool {
+    parameter(scenario).is_some_and(|quorum| scenario.settings.0.contains_key(quorum.name))
+}
+
+/// The scenario with quorums of `size` votes.
+///
+/// Unless the quorum `is_fixed`, the system's own size is left out of the scenario, so that the
+/// quorum follows the number of nodes again.
+#[must_use]
+pub fn with_quorum(scenario: &Scenario, size: u32, is_fixed: bool) -> Scenario {
+    let Some(quorum) = parameter(scenario).filter(|_| scenario.votes().quorum != size) else {
+        return scenario.clone();
+    };
+    let with = |value| Scenario {
+        settings: scenario.spec.with(&scenario.settings, quorum.name, value),
+        ..scenario.clone()
+    };
+    let derived = with(None);
+    if !is_fixed && derived.votes().quorum == size {
+        return derived;
+    }
+    with(Some(Value::Number(size.into())))
+}
