@@ -15,6 +15,7 @@ use quorumscope_export::link::{
     read_query,
 };
 use serde_json::json;
+use std::rc::Rc;
 
 /// The key of the run's `Trail` in a link's view object, where older pages ignore it.
 const TRAIL: &str = "trail";
@@ -23,6 +24,7 @@ pub mod example;
 pub mod figure;
 pub mod link_view;
 pub mod options;
+pub(crate) mod outdated_notes;
 pub mod share;
 
 /// Identifies the run that a link's author saw, to detect a diverging replay.
@@ -51,6 +53,8 @@ pub struct RequestedRun {
     pub has_tabs: bool,
     /// Problems with URL parameters that were ignored.
     pub notices: Vec<Problem>,
+    /// The run with all its author's notes, if the link's run has changed and left some out.
+    pub annotated: Option<Rc<Scenario>>,
 }
 
 impl RequestedRun {
@@ -62,6 +66,14 @@ impl RequestedRun {
             ..Self::default()
         }
     }
+
+    /// Gives the scenario its outdated notes back. Only a reader that hides them again may do so.
+    pub(crate) fn restore_notes(&mut self) {
+        if let Some(annotated) = &self.annotated {
+            let notes = &mut self.scenario.commentary.notes;
+            notes.clone_from(&annotated.commentary.notes);
+        }
+    }
 }
 
 /// The URL fragment for a scenario, with the final trace hash and trail if known.
@@ -69,16 +81,20 @@ impl RequestedRun {
 /// # Errors
 /// Fails if the scenario is too long for a link.
 pub fn link(scenario: &Scenario, end: Option<(u64, Option<Trail>)>) -> Result<String, Problem> {
+    fragment(scenario, &extras(end))
+}
+
+/// What a link packs beside its scenario.
+fn extras(end: Option<(u64, Option<Trail>)>) -> LinkExtras {
     let (hash, trail) = end.unzip();
-    let extras = LinkExtras {
+    LinkExtras {
         engine: Some(ENGINE.into()),
         trace: hash.map(hash_prefix),
         view: trail
             .flatten()
             .map(|trail| json!({ TRAIL: trail.to_string() })),
         ..LinkExtras::default()
-    };
-    fragment(scenario, &extras)
+    }
 }
 
 /// The digits of a trace hash that a link carries.
@@ -175,6 +191,7 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
     if let Some(code) = find_in(address) {
         let (scenario, extras) = decode(code)?;
         view.unpack(&extras, &scenario);
+        let annotated = outdated_notes::read(&scenario, &extras).map(Rc::new);
         let trail = extras.view.as_ref().and_then(|view| view[TRAIL].as_str());
         let fingerprint = extras.trace.map(|name| RunFingerprint {
             name,
@@ -182,6 +199,7 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
             trail: trail.and_then(|trail| trail.parse().ok()),
         });
         return Ok(RequestedRun {
+            annotated,
             scenario,
             speed: None,
             fingerprint,
@@ -212,6 +230,7 @@ pub fn read(address: &str) -> Result<RequestedRun, Problem> {
         view,
         has_tabs: false,
         notices,
+        annotated: None,
     })
 }
 

@@ -170,8 +170,8 @@ pub struct View {
     pub caption: Option<Rc<Line>>,
     /// The author's notes, in order of time.
     pub notes: Rc<[Note]>,
-    /// How many of the scenario's notes were written for the run as it is now.
-    pub(crate) fitting_notes: usize,
+    /// The run that the scenario's notes were written for. It only decides which of them are exported.
+    pub(crate) annotated: Rc<Scenario>,
     /// The moment of the note that is shown in place of the caption.
     pub note: Option<Time>,
     /// Whether the caption describes the user's last edit.
@@ -245,7 +245,7 @@ impl View {
     #[must_use]
     pub fn export(&self, format: &'static str) -> Option<(Rc<Scenario>, &'static str)> {
         if self.ui.allows(Fact::Script) {
-            let run = notes::for_export(Rc::clone(&self.scenario), self.fitting_notes, format);
+            let run = notes::for_export(Rc::clone(&self.scenario), &self.annotated, format);
             return Some((run, format));
         }
         let format = exercise::variant_of(format)?;
@@ -260,7 +260,15 @@ impl View {
             true => Rc::clone(&self.scenario),
             false => Rc::new(self.reader.with_world(|it| it.scenario().clone())),
         };
-        notes::for_others(run, self.fitting_notes)
+        notes::for_others(run, &self.annotated)
+    }
+
+    /// Whether the quorum stays a number even at the system's own size. It does in a frame whose
+    /// author has given it, so that the control of n never moves the control of the quorum.
+    #[must_use]
+    pub fn has_fixed_quorum(&self) -> bool {
+        let authors = self.ui.side.original.as_ref().unwrap_or(&self.scenario);
+        self.ui.mode.has_sliders && crate::edit::setup::has_fixed_quorum(authors)
     }
 
     /// The runs beside the main one.
@@ -273,10 +281,6 @@ impl View {
     pub fn comparison_view(&self, index: usize) -> Option<Self> {
         let (mut view, other) = (self.clone(), self.compared_runs().nth(index)?.clone());
         (view.comparison, view.third_run) = (None, None);
-        // A variant of the main run inherits notes that were not written for it.
-        let own = &other.scenario.commentary.notes;
-        let are_inherited = *own == self.scenario.commentary.notes;
-        view.fitting_notes = if are_inherited { 0 } else { own.len() };
         (view.present, view.scenario) = (other.present, other.scenario);
         (view.reader, view.final_hash, view.preset) = (other.reader, other.final_hash, None);
         view.ui.selection.focus_on((None, None));

@@ -8,8 +8,33 @@ use std::rc::Rc;
 const NOTICE_MS: f64 = 1_500.0;
 const CHARACTER_MS: f64 = 55.0;
 
+/// How many of its notes a run has before it departs from the one that they were written for,
+/// which is `annotated`.
+pub(crate) fn fitting(run: &Scenario, annotated: &Scenario) -> usize {
+    let notes = &run.commentary.notes;
+    if notes.is_empty() || *notes != annotated.commentary.notes {
+        return notes.len();
+    }
+    let setup = |scenario: &Scenario| Scenario {
+        script: Vec::new(),
+        until: run.until,
+        ..scenario.unannotated()
+    };
+    if setup(run) != setup(annotated) {
+        return 0;
+    }
+    let pairs = run.script.iter().zip(&annotated.script);
+    let shared = pairs.take_while(|(one, other)| one == other).count();
+    let differing = run.script[shared..]
+        .iter()
+        .chain(&annotated.script[shared..]);
+    let departure = differing.map(|action| action.at).min();
+    notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
+}
+
 /// A run as others get it: with only its first notes, which still fit it.
-pub(crate) fn for_others(mut run: Rc<Scenario>, fitting: usize) -> Rc<Scenario> {
+pub(crate) fn for_others(mut run: Rc<Scenario>, annotated: &Scenario) -> Rc<Scenario> {
+    let fitting = fitting(&run, annotated);
     if fitting < run.commentary.notes.len() {
         Rc::make_mut(&mut run).commentary.notes.truncate(fitting);
     }
@@ -17,10 +42,10 @@ pub(crate) fn for_others(mut run: Rc<Scenario>, fitting: usize) -> Rc<Scenario> 
 }
 
 /// A run as an export gets it. The scenario's own file is its author's, and loses no note.
-pub(crate) fn for_export(run: Rc<Scenario>, fitting: usize, format: &str) -> Rc<Scenario> {
+pub(crate) fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) -> Rc<Scenario> {
     match format {
         "scenario" => run,
-        _ => for_others(run, fitting),
+        _ => for_others(run, annotated),
     }
 }
 

@@ -43,8 +43,6 @@ impl Bookmarks {
     pub(super) const STUDENT: &str = "student";
     /// The key of what the speed was fitted to, if the latency has changed since.
     pub(super) const BASELINE: &str = "baseline";
-    /// The key of the run that the notes were written for, if they no longer fit the present one.
-    pub(super) const ANNOTATED: &str = "annotated";
 
     /// The key of the last place in a section.
     pub(super) const fn key(section: Section) -> &'static str {

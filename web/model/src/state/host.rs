@@ -2,7 +2,6 @@
 //! that a step hides are a secret from it too.
 
 use super::State;
-use super::narration::notes;
 use crate::run::notes::for_export;
 use crate::visibility::Fact;
 use quorumscope_engine::scenario::Scenario;
@@ -37,8 +36,5 @@ pub fn export_for_host(
         false => exercise::variant_of(format)?,
     };
     let run = Rc::clone(&state.track.scenario);
-    Some((
-        for_export(run, notes::fitting(&state.track), format),
-        format,
-    ))
+    Some((for_export(run, &state.track.annotated, format), format))
 }

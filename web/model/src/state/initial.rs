@@ -32,6 +32,11 @@ impl State {
             startup.options,
         );
         track.baseline.speed = startup.requested.speed.unwrap_or(track.baseline.speed);
+        track.annotated = startup
+            .requested
+            .annotated
+            .clone()
+            .unwrap_or(track.annotated);
         let ui = ui(
             &options,
             &track.scenario,

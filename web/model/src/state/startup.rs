@@ -41,7 +41,7 @@ impl Startup {
         read: Result<RequestedRun, Problem>,
         environment: &dyn Environment,
     ) -> Self {
-        let (requested, notice) = match read {
+        let (mut requested, notice) = match read {
             Ok(requested) => {
                 let notice = ignored_notice(&options.errors, &requested);
                 (requested, notice)
@@ -52,6 +52,10 @@ impl Startup {
                 (bare, Some(cannot_open(&problem)))
             }
         };
+        // A figure would tell outdated notes as its steps.
+        if options.figure.is_none() {
+            requested.restore_notes();
+        }
         let reduced_motion = options.reduced_motion || environment.prefers_reduced_motion();
         let moment = requested.view.moment;
         let is_still = moment.is_some() && !requested.view.plays;

@@ -69,7 +69,7 @@ impl State {
                 .captions
                 .shown(track.present.names(), track.features.outcomes.of_stage()),
             notes: Rc::clone(&self.narration.notes.all),
-            fitting_notes: self.narration.notes.fitting,
+            annotated: Rc::clone(&track.annotated),
             note,
             caption_is_edit: is_edit,
             is_resting: follow::is_resting(self),
@@ -207,7 +207,7 @@ pub(crate) fn initial(track: &Track, playback: &Playback, ui: &Ui) -> View {
         announcement: "".into(),
         caption: None,
         notes: [].into(),
-        fitting_notes: 0,
+        annotated: Rc::clone(&track.annotated),
         note: None,
         caption_is_edit: false,
         is_resting: false,

@@ -147,8 +147,10 @@ pub(super) fn show_own_run(state: &mut State) {
         Some(&absent) => state.load_then(absent, External::SystemLoaded.into()),
         None => state.workspaces.owner = Owner::Visitor,
     }
-    let requested = address::read(&link).unwrap_or_default();
+    let mut requested = address::read(&link).unwrap_or_default();
+    requested.restore_notes();
     start_session(state, &requested.scenario, Concealment::None);
+    notes::follow_link(state, &requested);
     state.ui.comparison = None;
     panels::show_default_bottom_panel(state);
     if let Some(moment) = requested.view.moment {

@@ -19,9 +19,11 @@ impl View {
             explanation, compared_outcomes, action_warning,
             // Private, and read through the accessors of `reading`.
             reader: _,
+            // Private, and only compared with a run that is exported.
+            annotated: _,
             // Like `present`, these are built from what may be shown, since they cannot be blank.
             scenario: _, notes: _, note: _, place_link: _, caption: _, announcement: _,
-            last_received: _, fitting_notes: _,
+            last_received: _,
             // A page that hides something is no figure.
             figure: _,
             // The user's own selection. The inspector asks before it tells a message's fate.

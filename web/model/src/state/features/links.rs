@@ -2,7 +2,7 @@
 //! run ends with the trace hash that its link carries.
 
 use crate::action::{Action, Change, External, Navigation};
-use crate::address::{self, RequestedRun, RunFingerprint, options::options};
+use crate::address::{self, RequestedRun, RunFingerprint, options::options, outdated_notes};
 use crate::playback::Command;
 use crate::run::notes::for_others;
 use crate::run::trail::Trail;
@@ -108,6 +108,7 @@ impl Controller for Links {
                     state.workspaces.owner = Owner::Visitor;
                 }
                 identify_scenario(state);
+                notes::report_outdated(state);
             }
             Signal::SystemLoaded => {
                 if state.address.followed.is_none() {
@@ -222,11 +223,6 @@ fn restore_bookmarks(state: &mut State) {
     if let Some(baseline) = baseline.and_then(|it| Baseline::read(&it)) {
         speed::set_baseline(state, baseline);
     }
-    let annotated = state.bookmarks.get(Bookmarks::ANNOTATED);
-    if let Some(annotated) = annotated.and_then(|link| address::read(&link).ok()) {
-        state.track.annotated = Rc::new(annotated.scenario);
-        notes::load_notes(state);
-    }
     if state.workspaces.owner != Owner::Nobody {
         return;
     }
@@ -269,6 +265,9 @@ fn follow_address(state: &mut State) {
     match address::read(&address) {
         Ok(mut requested) => {
             workspace::explore(state);
+            if state.options.figure.is_none() {
+                requested.restore_notes();
+            }
             // The run was too long for a link.
             let is_typed = query_of(&address).iter().any(|it| is_parameter(&it.0));
             if is_return
@@ -302,6 +301,7 @@ fn open_requested(state: &mut State, requested: &RequestedRun, is_return: bool) 
     if requested.scenario != *state.track.scenario {
         editing::open_scenario(state, &requested.scenario);
     }
+    notes::follow_link(state, requested);
     state.ui.comparison = None;
     panels::show_default_bottom_panel(state);
     if let Some(moment) = requested.view.moment {
@@ -356,23 +356,17 @@ fn write_link(state: &mut State) {
         .map(|end| (end, session.reader().event_log(trail)));
     state.track.features.link.has_hash = end.is_some();
     let track = &state.track;
-    let are_outdated = notes::are_outdated(track);
-    let shared = are_outdated.then(|| {
-        let run = for_others(Rc::clone(&track.scenario), notes::fitting(track));
-        address::link(&run, end.clone()).unwrap_or_default().into()
-    });
-    if state.workspaces.owner == Owner::Visitor {
-        let annotated = are_outdated.then(|| address::link(&track.annotated, None).ok());
-        (state.bookmarks).set(
-            Bookmarks::ANNOTATED,
-            &annotated.flatten().unwrap_or_default(),
-        );
-    }
-    let link = address::link(&state.track.scenario, end);
+    let run = for_others(Rc::clone(&track.scenario), &track.annotated);
+    let shared = address::link(&run, end.clone());
+    let link = if notes::are_outdated(track) {
+        outdated_notes::link(&run, &track.annotated, end)
+    } else {
+        shared.clone()
+    };
     if link.is_err() && !state.track.features.link.fragment.is_empty() {
         state.notice = Some(Notice::info(t!("This run no longer fits in a link, so the URL will not restore it. Save it as a file.").into()));
     }
     let own = &mut state.track.features.link;
     own.fragment = link.unwrap_or_default().into();
-    own.shared = shared.unwrap_or_else(|| own.fragment());
+    own.shared = shared.unwrap_or_default().into();
 }

@@ -1,13 +1,16 @@
 //! Shows the author's notes as playback reaches them, and pauses where they ask for it.
 
+use crate::address::RequestedRun;
 use crate::playback::{Command, Pause};
 use crate::run::notes::{self, NoteCursor};
 use crate::state::State;
 use crate::state::features::stories;
 use crate::state::track::Track;
 use crate::ui::Part;
+use crate::view::mode::Appearance;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::scenario::{Note, Scenario};
+use quorumscope_engine::scenario::Note;
+use quorumscope_engine::t;
 use quorumscope_explain::narrator::caption::stale_span;
 use std::rc::Rc;
 
@@ -15,8 +18,6 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct Notes {
     pub(crate) all: Rc<[Note]>,
-    /// How many of the scenario's notes fit the run, even if the caption is hidden.
-    pub(crate) fitting: usize,
     pub(crate) cursor: NoteCursor,
     /// The simulated time for which a note stays after its moment.
     linger: Span,
@@ -37,42 +38,51 @@ pub(crate) fn load_notes(state: &mut State) {
         track.annotated = Rc::clone(&track.scenario);
     }
     let scenario = &track.visible_scenario;
-    let (mut all, fitting) = (scenario.reached_notes(), fitting(track));
-    all.truncate(fitting);
+    let mut all = scenario.reached_notes();
+    all.truncate(fitting(track));
     if state.ui.mode.hidden.contains(&Part::Caption) {
         all.clear();
     }
     state.narration.notes = Notes {
         all: all.into(),
-        fitting,
         cursor: NoteCursor::default(),
         linger: stale_span(scenario.latency.sampled_mean()),
     };
     update_min_end(state);
 }
 
-/// How many of its notes a run has before it departs from the one that they were written for.
-pub(crate) fn fitting(track: &Track) -> usize {
-    let (run, annotated) = (&*track.scenario, &*track.annotated);
-    let notes = &run.commentary.notes;
-    if notes.is_empty() || *notes != annotated.commentary.notes {
-        return notes.len();
+fn fitting(track: &Track) -> usize {
+    notes::fitting(&track.scenario, &track.annotated)
+}
+
+/// Hides the outdated notes of a link, whose run is on the stage.
+pub(crate) fn follow_link(state: &mut State, requested: &RequestedRun) {
+    if let Some(annotated) = &requested.annotated {
+        state.track.annotated = Rc::clone(annotated);
+        state.on_run_changed();
     }
-    let setup = |scenario: &Scenario| Scenario {
-        script: Vec::new(),
-        until: run.until,
-        ..scenario.unannotated()
-    };
-    if setup(run) != setup(annotated) {
-        return 0;
+}
+
+/// Adds to the notice that the last change has hidden notes, if it has, and how to get them back.
+pub(crate) fn report_outdated(state: &mut State) {
+    let track = &state.track;
+    if state.ui.mode.appearance != Appearance::Page
+        || !state.ui.is_own_run()
+        || !are_outdated(track)
+    {
+        return;
     }
-    let pairs = run.script.iter().zip(&annotated.script);
-    let shared = pairs.take_while(|(one, other)| one == other).count();
-    let differing = run.script[shared..]
-        .iter()
-        .chain(&annotated.script[shared..]);
-    let departure = differing.map(|action| action.at).min();
-    notes.partition_point(|note| departure.is_none_or(|at| note.at < at))
+    let before = track.session.previous_scenario();
+    let has_hidden = !track.session.last_change().is_unrelated
+        && before.is_some_and(|before| notes::fitting(&before, &track.annotated) > fitting(track));
+    let text = t!(
+        "Notes that were written for the run before this change are now hidden. To show them again, apply them in the scenario editor."
+    );
+    let earlier = state.notice.as_ref().map_or("", |notice| &notice.text);
+    if has_hidden && !earlier.contains(text) {
+        let joined = format!("{earlier} {text}");
+        state.notice.get_or_insert_default().text = joined.trim_start().into();
+    }
 }
 
 /// Whether some notes of a run were written for it before a change.

@@ -338,3 +338,70 @@ fn outdated_notes_do_not_return_with_a_reload() {
     page.settle();
     assert_eq!(page.state.view.notes.len(), 2);
 }
+
+/// The numbers of notes that a page shows, and that its scenario keeps.
+fn shown_and_kept(page: &mut Page) -> (usize, usize) {
+    page.settle();
+    let view = &page.state.view;
+    (view.notes.len(), view.scenario.notes().len())
+}
+
+#[test]
+fn outdated_notes_do_not_return_in_another_tab() {
+    use crate::action::Edit;
+    use crate::edit::sliders::Move;
+    let address = with_outdated_notes().browser.address();
+    let path = address.trim_start_matches(SITE);
+    // The command line and figures read the link's own scenario.
+    assert_eq!(address::read(&address).unwrap().scenario.notes(), []);
+    let mut pasted = Page::open("?n=5");
+    pasted.browser.push(address.clone(), None);
+    pasted.act(External::Address);
+    for mut page in [Page::open(path), pasted] {
+        assert_eq!(shown_and_kept(&mut page), (0, 2));
+        assert_eq!(page.notice(), "");
+        page.act(Action::Edit(Edit::moving("nodes", Move::Size(4))));
+        assert_eq!(shown_and_kept(&mut page), (2, 2));
+    }
+}
+
+#[test]
+fn outdated_notes_do_not_return_after_a_reload_in_the_course() {
+    let mut page = with_outdated_notes();
+    page.browser
+        .push(format!("{SITE}?chapter=pbft&step=2"), None);
+    page.finish(External::Address);
+    let mut page = page.reload();
+    page.settle();
+    assert!(page.state.ui.place.study.is_some());
+    super::super::workspace::explore(&mut page.state);
+    page.act(External::FeaturesChanged);
+    assert_eq!(shown_and_kept(&mut page), (0, 2));
+}
+
+#[test]
+fn the_change_that_hides_notes_says_so() {
+    use crate::action::{Edit, History};
+    use crate::edit::sliders::Move;
+    let mut page = with_outdated_notes();
+    // The slider is still being dragged.
+    page.finish(Action::Edit(Edit::moving("nodes", Move::Size(8))));
+    assert_eq!(page.notice().matches("now hidden").count(), 1);
+    page.finish(Action::Edit(Edit::moving("loss", Move::Loss(10))));
+    assert_eq!(page.notice(), "");
+    page.finish(History::Undo);
+    page.finish(History::Undo);
+    assert_eq!((shown_and_kept(&mut page), page.notice()), ((2, 2), ""));
+}
+
+#[test]
+fn a_compared_run_is_exported_with_the_notes_that_were_written_for_it() {
+    use crate::action::UiAction;
+    use crate::edit::variation::Variation;
+    let mut page = with_outdated_notes();
+    for (nodes, notes) in [(4, 2), (5, 0)] {
+        page.finish(UiAction::Compare(Some(Variation::Nodes(nodes))));
+        let compared = page.state.view.comparison_view(0).unwrap();
+        assert_eq!(compared.whole_scenario().notes().len(), notes, "{nodes}");
+    }
+}
