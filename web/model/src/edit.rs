@@ -13,6 +13,7 @@ pub mod forms;
 pub mod goal_fields;
 pub mod ignored;
 pub(crate) mod lasting;
+pub(crate) mod later_faults;
 pub mod lesson_draft;
 pub mod lesson_text;
 pub mod message_faults;

@@ -39,7 +39,7 @@ const AFTERMATH_DELAYS: u64 = 250;
 /// What a visitor does to a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Intervention {
-    /// Adds these script actions now, in place of the faults and repairs that have not begun.
+    /// Adds these script actions now, in place of a preset's faults and repairs that have not begun.
     Inject(Vec<Value>),
     /// Adds this script action now, and keeps the rest of the script.
     Insert(Value),
@@ -267,55 +267,6 @@ fn crashed_by_role(world: &dyn World) -> Option<NodeId> {
     let last = actions.rfind(|action| action.fault.family == Family::Node)?;
     let is_crash_by_role = last.fault.name == names::CRASH && last.is_bound();
     last.args.fixed_node("node").filter(|_| is_crash_by_role)
-}
-
-/// The indices of the author's temporary faults that have begun, but have had no effect so far. To
-/// a visitor they are still to come.
-#[must_use]
-pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
-    let begun = world.begun_actions().into_iter();
-    let idle = begun.filter(|begun| {
-        let action = begun.action;
-        let is_in_effect = action.until.is_some() && begun.ended.is_none();
-        is_in_effect && action.is_failure() && !begun.has_acted && !action.must_act
-    });
-    idle.map(|begun| begun.index).collect()
-}
-
-/// Drops the faults and repairs that have not begun by an instant, and those at the `idle` indices,
-/// with the notes that may tell of them. Returns whether there were any.
-pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
-    let mut changed = scenario.clone();
-    for index in idle {
-        changed.script[*index].at = now + Span(1);
-    }
-    let mut changed = changed.without_faults_after(now);
-    // A fault of certain messages aims at one step. Without its end, it would hit every round.
-    for (action, written) in changed.script.iter_mut().zip(&scenario.script) {
-        if !action.is_postponed() && !action.args.names("kinds").is_empty() {
-            action.until = written.until;
-        }
-    }
-    if changed == *scenario {
-        return false;
-    }
-    // Those actions are only postponed so far. The draws of a random fault depend on its index, so
-    // the ones before the last such fault must stay, or it would have struck other messages.
-    let last_random = changed
-        .script
-        .iter()
-        .rposition(|action| action.is_random() && !action.is_postponed());
-    let mut later = changed.script.split_off(last_random.unwrap_or(0));
-    later.retain(|action| !action.is_postponed());
-    changed.script.append(&mut later);
-    // Title, description and notes are one account of the run, which is false without its future.
-    let has_notes = changed.note_times().any(|at| at > now);
-    *scenario = if has_notes {
-        changed.without_commentary()
-    } else {
-        changed
-    };
-    true
 }
 
 /// The correct clients that get further requests.

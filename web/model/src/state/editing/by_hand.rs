@@ -5,6 +5,7 @@ use crate::action::Navigation;
 use crate::edit::by_hand::{self, Intervention, further_requests, has_story, in_time, time_limit};
 use crate::edit::experiments::moment::trial;
 use crate::edit::lasting::insisting;
+use crate::edit::later_faults::{self, drop_future, keep_restarts};
 use crate::edit::setup::{add_message_signature, check, parse_actions, with_traitor_toggled};
 use crate::playback::Command;
 use crate::state::follow::{Cue, follow};
@@ -20,7 +21,7 @@ use quorumscope_explain::narrator::ms;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// What becomes of the script's faults and repairs that have not begun.
+/// What becomes of a preset's faults and repairs that have not begun.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Future {
     Kept,
@@ -49,12 +50,12 @@ pub(super) fn may_add_work(state: &State) -> bool {
     state.ui.is_own_run() && !state.has_comparison()
 }
 
-/// The faults that are [`by_hand::yet_to_act`] at an instant of the run.
+/// The faults that are [`later_faults::yet_to_act`] at an instant of the run.
 pub(super) fn yet_to_act(state: &State, at: Time) -> Vec<usize> {
     let session = &state.track.session;
     let replay = (at != session.now()).then(|| trial(&state.track.scenario, at));
     let reader = replay.as_ref().unwrap_or(session).reader();
-    reader.with_world(by_hand::yet_to_act)
+    reader.with_world(later_faults::yet_to_act)
 }
 
 /// The visitor's actions in the form that still means the same after a setting has changed. "The
@@ -70,7 +71,7 @@ fn lasting(state: &State, entries: &[Value], names_role: bool) -> Vec<FaultInjec
     })
 }
 
-/// Whether the script may lose the faults and repairs that have not begun. A figure's slider may be
+/// Whether a preset may lose the faults and repairs that have not begun. A figure's slider may be
 /// one of their numbers, and it has no *Undo*.
 pub(super) fn may_drop_future(state: &State) -> bool {
     may_add_work(state) && state.ui.mode.abilities().has_history
@@ -95,7 +96,7 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
     let mut scenario = with_work(state, at);
     let has_dropped = future == Future::Dropped
         && may_drop_future(state)
-        && by_hand::drop_future(&mut scenario, past, &yet_to_act(state, past));
+        && drop_future(&mut scenario, past, &yet_to_act(state, past));
     // The present world knows the roles only for an action that begins now.
     let actions = lasting(state, entries, names_role && earlier.is_none());
     let index = scenario.script.len();
@@ -109,6 +110,7 @@ fn inject(state: &mut State, entries: &[Value], future: Future) {
             ..action
         });
     }
+    keep_restarts(&mut scenario);
     scenario.until = by_hand::needed_limit(&scenario);
     if !continue_with(state, &scenario, at) {
         return;
@@ -163,9 +165,10 @@ fn earlier_instant(state: &State, actions: &[FaultInjection], now: Time) -> Opti
     reader.with_world(|world| in_time(world, &nodes, now))
 }
 
-/// Adds to the notice that the run has lost its later faults.
+/// Adds to the notice that a preset has lost its later faults.
 pub(super) fn report_dropped(state: &mut State) {
-    let dropped = t!("The later faults and repairs of this run were removed. Undo restores them.");
+    let dropped =
+        t!("The later faults and repairs of the preset were removed. Undo restores them.");
     let earlier = state
         .notice
         .take()
@@ -202,7 +205,7 @@ fn end(state: &mut State, indices: &[usize]) {
         .first()
         .and_then(|index| scenario.script.get(*index))
         .cloned();
-    let has_dropped = may_drop_future(state) && by_hand::drop_future(&mut scenario, at, &[]);
+    let has_dropped = may_drop_future(state) && drop_future(&mut scenario, at, &[]);
     if may_add_work(state) {
         scenario.until = by_hand::needed_limit(&scenario);
     }

@@ -5,9 +5,9 @@
 
 use super::{by_hand, injection, open_chosen, remember_original};
 use crate::action::Navigation;
-use crate::edit::by_hand::drop_future;
 use crate::edit::experiments::changes;
 use crate::edit::experiments::moment::{Addition, trial};
+use crate::edit::later_faults::{drop_future, keep_restarts};
 use crate::state::State;
 use crate::state::features::stories;
 use crate::state::follow::{Cue, follow};
@@ -121,9 +121,10 @@ fn inject(state: &mut State, experiment: &Experiment, entry: &Value) {
         must_act: state.ui.is_own_run(),
         earliest: end_of_awaited_fault(state, experiment).unwrap_or(Time::ZERO),
     };
-    let Some(scenario) = addition.to(shortened.as_ref().unwrap_or(&state.track.session)) else {
+    let Some(mut scenario) = addition.to(shortened.as_ref().unwrap_or(&state.track.session)) else {
         return report_miss(state);
     };
+    keep_restarts(&mut scenario);
     let index = scenario.script.len() - 1;
     let at = scenario.script[index].at;
     state.track.session.continue_with(&scenario, at);

@@ -125,9 +125,10 @@ fn a_button_drops_the_later_faults_of_every_opening_run_and_undo_restores_them()
 
 #[test]
 fn dropping_the_future_leaves_random_losses_as_they_were() {
-    let document = json!({ "script": [{ "at_ms": 2000, "do": "crash", "node": 1 }] });
-    let mut page = paused(&with_loss(&Scenario::from_value(&document).unwrap(), 200));
-    page.finish(Navigation::PauseAt(Time(900_000)));
+    // The preset crashes node 0 at 500 ms.
+    let preset = systems::presets::find("crashed-primary").unwrap();
+    let mut page = paused(&with_loss(&preset.scenario(), 200));
+    page.finish(Navigation::PauseAt(Time(450_000)));
     let counts = |page: &Page| {
         page.state
             .view
@@ -138,7 +139,7 @@ fn dropping_the_future_leaves_random_losses_as_they_were() {
     page.break_node(3, "Crash");
     assert_eq!(counts(&page), before);
     page.finish(Navigation::End);
-    assert!(page.state.view.present.actors[1].status.up);
+    assert!(page.state.view.present.actors[0].status.up);
 }
 
 #[test]

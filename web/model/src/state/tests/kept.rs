@@ -5,9 +5,10 @@ use super::experiments::{opening, selected_systems};
 use super::rests::{ending, playing};
 use super::*;
 use crate::action::{History, Navigation};
-use crate::edit::by_hand::{Intervention, drop_future, yet_to_act};
+use crate::edit::by_hand::Intervention;
 use crate::edit::experiments::fitting;
 use crate::edit::experiments::moment::trial;
+use crate::edit::later_faults::{drop_future, yet_to_act};
 use crate::edit::setup::{Field, byzantine_nodes};
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::fault::FaultInjection;
@@ -156,6 +157,16 @@ fn a_write_after_the_last_read_still_makes_a_copy_stale() {
         page.press("Write at the origin");
         assert!(ending(&page).starts_with("Stale read"), "{}", ending(&page));
     }
+}
+
+#[test]
+fn a_write_after_the_crash_of_a_cache_rests_on_the_stale_read() {
+    let mut page = demo_with("caching", 3);
+    page.press("Crash an edge cache");
+    page.press("Write at the origin");
+    let world = super::experiments::finished(&page.state.view.scenario);
+    let (_, read_at) = quorumscope_explain::outcome::violation(&*world).unwrap();
+    assert_eq!(page.now(), read_at, "{}", ending(&page));
 }
 
 /// Whether a run differs from an earlier one only in further actions and a later time limit.

@@ -1,0 +1,143 @@
+//! What becomes of a run's later faults and repairs when the visitor adds an earlier one.
+//!
+//! A preset's later faults are removed, because their stories would run into that of the new fault.
+//! All others stay: the visitor has made them on the stage, in a form or in the editor. A link does
+//! not say who wrote an action, so an action counts as a preset's if a preset has exactly that action.
+
+use super::experiments::moment::trial;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::{ActionKind, FaultInjection, NodeReference, names};
+use quorumscope_engine::model::parameter::Value;
+use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::scenario::resize::resized;
+use quorumscope_engine::world::World;
+use quorumscope_systems::presets_of;
+
+/// The indices of the temporary faults that have begun, but have had no effect so far. To a visitor
+/// they are still to come.
+#[must_use]
+pub(crate) fn yet_to_act(world: &dyn World) -> Vec<usize> {
+    let begun = world.begun_actions().into_iter();
+    let idle = begun.filter(|begun| {
+        let action = begun.action;
+        let is_in_effect = action.until.is_some() && begun.ended.is_none();
+        is_in_effect && action.is_failure() && !begun.has_acted
+    });
+    idle.map(|begun| begun.index).collect()
+}
+
+/// The actions of all presets of a run's system, for the nodes that the run has.
+fn actions_of_presets(run: &Scenario) -> Vec<FaultInjection> {
+    let presets = presets_of(run.spec.name).iter();
+    presets
+        .flat_map(|preset| resized(&preset.scenario(), run.membership, &[]).0.script)
+        .collect()
+}
+
+/// The indices of a preset's faults and repairs that begin or end after an instant.
+fn removable(run: &Scenario, now: Time) -> Vec<usize> {
+    let script = &run.script;
+    let mut indices = Vec::from_iter((0..script.len()).filter(|index| {
+        let action = &script[*index];
+        matches!(action.kind(), ActionKind::Failure | ActionKind::Repair)
+            && action.until.unwrap_or(action.at) > now
+            && !action.must_act
+    }));
+    // Most runs have none, and need not read the presets.
+    if indices.is_empty() {
+        return indices;
+    }
+    let of_presets = actions_of_presets(run);
+    let own = Vec::from_iter(script.iter().filter(|action| !of_presets.contains(action)));
+    indices.retain(|index| {
+        let action = &script[*index];
+        // Without its crash, the visitor's restart would strike a running node.
+        let is_repaired = own.iter().any(|restart| may_end(restart, action));
+        of_presets.contains(action) && !is_repaired
+    });
+    indices
+}
+
+/// Whether one action is a restart, and the other an earlier crash that may be of the same node.
+fn may_end(restart: &FaultInjection, crash: &FaultInjection) -> bool {
+    let nodes = [restart, crash].map(|action| action.unbound().args.fixed_node("node"));
+    restart.fault.name == names::RESTART
+        && crash.fault.name == names::CRASH
+        && crash.at < restart.at
+        && (nodes[0] == nodes[1] || nodes.contains(&None))
+}
+
+/// Drops a preset's faults and repairs that have not begun by an instant, and those at the `idle`
+/// indices. Returns whether there were any.
+pub(crate) fn drop_future(scenario: &mut Scenario, now: Time, idle: &[usize]) -> bool {
+    let removable = removable(scenario, now);
+    let mut delayed = scenario.clone();
+    for index in idle {
+        delayed.script[*index].at = Time::NEVER;
+    }
+    let postponed = delayed.without_faults_after(now);
+    let mut changed = scenario.clone();
+    for index in removable {
+        let action = &postponed.script[index];
+        // A fault of certain messages aims at one step. Without its end, it would hit every round.
+        if action.is_postponed() || action.args.names("kinds").is_empty() {
+            changed.script[index] = action.clone();
+        }
+    }
+    if changed == *scenario {
+        return false;
+    }
+    // Those actions are only postponed so far. The draws of a random fault depend on its index, so
+    // the ones before the last such fault must stay, or it would have struck other messages.
+    let last_random = changed
+        .script
+        .iter()
+        .rposition(|action| action.is_random() && !action.is_postponed());
+    let mut later = changed.script.split_off(last_random.unwrap_or(0));
+    later.retain(|action| !action.is_postponed());
+    changed.script.append(&mut later);
+    // Title, description and notes are one account of the run, which is false without its future.
+    let has_notes = changed.note_times().any(|at| at > now);
+    *scenario = if has_notes {
+        changed.without_commentary()
+    } else {
+        changed
+    };
+    true
+}
+
+/// Keeps the visitor's later restarts on their nodes, if the script's last action is a crash.
+///
+/// A restart of "the crashed node" means the node that crashed last. The new crash would take such a
+/// restart for itself, and leave the repaired node down.
+pub(crate) fn keep_restarts(scenario: &mut Scenario) {
+    let script = &scenario.script;
+    let Some(crash) = script.last().filter(|last| last.fault.name == names::CRASH) else {
+        return;
+    };
+    let affected = Vec::from_iter((0..script.len()).filter(|index| {
+        let restart = script[*index].unbound();
+        restart.must_act
+            && restart.at > crash.at
+            && restart.args.node_reference("node") == Some(NodeReference::Crashed)
+    }));
+    let Some(end) = affected.iter().map(|index| script[*index].at).max() else {
+        return;
+    };
+    let mut before = scenario.clone();
+    before.script.pop();
+    let without_crash = trial(&before, end).scenario();
+    let with_crash = trial(scenario, end).scenario();
+    for index in affected {
+        let node = |run: &Scenario| run.script[index].args.fixed_node("node");
+        let crashed = with_crash
+            .script
+            .last()
+            .and_then(|last| last.args.fixed_node("node"));
+        if let Some(repaired) = node(&without_crash).filter(|_| node(&with_crash) == crashed) {
+            let mut restart = scenario.script[index].unbound();
+            restart.args.0.insert("node", Value::Node(repaired));
+            scenario.script[index] = restart;
+        }
+    }
+}
