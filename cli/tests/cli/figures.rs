@@ -39,7 +39,7 @@ fn the_stage_of_every_system_is_exported_at_an_instant() {
         let link = format!("?protocol={}", spec.name);
         let (_, slide, error) = export(&["stage-svg", &link, "--at", "7"]);
         assert!(slide.starts_with(SLIDE), "{link}: {error}");
-        assert!(slide.contains(" at 7 ms</text>") && slide.matches("<text").count() > 4);
+        assert!(slide.contains(" · Time: 7 ms</text>") && slide.matches("<text").count() > 4);
     }
     let (_, column, _) = export(&["stage-svg", "?n=4", "--size", "column"]);
     assert!(column.starts_with(COLUMN) && column.contains(">Replica 3<"));

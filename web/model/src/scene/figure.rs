@@ -10,6 +10,7 @@ use super::svg::{FONT, FONT_FIT};
 use super::{Align, Ink, Scene, svg};
 use crate::geometry::at;
 use crate::run::present::Present;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::t;
 use quorumscope_export::{Size, escape};
 use std::fmt::Write;
@@ -137,8 +138,8 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
             bar.draw(&mut scene, at(0.0, height), each.0);
         }
         // A long title gives way to the time.
-        let run = abridged(&stage.title, (12.0, false), each.0 - 130.0).unwrap_or_default();
-        let caption = t!("{run} at {time}", run, time = stage.present.now);
+        let run = abridged(&stage.title, (12.0, false), each.0 - 150.0).unwrap_or_default();
+        let caption = caption(&run, stage.present.now);
         let middle = at(each.0 / 2.0, each.1 - CAPTION / 2.0);
         scene.text(middle, caption, 12.0, Ink::Ink, Align::Middle);
         (scene, (step.0 * index as f32, step.1 * index as f32))
@@ -151,4 +152,11 @@ pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> Str
         size,
         all.first().map_or("", |it| &it.title),
     )
+}
+
+/// The line below an exported stage. A title may be a sentence, such as "The primary crashes", so
+/// the time must not read as its end.
+#[must_use]
+pub fn caption(title: &str, time: Time) -> String {
+    t!("{title} · Time: {time}", title, time)
 }

@@ -326,7 +326,7 @@ fn stage(
         bar.draw(&mut scene, at(0.0, view.ui.viewport.stage.1), size.0);
     }
     let name = view.run_id().map(|name| format!(" · {name}"));
-    let caption = t!("{run} at {time}", run = title, time = present.now);
+    let caption = figure::caption(title, present.now);
     let caption = caption + &name.unwrap_or_default();
     let colour = |ink| theme.colour(ink).to_owned();
     let style = svg::Style {
