@@ -14,7 +14,7 @@ use super::{Grade, Outcome, OutcomeKind, explain_at, explainer, subject};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::fault::Family;
+use quorumscope_engine::fault::{ActionKind, Family, FaultInjection};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
@@ -63,7 +63,14 @@ pub async fn deciding_event(
             it.may_lead(scenario) && !is_old(it)
         })
     };
-    if let Some(gravest) = if old.is_some() { new() } else { subject } {
+    // Beside a fault, a stale read is incidental, unless the visitor's own write has just caused it.
+    let is_input = |action: &FaultInjection| action.kind() == ActionKind::Input;
+    let adds_work = before.is_some()
+        && action
+            .and_then(|index| scenario.script.get(index))
+            .is_some_and(is_input);
+    let is_subject = old.is_none() && (subject.is_some() || !adds_work);
+    if let Some(gravest) = if is_subject { subject } else { new() } {
         let outcome = word::outcome(&Evidence::of_violation(world, gravest).await);
         // Work that stands still for good is found out only when the run ends.
         let is_found_late = gravest.property.is_state_based() || gravest.witness.at >= world.now();

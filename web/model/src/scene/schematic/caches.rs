@@ -162,16 +162,16 @@ fn source(present: &Present, read: &Read) -> Option<Text> {
     Some(Text::from(from(title.full)).or(from(place.unwrap_or(title.short))))
 }
 
-/// A reader shows the latency of its last read. Below it are its last reads if they differ in
-/// their results, or else the source of the last.
+/// A reader shows the latency of its last read. Below it is the source of that read if no link
+/// shows it, or else its last reads if they differ in their results.
 fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let reads = latest(caches, node.ids, ((node.bounds.w - 8.0) / READ) as usize);
     let is_usual = |read: &Read| read.version == Some(Hue::BLUE) && !read.is_stale;
     let has_room = node.bounds.h >= 2.0 * LINE + HISTORY + 6.0;
-    let has_history = has_room && !reads.iter().all(is_usual);
-    let last = reads.last().filter(|_| has_room && !has_history);
+    let last = reads.last().filter(|_| has_room);
     let source = last.and_then(|read| source(canvas.present, read));
     let source = source.and_then(|text| SOURCE.fit(&text, node.bounds.w - 4.0));
+    let has_history = has_room && source.is_none() && !reads.iter().all(is_usual);
     let footer = HISTORY * f32::from(has_history || source.is_some());
     let height = 2.0 * LINE + 10.0 + footer;
     let bounds = at_most(node.bounds, (node.bounds.w, height));

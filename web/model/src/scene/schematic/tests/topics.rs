@@ -140,9 +140,17 @@ fn a_client_whose_cache_has_crashed_names_the_one_that_answers() {
     };
     assert_eq!(sources(&changes, STAGES[0]), [""; 0]);
     changes["script"] = json!([{ "at_ms": 1000, "do": "crash", "node": 3 }]);
+    // Of the other caches, Tokyo's is the nearest to Mumbai.
     for size in STAGES {
-        assert_eq!(sources(&changes, size).len(), 1, "{size:?}");
+        let shown = sources(&changes, size);
+        assert!(
+            shown.len() == 1 && shown[0].contains("Tokyo"),
+            "{size:?}: {shown:?}"
+        );
     }
+    let mut written = changes.clone();
+    written["script"] = json!([changes["script"][0], { "at_ms": 1100, "do": "write" }]);
+    assert_eq!(sources(&written, STAGES[0]), sources(&changes, STAGES[0]));
     assert!(describe(&run("caching", &changes, 5000), None).contains(" (from "));
 }
 
