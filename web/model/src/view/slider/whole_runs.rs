@@ -44,14 +44,20 @@ pub(super) async fn compared(
             return is_untold.then(|| violation_since(property, &*worlds[1]));
         }
     }
-    let seeds = field.slider(newer).map_or(1, |slider| slider.seeds);
     for (index, metric) in metrics.into_iter().enumerate() {
         let mut values = worlds.each_ref().map(|world| measure(metric, &**world));
         let mut title = t(metric.title).to_owned();
         let mut is_of_picture = true;
         // By chance, one run can show a loss where the curve shows a gain.
         let may_mislead = values[0] != values[1];
-        if index == 0 && seeds > 1 && (sentence.is_none() || may_mislead) {
+        // A figure has one slider. The page has several, whose lines must give the same numbers.
+        let seeds = if sentence.is_none() {
+            seeds_of(metric, newer)
+        } else {
+            let own = field.slider(newer).filter(|_| index == 0);
+            own.map_or(1, |slider| slider.seeds)
+        };
+        if seeds > 1 && (sentence.is_none() || may_mislead) {
             let means = [
                 mean(newer, metric, seeds).await,
                 mean(older, metric, seeds).await,
@@ -79,6 +85,13 @@ pub(super) async fn compared(
     // A figure leaves the price to the full page.
     parts.truncate(if is_demo && sentence.is_none() { 2 } else { 1 });
     Some(parts.join(" · ")).filter(|text| !text.is_empty())
+}
+
+/// The number of runs over which a demo averages a metric, as the gain of any of its sliders.
+fn seeds_of(metric: &Metric, run: &Scenario) -> u8 {
+    let sliders = Presentation::of(run).sliders.iter();
+    let own = sliders.filter(|slider| slider.figures[0].name == metric.name);
+    own.map(|slider| slider.seeds).max().unwrap_or(1)
 }
 
 /// Two values of a metric, or only the former if the `sentence` before them has the other.
