@@ -23,6 +23,7 @@ use quorumscope_engine::t;
 use quorumscope_systems::{self as systems, Absent, polyfills};
 use serde_json::{Map, Value};
 
+mod accomplices;
 mod address;
 mod differences;
 pub(crate) mod names;

@@ -1,5 +1,6 @@
 //! The readable form of a link: `?protocol=pbft&n=7&f=2&behaviour=two-faced`.
 
+use super::accomplices;
 use super::names;
 use super::sizes::{self, Resize};
 use crate::values::{self, latency, number, protocols, spelling};
@@ -168,10 +169,11 @@ pub(crate) fn recounted(scenario: &Scenario, given: Given<'_, '_>) -> Result<Sce
     }
     let mut servers = (0..scenario.servers()).map(NodeId);
     let behaviour = servers.find_map(|node| scenario.behaviour_of(node, Time::ZERO));
-    attacked(scenario, &|name| match name {
+    let attack = attacked(scenario, &|name| match name {
         ATTACK => behaviour,
         _ => given(name),
-    })
+    })?;
+    Ok(accomplices::joined(scenario, &attack).unwrap_or(attack))
 }
 
 /// The scenario under the attack that the parameters name, if any, and configured for their `f`.

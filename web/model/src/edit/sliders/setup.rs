@@ -7,7 +7,9 @@
 
 use super::limit::{Limit, with_limit};
 use crate::edit::setup::latency::{mean, with_mean};
-use crate::edit::setup::{current_behaviour, loss, opening_run, traitors, with_loss};
+use crate::edit::setup::{
+    byzantine_nodes, current_behaviour, loss, opening_run, traitors, with_loss,
+};
 use crate::edit::typed_link::{Origin, Placement, Traitors, TypedLink, Words, get, word};
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Span;
@@ -116,11 +118,16 @@ impl Setup {
             let count = traitors.count.min(run.servers().into());
             // With an origin, the run is what its link says.
             let may_stay = self.origin.is_none() && traitors.behaviour == current_behaviour(&run);
+            // Alone, `f` adds to the traitors that a preset has placed by hand.
+            let is_increase = traitors.placement == Placement::Attack
+                && traitors.behaviour == current_behaviour(&run)
+                && (1..count).contains(&byzantine_nodes(&run).len());
             run = match may_stay
                 .then(|| traitors::with_count(&run, count))
                 .flatten()
             {
                 Some(kept) => kept,
+                None if is_increase => read_at(&run, self.size, &[word("f", &count)])?,
                 None => read_at(&run, self.size, &traitors.words(count))?,
             };
         }
