@@ -4,7 +4,9 @@ use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::attack::Attacks;
 use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
 use quorumscope_engine::declarations::overview::byzantine_count;
+use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::scenario::Scenario;
 use serde_json::json;
 
@@ -19,20 +21,43 @@ pub const fn crash_leader(title: &'static str) -> Experiment {
         )
 }
 
+/// The scenario whose only faults are these traitors. A preset may have all its requests in its
+/// script, which is cleared, so each client then gets one request for the traitors to act on.
+fn with_only_traitors(
+    attacks: &Attacks,
+    scenario: &Scenario,
+    count: usize,
+    behaviour: &str,
+) -> Scenario {
+    let mut changed = attacks.with_only_traitors(scenario, count, behaviour);
+    if changed.workload.number(REQUESTS.name) == Some(0) {
+        changed.workload.0.insert(REQUESTS.name, Value::Number(1));
+    }
+    changed
+}
+
+/// The visitor chooses the messages of one traitor.
+#[must_use]
+pub fn played_traitor(attacks: &Attacks, scenario: &Scenario) -> Scenario {
+    with_only_traitors(attacks, scenario, 1, "puppet")
+}
+
 /// The first leader is two-faced, unless it lies already.
 #[must_use]
 pub fn lying_leader(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let behaviour = scenario.behaviour_of(NodeId(0), Time::ZERO);
     let lies = matches!(behaviour, Some("two-faced" | "equivocate"));
-    (!lies).then(|| attacks.with_only_traitors(scenario, 1, "two-faced"))
+    (!lies).then(|| with_only_traitors(attacks, scenario, 1, "two-faced"))
 }
 
-/// As many servers are two-faced as two quorums share, unless there are that many traitors.
+/// As many servers are two-faced as two quorums share, unless there are that many traitors, or
+/// fewer than two honest servers would be left to disagree.
 #[must_use]
 pub fn too_many_traitors(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let overlap = scenario.votes().overlap().max(1);
-    (i64::from(byzantine_count(scenario)) < overlap)
-        .then(|| attacks.with_only_traitors(scenario, overlap as usize, "two-faced"))
+    let leaves_two = overlap + 2 <= i64::from(scenario.servers());
+    (leaves_two && i64::from(byzantine_count(scenario)) < overlap)
+        .then(|| with_only_traitors(attacks, scenario, overlap as usize, "two-faced"))
 }
 
 /// There are 3f + 1 servers for the f traitors, if that is more than now.

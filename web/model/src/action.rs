@@ -460,7 +460,7 @@ into_action! {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorumscope_engine::declarations::experiment::RECOVERIES;
+    use quorumscope_systems::RECOVERIES;
     use serde_json::Value;
 
     /// One of each variant; the exhaustive match keeps the list complete.

@@ -3,11 +3,11 @@
 //! Each states its outcome as a query, which a test evaluates wherever the page offers it.
 
 use crate::analysis::requests::{Requests, all_planned};
+use crate::analysis::situation::Violation;
 use crate::base::time::Time;
 use crate::fault::names;
 use crate::model::protocol::NodeId;
 use crate::scenario::{Scenario, action_from_value};
-use crate::text;
 use crate::world::{World, issued_requests};
 use serde_json::{Value, json};
 
@@ -16,7 +16,8 @@ use serde_json::{Value, json};
 pub struct Experiment {
     /// The label of its button.
     pub title: &'static str,
-    /// Whether a run is in a state in which the fault can be injected.
+    /// Whether a run is in a state in which the fault can be injected. An experiment that starts over
+    /// is offered only if its own run comes to such a state.
     pub ready: fn(&dyn World) -> bool,
     change: Change,
     target: fn(&dyn World) -> Option<NodeId>,
@@ -99,7 +100,8 @@ impl Experiment {
         Self::new(title, Change::Scenario(edit))
     }
 
-    /// Makes the experiment wait until `ready` holds for the run.
+    /// Makes the experiment wait until `ready` holds for the run. For one that starts over, `ready`
+    /// says what its run must show, such as a violation.
     #[must_use]
     pub const fn when(self, ready: fn(&dyn World) -> bool) -> Self {
         Self { ready, ..self }
@@ -195,35 +197,11 @@ fn merge(target: &mut Value, patch: Value) {
     }
 }
 
-/// Experiments for any system that end the script's last fault.
-pub const RECOVERIES: &[Experiment] = &[
-    Experiment::inject(text!("Restart the crashed node"), |scenario| {
-        (scenario.script.last()?.fault.name == names::CRASH)
-            .then(|| json!({ "do": "restart", "node": "crashed" }))
-    })
-    .when(last_action_began)
-    .promises("down == before.down - 1"),
-    Experiment::inject(text!("Heal the network"), |scenario| {
-        // No repair resumes an exchange whose message was lost.
-        let is_one_exchange = scenario.spec.uses.one_exchange;
-        let last = scenario
-            .script
-            .last()
-            .filter(|action| action.until.is_none())
-            .filter(|action| !is_one_exchange || action.args.names("kinds").is_empty())?;
-        matches!(
-            last.fault.name,
-            names::PARTITION | names::ISOLATE | names::CUT
-        )
-        .then(|| json!({ "do": "heal" }))
-    })
-    .when(last_action_began)
-    .promises("blocked_links == 0"),
-];
-
-fn last_action_began(world: &dyn World) -> bool {
-    let last = world.scenario().script.last();
-    last.is_some_and(|action| action.at <= world.now())
+/// Whether the property with this name is violated.
+#[must_use]
+pub fn is_violated(world: &dyn World, property: &str) -> bool {
+    let is_named = |violation: &Violation<'_>| violation.property.name == property;
+    Violation::gravest(world.properties(), &is_named).is_some()
 }
 
 /// Whether no time has passed.

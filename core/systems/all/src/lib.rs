@@ -15,6 +15,7 @@ pub mod deferred;
 mod list;
 pub mod polyfills;
 mod presentation;
+mod recoveries;
 
 pub use {
     quorumscope_armies as armies, quorumscope_broadcast as broadcast, quorumscope_cache as cache,
@@ -41,6 +42,7 @@ pub use quorumscope_engine::registry::{AUDITOR, absent_auditor, add_accountabili
 pub use quorumscope_engine::registry::{
     System, absent, add, charts_of, find, known, metrics_of, names, presets, presets_of, reasons_of,
 };
+pub use recoveries::RECOVERIES;
 
 /// Calls a macro with the module name of every system, in menu order.
 ///

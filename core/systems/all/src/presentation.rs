@@ -3,9 +3,10 @@
 //! They come from the run's demo, or else from its system. No other generic code asks which.
 
 use crate::deferred::{experiments, figures, opening};
+use crate::recoveries::RECOVERIES;
 use quorumscope_engine::declarations::account::Written;
 use quorumscope_engine::declarations::demo::{self, Slider};
-use quorumscope_engine::declarations::experiment::{Experiment, RECOVERIES};
+use quorumscope_engine::declarations::experiment::Experiment;
 use quorumscope_engine::declarations::metric::{Metric, Unit};
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::registry::metrics_of;

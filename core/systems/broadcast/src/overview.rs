@@ -4,7 +4,7 @@ mod accounts;
 
 pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::experiment::{
-    Experiment, is_scripted, last_uncrashed, on_spare, spare_awaits,
+    Experiment, is_scripted, is_violated, last_uncrashed, on_spare, spare_awaits,
 };
 use quorumscope_engine::text;
 use serde_json::json;
@@ -14,6 +14,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         let settings = json!({ "algorithm": "best-effort", "also_check": "causal-order" });
         (!is_scripted(scenario, "crash", 0)).then(|| json!({ "settings": settings }))
     })
+    .when(|world| is_violated(world, "causal-order"))
     .promises("violated(causal-order)"),
     Experiment::inject(text!("Broadcast a message"), |scenario| {
         Some(json!({ "do": "broadcast", "node": last_uncrashed(scenario)? }))

@@ -6,7 +6,7 @@ use crate::spec::settings::{self, Settings, attackers_miner};
 pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
-use quorumscope_engine::declarations::experiment::{Experiment, has_time_left};
+use quorumscope_engine::declarations::experiment::{Experiment, has_time_left, is_violated};
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::scenario::Scenario;
@@ -58,6 +58,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         fields["settings"]["confirmations"] = it.settings.number(settings::CONFIRMATIONS.name)?.min(2).into();
         Some(fields)
     })
+    .when(|world| is_violated(world, "finality"))
     .promises("double_spends > 0 and violated(finality)"),
     Experiment::rerun(text!("Mine selfishly with 40 %"), |scenario| {
         let mut fields = attack(scenario, "selfish", 40);

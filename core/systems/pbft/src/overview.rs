@@ -7,8 +7,10 @@ mod twins;
 use crate::kinds;
 pub(super) use accounts::ACCOUNTS;
 pub(super) use attacks::ATTACKS;
-use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_bft::overview::{
+    crash_leader, enough_servers, lying_leader, played_traitor, too_many_traitors,
+};
+use quorumscope_engine::declarations::experiment::{Experiment, is_violated};
 use quorumscope_engine::declarations::overview::{Occurs, Phase};
 use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::REQUESTS;
@@ -44,13 +46,14 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Add too many traitors"), |it| {
         too_many_traitors(&ATTACKS, it)
     })
+    .when(|world| is_violated(world, "agreement"))
     .promises("violated(agreement)"),
     Experiment::edit(text!("Add enough replicas"), |it| {
         enough_servers(&ATTACKS, it)
     })
     .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
-        Some(ATTACKS.with_only_traitors(scenario, 1, "puppet"))
+        Some(played_traitor(&ATTACKS, scenario))
     })
     .promises("awaited > 0"),
 ];

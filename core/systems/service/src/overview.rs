@@ -7,7 +7,7 @@ use crate::spec::settings;
 use crate::{BALANCERS, SERVERS};
 pub(super) use accounts::ACCOUNTS;
 use quorumscope_engine::declarations::experiment::{
-    Experiment, has_requests_left, is_scripted, is_under_way, on_spare,
+    Experiment, has_requests_left, is_scripted, is_under_way, is_violated, on_spare,
 };
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::fault::names::DUPLICATE;
@@ -64,6 +64,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Retry without a table"), |it| {
         retried(it, "add", "none")
     })
+    .when(|world| is_violated(world, "done-once"))
     .promises("retries > 0 and violated(done-once)"),
     Experiment::rerun(text!("Retry an idempotent call"), |it| {
         retried(it, "set", "none")

@@ -3,7 +3,7 @@
 mod accounts;
 
 pub(super) use accounts::ACCOUNTS;
-use quorumscope_engine::declarations::experiment::{Experiment, last_uncrashed};
+use quorumscope_engine::declarations::experiment::{Experiment, is_violated, last_uncrashed};
 use quorumscope_engine::text;
 use serde_json::json;
 
@@ -11,6 +11,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::rerun(text!("Leave out the markers"), |_| {
         Some(json!({ "settings": { "algorithm": "naive" } }))
     })
+    .when(|world| is_violated(world, "conservation"))
     .promises("violated(conservation)"),
     Experiment::inject(text!("Transfer money"), |_| {
         Some(json!({ "do": "transfer", "node": 0, "to": 1, "amount": 5 }))

@@ -6,8 +6,12 @@ mod attacks;
 use crate::kinds;
 pub(crate) use accounts::ACCOUNTS;
 pub(crate) use attacks::ATTACKS;
-use quorumscope_bft::overview::{crash_leader, enough_servers, lying_leader, too_many_traitors};
-use quorumscope_engine::declarations::experiment::{Experiment, has_leader, has_requests_left};
+use quorumscope_bft::overview::{
+    crash_leader, enough_servers, lying_leader, played_traitor, too_many_traitors,
+};
+use quorumscope_engine::declarations::experiment::{
+    Experiment, has_leader, has_requests_left, is_violated,
+};
 use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::text;
@@ -36,13 +40,14 @@ pub(crate) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Add too many traitors"), |it| {
         too_many_traitors(&ATTACKS, it)
     })
+    .when(|world| is_violated(world, "agreement"))
     .promises("violated(agreement)"),
     Experiment::edit(text!("Add enough validators"), |it| {
         enough_servers(&ATTACKS, it)
     })
     .promises("byzantine == before.byzantine and holds and all_answered"),
     Experiment::edit(text!("Play a Byzantine node"), |scenario| {
-        Some(ATTACKS.with_only_traitors(scenario, 1, "puppet"))
+        Some(played_traitor(&ATTACKS, scenario))
     })
     .promises("awaited > 0"),
 ];

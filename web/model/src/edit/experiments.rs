@@ -3,19 +3,47 @@
 pub(crate) mod changes;
 pub(crate) mod moment;
 
-use quorumscope_engine::declarations::experiment::Experiment;
+use quorumscope_engine::base::time::Time;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::scenario::Scenario;
+use quorumscope_engine::world::open;
 use quorumscope_systems::Presentation;
+
+/// The steps of a trial run between two looks at it, and the most looks. Every change of the run pays
+/// for the trials of its buttons, so they are short.
+const TRIAL_SLICE: u64 = 100;
+const MAX_TRIAL_SLICES: u32 = 100;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
 pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
+    offered(scenario).collect()
+}
+
+/// The same one by one, for a caller that needs only the first.
+pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment> {
     let presentation = Presentation::of(scenario);
-    let fits = |experiment: &&Experiment| experiment.plan(scenario).is_some();
+    let fits = move |experiment: &&Experiment| match experiment.plan(scenario) {
+        Some(Plan::Rerun(run)) => passes_trial(experiment, &run),
+        plan => plan.is_some(),
+    };
     let recovery = presentation.recoveries().iter().find(fits);
     let own = presentation.experiments().iter().filter(fits);
     own.take(3 - usize::from(recovery.is_some()))
         .chain(recovery)
-        .collect()
+}
+
+/// Whether the run of an experiment that starts over sends a message, and comes to the state that the
+/// experiment waits for, such as a violation. A run that is too long to try passes.
+fn passes_trial(experiment: &Experiment, run: &Scenario) -> bool {
+    let mut world = open(run);
+    for _ in 0..MAX_TRIAL_SLICES {
+        let is_over = world.run_until(Time::NEVER, TRIAL_SLICE);
+        let passes = world.stats().total_sent() > 0 && (experiment.ready)(&*world);
+        if passes || is_over {
+            return passes;
+        }
+    }
+    true
 }
 
 #[cfg(test)]
@@ -53,18 +81,11 @@ mod tests {
     }
 
     #[test]
-    fn lost_messages_get_a_repair_unless_the_loss_has_ended_the_exchange() {
+    fn lost_messages_get_a_repair_everywhere_but_among_the_two_generals() {
         let specs = systems::ALL.iter().map(|system| system.spec);
-        for spec in specs.filter(|spec| !spec.is_programmable()) {
-            let is_offered = offers_repair_after_a_loss(spec);
-            assert_eq!(is_offered, !spec.uses.one_exchange, "{}", spec.name);
-        }
-    }
-
-    #[test]
-    fn a_lost_messenger_gets_no_repair() {
-        let armies = systems::find("armies").unwrap();
-        assert!(!offers_repair_after_a_loss(armies));
+        let without =
+            specs.filter(|spec| !spec.is_programmable() && !offers_repair_after_a_loss(spec));
+        assert_eq!(Vec::from_iter(without.map(|spec| spec.name)), ["armies"]);
     }
 
     #[test]

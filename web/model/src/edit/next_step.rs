@@ -6,13 +6,13 @@ use super::rules;
 use super::setup::{Field, byzantine_nodes, check};
 use super::sliders::with_limit;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::declarations::experiment::{Experiment, Plan, RECOVERIES};
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::scenario::{Scenario, action_from_value};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::timeouts::{fitting_factor, scaled};
 use quorumscope_explain::outcome::trials::{Trials, longer};
 use quorumscope_explain::outcome::{Outcome, OutcomeKind, is_unfinished, kind_within, time_limit};
-use quorumscope_systems::{self as systems, attack, declared};
+use quorumscope_systems::{self as systems, RECOVERIES, attack, declared};
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -43,8 +43,10 @@ pub enum Promise {
     Cures,
     /// The faults act, and neither violate a property nor stop the run.
     Survives,
-    /// A property is violated, or the quorum is lost.
-    Harms,
+    /// A property is violated.
+    Violates,
+    /// The quorum is lost, or the work stands still.
+    Stops,
     /// The faults act.
     Acts,
 }
@@ -66,7 +68,7 @@ impl NextStep {
         needs_faults: bool,
         trials: &Trials,
     ) -> bool {
-        use OutcomeKind::{NoQuorum, NotAttacked, Recovered, Stuck};
+        use OutcomeKind::{NoQuorum, NotAttacked, Recovered, Stuck, Violated};
         if *self.scenario == original.unannotated() || check(&self.scenario).is_err() {
             return false;
         }
@@ -78,7 +80,8 @@ impl NextStep {
             Promise::Finishes => !is_unfinished(&*world),
             Promise::Cures => kind >= Recovered && !(needs_faults && kind == NotAttacked),
             Promise::Survives => kind > NoQuorum && !matches!(kind, Stuck | NotAttacked),
-            Promise::Harms => kind <= NoQuorum || kind == Stuck,
+            Promise::Violates => kind == Violated,
+            Promise::Stops => matches!(kind, NoQuorum | Stuck),
             Promise::Acts => kind != NotAttacked,
         };
         is_kept && !trials.is_exceeded()
@@ -171,7 +174,9 @@ fn recover(scenario: &Scenario) -> Vec<NextStep> {
         let Plan::Inject(action) = recovery.plan(scenario)? else {
             return None;
         };
-        let changed = with_action(scenario, &action, scenario.script.last()?.at + OUTAGE)?;
+        let own = scenario.script.iter().filter(|action| action.must_act);
+        let latest = own.chain(scenario.script.last()).map(|action| action.at);
+        let changed = with_action(scenario, &action, latest.max()? + OUTAGE)?;
         Some(NextStep::new(t(recovery.title), &changed, Promise::Cures))
     };
     RECOVERIES.iter().filter_map(step).collect()
@@ -248,7 +253,14 @@ fn attacks(scenario: &Scenario, title: &str, promise: Promise) -> Vec<NextStep> 
 }
 
 fn show_attack(scenario: &Scenario) -> Vec<NextStep> {
-    attacks(scenario, t!("Show an attack that succeeds"), Promise::Harms)
+    let mut steps = attacks(
+        scenario,
+        t!("Show an attack that succeeds"),
+        Promise::Violates,
+    );
+    let stops = t!("Show an attack that stops the system");
+    steps.extend(attacks(scenario, stops, Promise::Stops));
+    steps
 }
 
 fn let_traitors_act(scenario: &Scenario) -> Vec<NextStep> {

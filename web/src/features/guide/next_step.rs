@@ -5,7 +5,7 @@ use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::fault::behaviours::PUPPET;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Action, Change, UiAction};
-use quorumscope_model::edit::experiments::fitting;
+use quorumscope_model::edit::experiments::offered;
 use quorumscope_model::edit::setup::with_traitors;
 use quorumscope_model::ui::{PageRegion, Part};
 use quorumscope_systems::presets;
@@ -42,7 +42,7 @@ pub(crate) fn next(context: &PageContext) -> Html {
             Change::Watch(Rc::new(other.scenario())),
         )),
         None => {
-            (fitting(&view.scenario).first()).map(|it| (t(it.title).into(), Change::Experiment(it)))
+            (offered(&view.scenario).next()).map(|it| (t(it.title).into(), Change::Experiment(it)))
         }
     };
     let (button, onclick) = step.map(|(title, it)| (title, change(context, it))).unzip();
@@ -74,8 +74,8 @@ pub(crate) fn next(context: &PageContext) -> Html {
 /// A button that adds a user-controlled Byzantine node, if the script is empty.
 fn play_byzantine_button(context: &PageContext) -> Html {
     let scenario = &context.view.scenario;
-    let offered = scenario.script.is_empty() && scenario.spec.behaviour(PUPPET.name).is_some();
-    if !offered {
+    let is_offered = scenario.script.is_empty() && scenario.spec.behaviour(PUPPET.name).is_some();
+    if !is_offered {
         return Html::default();
     }
     let run = Rc::new(with_traitors(scenario, 1, PUPPET.name));

@@ -1,0 +1,84 @@
+//! Every button under *Try this* does what it says, on every preset that offers it.
+
+use super::experiments::{finished, selected_systems};
+use super::*;
+use crate::action::{Edit, History};
+use crate::edit::experiments::fitting;
+use crate::edit::setup::byzantine_nodes;
+use crate::edit::sliders::Move;
+use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_systems::presets_of;
+use quorumscope_testkit::broken;
+
+/// The property that an experiment is to violate in any case.
+fn promised_violation(experiment: &Experiment) -> Option<&'static str> {
+    let promise = experiment.promise();
+    let (_, rest) = promise
+        .split_once("violated(")
+        .filter(|_| !promise.contains(" or "))?;
+    Some(rest.split_once(')')?.0)
+}
+
+/// What is wrong with the run that a button has given, if anything.
+fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Option<String> {
+    let world = finished(run);
+    if world.stats().total_sent() == 0 {
+        return Some("no message is sent".into());
+    }
+    // The title of a fault promises the fault, and what comes of it depends on the run.
+    let starts_over = matches!(experiment.plan(preset), Some(Plan::Rerun(_)));
+    let property = promised_violation(experiment).filter(|_| starts_over)?;
+    (!broken(&*world).contains(&property)).then(|| format!("{property} is not violated"))
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn every_button_of_every_preset_gives_a_run_and_the_violation_that_it_promises() {
+    let mut objections = Vec::new();
+    let mut pressed = 0;
+    for preset in selected_systems().flat_map(|system| presets_of(system.name)) {
+        let mut page = Page::open(&format!("?preset={}&autoplay=0", preset.name));
+        let run = Rc::clone(&page.state.view.scenario);
+        for experiment in fitting(&run) {
+            let path = format!("{} > {}", preset.name, experiment.title);
+            page.act(Change::Experiment(experiment));
+            pressed += 1;
+            let changed = Rc::clone(&page.state.view.scenario);
+            if changed == run {
+                objections.push(format!("{path}: nothing changes"));
+                continue;
+            }
+            objections
+                .extend(objection(experiment, &run, &changed).map(|why| format!("{path}: {why}")));
+            page.act(History::Undo);
+            page.act(crate::action::Navigation::PauseAt(Time::ZERO));
+        }
+    }
+    assert!(objections.is_empty(), "{}", objections.join("\n"));
+    assert!(pressed > 3 * selected_systems().count());
+}
+
+#[test]
+fn too_many_traitors_act_on_a_preset_whose_requests_are_scripted() {
+    for preset in ["wrong-answers", "read-among-four"] {
+        let mut page = Page::open(&format!("?preset={preset}&autoplay=0"));
+        let mut offered = fitting(&page.state.view.scenario).into_iter();
+        let experiment = offered.find(|experiment| experiment.title == "Add too many traitors");
+        page.act(Change::Experiment(experiment.unwrap()));
+        let world = finished(&page.state.view.scenario);
+        assert!(broken(&*world).contains(&"agreement"), "{preset}");
+    }
+}
+
+#[test]
+fn a_second_traitor_joins_the_one_that_sends_wrong_replies() {
+    let mut page = Page::open("?preset=wrong-answers&autoplay=0");
+    let preset = Rc::clone(&page.state.view.scenario);
+    page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(2))));
+    let run = &page.state.view.scenario;
+    let traitors = Vec::from_iter(byzantine_nodes(run).into_iter().map(|(node, _)| node.0));
+    assert_eq!(traitors, [0, 1]);
+    assert!(!broken(&*finished(run)).is_empty());
+    page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
+    assert_eq!(page.state.view.scenario, preset);
+}
