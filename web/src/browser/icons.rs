@@ -95,7 +95,7 @@ pub fn arrow_icon(kind: u8) -> Html {
 }
 
 /// The SVG path of a timeline marker: a stroke for a response, a flag for a view change, a diamond
-/// for a script action, a cross for a violation.
+/// for a script action, a cross for the first violation and a short stroke for a later one.
 #[must_use]
 pub const fn tick_shape(kind: TickKind) -> &'static str {
     match kind {
@@ -106,7 +106,7 @@ pub const fn tick_shape(kind: TickKind) -> &'static str {
         TickKind::Note => "M0 22l3 4h3v7H-6v-7h3z",
         TickKind::Cause => "M0 30V13a7 7 0 1 1 .01 0M0 5.5v1",
         TickKind::Violation => "M0 11v19M-4.5 2l9 9M4.5 2l-9 9",
-        TickKind::CrowdedViolation => "M0 14v8",
+        TickKind::LaterViolation => "M0 14v8",
         TickKind::Response => "M0 10v16",
     }
 }

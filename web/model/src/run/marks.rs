@@ -23,8 +23,6 @@ use std::ops::Range;
 const MAX_TICKS: usize = 300;
 /// The timeline has this many places for the markers of violations.
 const VIOLATION_SLOTS: usize = 50;
-/// Within this fraction of the timeline after a cross, a violation has only a stroke.
-const MIN_CROSS_GAP: f64 = 0.08;
 
 /// A timeline marker: its time and kind.
 pub type Tick = (Time, TickKind);
@@ -42,10 +40,10 @@ pub enum TickKind {
     ActionEnded,
     /// A fault that caused the outcome began.
     Cause,
-    /// A property was violated.
+    /// The run's first violation of any property.
     Violation,
-    /// A violation too close to the previous one for a cross of its own.
-    CrowdedViolation,
+    /// Any violation after the first.
+    LaterViolation,
     /// The author has a note.
     Note,
     /// The axis is compressed.
@@ -63,7 +61,7 @@ impl TickKind {
             Self::ActionEnded => "lifted",
             Self::Cause => "cause",
             Self::Violation => "bad",
-            Self::CrowdedViolation => "bad crowded",
+            Self::LaterViolation => "bad later",
             Self::Note => "note",
             Self::Skip => "skip",
         }
@@ -78,7 +76,7 @@ const MIN_DELAY: Span = Span::from_ms(1);
 /// Above this count the stored ticks are downsampled, to bound memory.
 const MAX_KEPT: usize = 16 * MAX_TICKS;
 /// The kinds of timeline markers, with their descriptions.
-pub const TICKS: [(TickKind, &str); 8] = [
+pub const TICKS: [(TickKind, &str); 9] = [
     (TickKind::Response, text!("a client accepted a response")),
     (
         TickKind::Round,
@@ -94,6 +92,7 @@ pub const TICKS: [(TickKind, &str); 8] = [
     ),
     (TickKind::Cause, text!("a fault that caused the outcome")),
     (TickKind::Violation, text!("a property was violated")),
+    (TickKind::LaterViolation, text!("a later violation")),
     (TickKind::Note, text!("a note by the scenario's author")),
     (
         TickKind::Skip,
@@ -277,20 +276,11 @@ impl Marks {
                 }
             });
         }
-        let mut next_cross = 0.0;
+        // One cross marks where the run went wrong; a row of them would hide the other markers.
+        let mut kind = TickKind::Violation;
         for at in slots.into_iter().filter(|slot| *slot != Time::NEVER) {
-            let has_room = timeline.fraction(at) >= next_cross;
-            if has_room {
-                next_cross = timeline.fraction(at) + MIN_CROSS_GAP;
-            }
-            ticks.push((
-                at,
-                if has_room {
-                    TickKind::Violation
-                } else {
-                    TickKind::CrowdedViolation
-                },
-            ));
+            ticks.push((at, kind));
+            kind = TickKind::LaterViolation;
         }
         ticks
     }
@@ -378,6 +368,29 @@ mod tests {
         let moved: Vec<u64> = sample(&list, 37..10_000, 100).copied().collect();
         assert!(wide.len() <= 100);
         assert_eq!(wide[1..], moved);
+    }
+
+    #[test]
+    fn only_the_first_violation_has_a_cross() {
+        let preset = presets::find("two-of-four").expect("a preset");
+        let mut session = Session::open(&preset.scenario());
+        session.precompute(&mut || true);
+        let mut marks = Marks::default();
+        marks.update(&session.reader());
+        let first = marks.logged[0].0;
+        let end = first + Span::from_ms(10_000);
+        marks.witnessed = vec![(first + Span::from_ms(5_000), None), (end, None)];
+        let ticks = marks.ticks(&marks.timeline(end, Vec::new()));
+        let of_kind = |kind| {
+            Vec::from_iter(
+                ticks
+                    .iter()
+                    .filter(|tick| tick.1 == kind)
+                    .map(|tick| tick.0),
+            )
+        };
+        assert_eq!(of_kind(TickKind::Violation), [first]);
+        assert!(of_kind(TickKind::LaterViolation).contains(&end));
     }
 
     #[test]

@@ -14,8 +14,7 @@ const RANKS: [TickKind; 7] = [
     TickKind::Skip,
 ];
 
-/// The markers that are at least the fraction `gap` of the timeline apart. Thin strokes all stay,
-/// and a violation without room becomes one.
+/// The markers that are at least the fraction `gap` of the timeline apart. Thin strokes all stay.
 #[must_use]
 pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
     let mut kept = Vec::from_iter(
@@ -31,8 +30,6 @@ pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
             if taken.iter().all(|other| (other - place).abs() >= gap) {
                 taken.push(place);
                 kept.push((at, kind));
-            } else if kind == TickKind::Violation {
-                kept.push((at, TickKind::CrowdedViolation));
             }
         }
     }
@@ -41,7 +38,7 @@ pub fn spaced(ticks: &[Tick], timeline: &Timeline, gap: f64) -> Vec<Tick> {
 
 #[cfg(test)]
 mod tests {
-    use super::TickKind::{ActionBegan, CrowdedViolation, Response, Round, Violation};
+    use super::TickKind::{ActionBegan, LaterViolation, Response, Round, Violation};
     use crate::run::timeline::Lulls;
     use quorumscope_engine::base::time::{Span, Time};
 
@@ -54,19 +51,10 @@ mod tests {
             (13, Response),
             (50, Round),
             (80, Violation),
-            (85, Violation),
+            (85, LaterViolation),
         ]
         .map(|(at, kind)| (Time(at * 1000), kind));
         let kept = super::spaced(&ticks, &timeline, 0.1);
-        assert_eq!(
-            kept,
-            [
-                ticks[2],
-                ticks[4],
-                (ticks[5].0, CrowdedViolation),
-                ticks[1],
-                ticks[3]
-            ]
-        );
+        assert_eq!(kept, [2, 5, 4, 1, 3].map(|index| ticks[index]));
     }
 }

@@ -70,7 +70,7 @@ fn a_run_has_one_length_and_marks_every_violation() {
             let is_near =
                 |tick: &Time| (timeline.fraction(*tick) - timeline.fraction(at)).abs() <= 0.02;
             let is_marked = ticks.iter().any(|(tick, kind)| {
-                matches!(kind, TickKind::Violation | TickKind::CrowdedViolation) && is_near(tick)
+                matches!(kind, TickKind::Violation | TickKind::LaterViolation) && is_near(tick)
             });
             assert!(at <= timeline.end() && is_marked, "{name} at {at}");
         }
