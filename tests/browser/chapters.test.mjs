@@ -37,6 +37,9 @@ async function openHolding(held, query, options) {
   return { page, release };
 }
 
+/** Waits for the typeface, which a lesson loads beside the program. */
+const hasTypeface = (page) => page.waitForFunction(() => document.fonts.size > 0);
+
 /** The words and the place of the question and its options. */
 const texts = (page) => page.locator('.lesson :is(h3, .asks, .answer)').evaluateAll((all) => all.map((it) => {
   const { x, y, width, height } = it.getBoundingClientRect();
@@ -60,6 +63,7 @@ for (const [query, options] of [
   test(`the text of ${query} shows before any wasm, and stays in its place`, SHIPPED, async () => {
     const { page, release } = await openHolding(/\.wasm$/, query, options);
     await page.locator('.coming .lesson').waitFor();
+    await hasTypeface(page);
     const early = await texts(page);
     assert.ok(early.length >= 2);
     assert.equal(await page.locator('.lesson :enabled:not([inert] *, fieldset)').count(), 0);
@@ -161,6 +165,7 @@ for (const [query, options] of [
   test(`the cards and buttons of ${query} show before any wasm, and stay in their places`, SHIPPED, async () => {
     const { page, release } = await openHolding(/\.wasm$/, query, options);
     await page.locator('.coming .node').first().waitFor();
+    await hasTypeface(page);
     const early = await screenParts(page);
     assert.doesNotMatch(await page.locator('.coming').innerText(), /Loading/);
     await accessible(page);

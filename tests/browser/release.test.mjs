@@ -35,6 +35,7 @@ test('the one file opens from a disk, asks for nothing else, runs what its link 
   await page.goto(url);
   await hasStarted(page);
   assert.deepEqual(asked.filter((it) => !it.startsWith('data:')), [url]);
+  assert.equal(await page.evaluate(() => globalThis.quorumscope.loadTypeface()), true);
   await page.getByRole('heading', { level: 1 }).waitFor();
   await page.keyboard.press('End');
   await executed(page);

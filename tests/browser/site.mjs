@@ -21,6 +21,7 @@ export const TYPES = {
   '.txt': 'text/plain',
   '.wasm': 'application/wasm',
   '.webp': 'image/webp',
+  '.woff2': 'font/woff2',
   '.webmanifest': 'application/manifest+json',
 };
 

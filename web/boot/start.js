@@ -1,6 +1,6 @@
 // The order of start-up, and the global `quorumscope`, which `web/src/browser/loader.rs` calls.
 
-import { flag, isFramed, parameter } from './address.js';
+import { flag, isFramed, isLesson, parameter } from './address.js';
 import { applyAppearance, followTheme } from './appearance.js';
 import { build } from './build.js';
 import { chapter, previewChapter } from './chapter.js';
@@ -14,6 +14,7 @@ import { explainDownload, translateHints, watchBlockedClicks } from './sandbox.j
 import { holdSliders, yieldSliders, yieldWheel } from './scrolling.js';
 import { receivedAt, watchForStall } from './stall.js';
 import { styleLoader } from './styles.js';
+import { typefaceLoader } from './typeface.js';
 import { isInSight, watchViewport, whenNear } from './viewport.js';
 
 /** @typedef {(name: string) => Promise<ArrayBuffer>} LoadFile */
@@ -55,7 +56,8 @@ export const quorumscope = {
 /** @param {Source} source */
 export async function start({ run, ...files }) {
   const loadStyle = styleLoader(files.loadFile);
-  Object.assign(globalThis, { quorumscope: Object.assign(quorumscope, files, { loadStyle }) });
+  const loadTypeface = typefaceLoader(files.loadFile);
+  Object.assign(globalThis, { quorumscope: Object.assign(quorumscope, files, { loadStyle, loadTypeface }) });
   try {
     watchForCrashes();
     applyAppearance();
@@ -74,7 +76,11 @@ export async function start({ run, ...files }) {
     watchForStall();
     // The text has the line before the program.
     await previewChapter(files.loadFile, loadStyle);
+    // A lesson is read while the program loads, so its lines should find their places early.
+    if (isLesson) loadTypeface();
     const wasm = await run(systemParts(files.loadFile));
+    // Any earlier, the typeface would take bandwidth from the first picture.
+    loadTypeface();
     dispatchEvent(new CustomEvent('QuorumscopeStarted', { detail: { wasm } }));
   } catch (error) {
     await domReady;

@@ -37,6 +37,7 @@ pub(crate) mod surface;
 pub(crate) mod tasks;
 pub mod theme;
 pub(crate) mod transfer;
+pub(crate) mod typeface;
 pub mod window;
 pub mod worker;
 pub(crate) mod worksheet;

@@ -14,7 +14,7 @@ use crate::browser::environment::Window;
 use crate::browser::loader::is_suspended;
 use crate::browser::stage_painter::StagePainter;
 use crate::browser::theme::Theme;
-use crate::browser::{app, sight, window};
+use crate::browser::{app, sight, tasks, typeface, window};
 use crate::features::{Id, loader};
 use input::window::Browser;
 use loading::Loading;
@@ -55,6 +55,8 @@ enum Message {
     SightChanged,
     /// A canvas has entered or left the view, or has another size.
     CanvasChanged,
+    /// The page's typeface has arrived, and has been measured.
+    TypefaceLoaded,
 }
 
 /// The start-up state, which the app takes once.
@@ -140,6 +142,12 @@ impl Component for App {
             .expect("the root is created once");
         let link = ctx.link().clone();
         sight::start(move || link.send_message(Message::CanvasChanged));
+        let on_typeface = ctx.link().callback(|()| Message::TypefaceLoaded);
+        tasks::spawn(async move {
+            if typeface::load().await.is_some() {
+                on_typeface.emit(());
+            }
+        });
         let stage = StagePainter::default();
         let mut app = Self {
             state: State::new(startup, Rc::new(Window)),
@@ -163,6 +171,11 @@ impl Component for App {
             Message::CanvasChanged if !self.is_rendering => self.browser.request_frame(),
             Message::SightChanged | Message::CanvasChanged => {}
             Message::Action(action) => self.apply(ctx, action),
+            Message::TypefaceLoaded => {
+                // With a new theme, each canvas is painted even if its scene is the same.
+                self.theme = None;
+                self.apply(ctx, External::Repaint.into());
+            }
             Message::Settled(id) => {
                 if self.loading.settle(id, &mut self.state) {
                     self.apply(ctx, External::FeaturesChanged.into());

@@ -1,7 +1,7 @@
 //! Builds the files that are made from npm's packages: the JavaScript engine, its polyfills and the
-//! code editor, which only the system `own` loads, and the land of the world map.
+//! code editor, which only the system `own` loads, the land of the world map, and the typeface.
 
-use crate::{project, site, tools};
+use crate::{project, site, tools, typeface};
 use anyhow::Result;
 use std::path::Path;
 use xshell::cmd;
@@ -43,7 +43,7 @@ pub fn land() -> Result<(site::File, String)> {
     Ok(((LAND.into(), shell.read_binary_file(file)?), licence))
 }
 
-/// Writes the five files into `folder`.
+/// Writes these files and their licences into `folder`.
 pub fn build(folder: &Path) -> Result<()> {
     tools::npm_packages()?;
     let (mut files, licences) = engine()?;
@@ -52,6 +52,9 @@ pub fn build(folder: &Path) -> Result<()> {
     let (land, notice) = land()?;
     let all = format!("{licences}\n{bundled}\n\n{notice}\n");
     files.extend([land, (LICENCES.into(), all.into())]);
+    // A package of lessons without a lab drops `LICENCES`, so the typeface has a notice of its own.
+    let (font, font_notice) = typeface::read()?;
+    files.extend([font, (typeface::LICENCE.into(), font_notice.into())]);
     site::save(&files, folder)
 }
 
@@ -59,7 +62,7 @@ pub fn build(folder: &Path) -> Result<()> {
 pub fn build_if_possible(folder: &Path) -> Result<()> {
     if let Err(error) = tools::npm_packages() {
         eprintln!(
-            "warning: the labs and the land of the map are left out of the page, because {error}"
+            "warning: the labs, the land of the map and the typeface are left out of the page, because {error}"
         );
         return Ok(());
     }

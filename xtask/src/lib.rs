@@ -19,4 +19,5 @@ pub mod project;
 pub mod site;
 pub mod stamp;
 pub mod tools;
+pub mod typeface;
 pub mod words;

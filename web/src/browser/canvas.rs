@@ -52,6 +52,12 @@ pub(super) fn pixel_ratio() -> f64 {
     ratio.clamp(1.0, MAX_PIXEL_RATIO)
 }
 
+/// The CSS font of a scene's text.
+pub(super) fn font(size: f32, bold: bool, theme: &Theme) -> String {
+    let weight = if bold { 650 } else { 450 };
+    format!("{weight} {}px {}", hundredths(size), theme.font)
+}
+
 fn is_long(mark: &Mark) -> bool {
     matches!(mark, Mark::Path { segs, fill: Some(_), .. } if segs.len() > LONG_PATH)
 }
@@ -132,7 +138,13 @@ impl SceneCanvas {
         self.state.reset();
         self.context.set_line_cap("round");
         self.context.set_line_join("round");
-        self.context.set_text_baseline("middle");
+        self.context.set_text_baseline("alphabetic");
+        // Otherwise some browsers round each letter's width to whole pixels.
+        let _: Result<bool, JsValue> = js_sys::Reflect::set(
+            &self.context,
+            &"textRendering".into(),
+            &"geometricPrecision".into(),
+        );
         let kept = marks
             .iter()
             .take(unchanged)
@@ -158,7 +170,7 @@ impl SceneCanvas {
     pub(super) fn paint_over(&self, marks: &[Mark], theme: &Theme) {
         self.context.save();
         self.state.reset();
-        self.context.set_text_baseline("middle");
+        self.context.set_text_baseline("alphabetic");
         self.draw(marks, theme);
         self.context.restore();
     }
@@ -327,11 +339,9 @@ impl SceneCanvas {
         else {
             return;
         };
-        let weight = if *bold { 650 } else { 450 };
         self.context.set_global_alpha(1.0);
         if update(&self.state.font, (*size, *bold)) {
-            self.context
-                .set_font(&format!("{weight} {}px {}", hundredths(*size), theme.font));
+            self.context.set_font(&font(*size, *bold, theme));
         }
         if update(&self.state.align, *align) {
             self.context.set_text_align(match align {
@@ -340,9 +350,11 @@ impl SceneCanvas {
                 Align::End => "right",
             });
         }
-        let (x, y) = (f64::from(at.x), f64::from(at.y));
-        // Text that is wider than the layout assumed is condensed.
-        let max_width = f64::from(measure::width(text, *size, *bold));
+        let x = f64::from(at.x);
+        // The baseline "middle" lies at another height in each font.
+        let y = f64::from(at.y + measure::BASELINE * size);
+        // Without the page's typeface, text that is wider than the layout assumed is condensed.
+        let max_width = f64::from(measure::max_width(text, *size, *bold));
         if *halo {
             self.stroke_with(Ink::Paper, theme);
             self.context.set_line_width(4.0);

@@ -18,6 +18,10 @@ extern "C" {
     #[wasm_bindgen(js_name = loadStyle)]
     pub(crate) fn load_style(feature: &str) -> Promise;
 
+    /// Resolves to whether the page has its typeface.
+    #[wasm_bindgen(js_name = loadTypeface)]
+    pub(crate) fn load_typeface() -> Promise;
+
     /// Resolves to the module for jobs and exports.
     #[wasm_bindgen(js_name = loadWorker)]
     pub(crate) fn load_worker() -> Promise;

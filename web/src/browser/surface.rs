@@ -6,7 +6,7 @@
 use super::canvas::{SceneCanvas, pixel_ratio};
 use super::sight;
 use super::theme::Theme;
-use quorumscope_model::scene::Scene;
+use quorumscope_model::scene::{Scene, measure};
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::NodeRef;
@@ -62,9 +62,9 @@ impl Surface {
         if shown.is_some_and(|it| it.version == version || !sight::is_in_view(canvas.element())) {
             return None;
         }
-        let scene = Rc::new(build(format.0));
+        let scene = Rc::new(measure::on_canvas(|| build(format.0)));
         let before = shown.map(|it| &it.scene.marks[..]);
-        canvas.paint(&scene.marks, before, theme, scale);
+        measure::on_canvas(|| canvas.paint(&scene.marks, before, theme, scale));
         self.shown = Some(Shown {
             version,
             format,

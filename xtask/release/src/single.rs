@@ -12,19 +12,25 @@ use std::path::Path;
 use xtask::boot::{self, Source};
 use xtask::module::{self, Glue, Profile, Variant};
 use xtask::site::{self, Asset};
-use xtask::{lab, policy, project, words};
+use xtask::{lab, policy, project, typeface, words};
 
 /// Builds the file; `home` is the URL of the hosted page, which share links point to.
 pub(crate) fn page(variant: Variant, home: Option<&str>, profile: Profile) -> Result<String> {
     let built = module::page(variant, profile)?;
     let (land, notice) = lab::land()?;
+    let (font, font_notice) = typeface::read()?;
     let parts = Parts {
         home: home.map(str::to_owned),
         icon: read(&project::root().join("static/icon.svg"))?,
         page: Part::bind(&built.page, "page", profile)?,
         worker: Part::bind(&built.worker, "worker", profile)?,
-        licences: format!("{}\n{notice}\n", licences::of_page()?),
-        words: [words::catalogues()?, site::feature_styles()?, vec![land]].concat(),
+        licences: format!("{}\n{notice}\n\n{font_notice}\n", licences::of_page()?),
+        words: [
+            words::catalogues()?,
+            site::feature_styles()?,
+            vec![land, font],
+        ]
+        .concat(),
     };
     policy::seal(&assemble(&site::source()?, &parts)?)
 }
@@ -36,7 +42,7 @@ struct Parts {
     licences: String,
     page: Part,
     worker: Part,
-    /// The translation catalogues, the features' style sheets, and the land.
+    /// The translation catalogues, the features' style sheets, the land and the typeface.
     words: Vec<site::File>,
 }
 

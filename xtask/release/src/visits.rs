@@ -11,7 +11,7 @@ use anyhow::Result;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use xtask::site::Needs;
-use xtask::{lab, project};
+use xtask::{lab, project, typeface};
 
 /// Groups of names. A name with a dot is a file, and any other a part.
 type Downloads = &'static [&'static [&'static str]];
@@ -33,8 +33,8 @@ const WORKER: &str = "worker_bg.wasm";
 const READING: &str = "reading";
 const PRESETS: &str = "whole_pbft";
 
-/// What plays a link.
-const START: &[&str] = &[HTML, GLUE, "parts.js", MAIN, READING];
+/// What plays a link, and the typeface, which every visit downloads but nothing waits for.
+const START: &[&str] = &[HTML, GLUE, "parts.js", MAIN, READING, typeface::FILE];
 /// The parts that every page but the tour and a figure loads before its other features.
 const PLAYER: &[&str] = &["player", "layout", "links", "captions"];
 /// The further features that the bare address shows.
@@ -67,11 +67,11 @@ const TOUR: &[&str] = &["player", "layout", "links", "screen", "en-tour.lesson.b
 pub(crate) const MEASURED: &[Visit] = &[
     Visit::new("before the bare address plays", &[&[MAIN]]).limit(337_000),
     Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(487_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(42_500),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(613_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_520_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(43_000),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(643_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_550_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(946_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(976_000),
     Visit::new(
         "a frame with a preset, in all",
         &[
@@ -80,9 +80,9 @@ pub(crate) const MEASURED: &[Visit] = &[
             &[PRESETS, "host", "stories", "en.titles.json"],
         ],
     )
-    .limit(1_078_000),
-    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(985_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_108_000),
+    .limit(1_108_000),
+    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(1_015_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_138_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
         .limit(60_000),
@@ -97,7 +97,7 @@ pub(crate) const MEASURED: &[Visit] = &[
 
 /// The limit of a first visit that is left open, in gzipped bytes. The page decides what that loads,
 /// so `tests/browser/downloads.test.mjs` counts it at the server.
-const OPEN_VISIT_LIMIT: usize = 1_661_000;
+const OPEN_VISIT_LIMIT: usize = 1_691_000;
 
 impl Visit {
     const fn new(name: &'static str, loads: Downloads) -> Self {

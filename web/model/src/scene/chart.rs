@@ -67,7 +67,9 @@ pub fn compared_chart(
     size: (f32, f32),
     cursor: Option<(f64, f64)>,
 ) -> Scene {
-    let (mut scene, frame) = (Scene::default(), Frame::compared(plot, other, size));
+    let mut scene = Scene::default();
+    // The pointer finds its place in the same frame, outside the canvas.
+    let frame = super::measure::with_estimates(|| Frame::compared(plot, other, size));
     match &plot.shape {
         Shape::Curves(shape) => curves::draw(&mut scene, shape, frame),
         Shape::Bars(shape) => bars::draw(&mut scene, shape, frame),

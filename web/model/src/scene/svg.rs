@@ -2,7 +2,7 @@
 
 pub(crate) mod themed;
 
-use super::measure::width;
+use super::measure::{BASELINE, width};
 use super::{Align, Ink, Mark, Scene, Seg};
 use crate::geometry::{Point, sin_cos};
 use quorumscope_export::escape;
@@ -31,9 +31,6 @@ pub(super) const FONT_FIT: &str = "font-size-adjust:ch-width .556";
 
 /// Room for the caption.
 pub const CAPTION_HEIGHT: f32 = 40.0;
-
-/// How far the baseline of a text is below its middle, in font sizes.
-const BASELINE: f32 = 0.35;
 
 /// Renders a scene as an SVG document.
 #[must_use]

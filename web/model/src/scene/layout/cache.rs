@@ -5,7 +5,7 @@ use crate::geometry::Rect;
 use crate::run::present::Present;
 use crate::run::schematic::Sizes;
 use crate::run::staging::Staging;
-use crate::scene::{atlas, headline, node_panel};
+use crate::scene::{atlas, headline, measure, node_panel};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::stage::Arrangement;
 use quorumscope_engine::network::latency::Regions;
@@ -34,6 +34,11 @@ pub struct LayoutCache(RefCell<Option<(Inputs, Arrangement, Rc<Layout>)>>);
 impl LayoutCache {
     /// The same as [`Layout::of`].
     pub fn get(&self, size: (f32, f32), present: &Present) -> Rc<Layout> {
+        // The nodes must not move when the typeface arrives.
+        measure::with_estimates(|| self.kept_or_new(size, present))
+    }
+
+    fn kept_or_new(&self, size: (f32, f32), present: &Present) -> Rc<Layout> {
         let board = &present.board;
         // An illustration may move its nodes at any time, and a table may get other voters.
         if board.illustration.is_some() || board.is_vote_table() {
