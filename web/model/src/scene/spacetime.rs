@@ -26,13 +26,15 @@ mod markers;
 
 pub(crate) mod plain;
 
+mod playhead;
+
 mod stays;
 
 mod time_axis;
 
 mod timestamps;
 
-use super::measure::{SMALL, abridged, width};
+use super::measure::{SMALL, abridged, width, with_estimates};
 use super::overlay::Overlay;
 use super::{Align, Ink, Mark, Scene};
 use crate::geometry::{Point, at, rect};
@@ -49,7 +51,6 @@ pub(super) use markers::marker_style;
 use quorumscope_course::lesson::Exhibit;
 use quorumscope_engine::analysis::logical_time::LogicalTime;
 use quorumscope_engine::analysis::space_time;
-use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::protocol::NodeId;
@@ -232,9 +233,10 @@ impl<'a> Sources<'a> {
 
 /// The width of the node name column. Custom names may take up to a quarter of the diagram.
 fn gutter(membership: &Membership, diagram: f32) -> f32 {
+    // The pointer finds its place by the same width, outside the canvas.
     let names = membership
         .given_names()
-        .map(|(_, name)| width(name, 12.0, false) + 12.0);
+        .map(|(_, name)| with_estimates(|| width(name, 12.0, false)) + 12.0);
     names
         .fold(0.0, f32::max)
         .min(diagram / 4.0)
@@ -361,7 +363,7 @@ pub(crate) fn spacetime_with(
     exhibits::dim_others(&mut sketch, overlay.is_some());
     sketch.draw(&mut scene);
     exhibits::draw(&mut scene, &mut labels, &sketch);
-    draw_playhead(&mut scene, sources, &grid);
+    let playhead_layer = scene.marks.len();
     if let Some(overlay) = overlay {
         let first = scene.marks.len();
         overlay.on_diagram(&mut scene, &|at, node| grid.point(at, node), grid.left());
@@ -380,6 +382,7 @@ pub(crate) fn spacetime_with(
     markers::label_events(&mut scene, &mut labels, &sketch);
     bands::draw_labels(&mut scene, &names, &intervals);
     notes::draw(&mut scene, &footnotes, size);
+    playhead::draw(&mut scene, playhead_layer, sources.now, &grid);
     scene
 }
 
@@ -483,31 +486,6 @@ fn lifeline(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid, actor: &Actor
         half.max(grid.left() / 2.0 - 4.0).min(half + 6.0),
         Target::Node(actor.id),
     );
-}
-
-/// Draws the playhead, with a gap at each text that it would strike through.
-fn draw_playhead(scene: &mut Scene, sources: &Sources<'_>, grid: &Grid) {
-    let x = grid.x(sources.now);
-    if x >= grid.left() && x <= grid.size.0 {
-        let texts = scene.marks.iter().filter_map(Mark::text_bounds);
-        let mut gaps = Vec::from_iter(texts.filter(|text| (text.x..text.right()).contains(&x)));
-        insertion_sort_by_key(&mut gaps, |gap| gap.y);
-        let bottom = grid.size.1 - FOOTER;
-        gaps.push(rect(x, bottom, 0.0, 0.0));
-        let has_room_for_head = gaps[0].y > 9.0;
-        let mut from = 4.0;
-        for gap in gaps {
-            let to = gap.y.min(bottom);
-            if from < to {
-                scene.line(at(x, from), at(x, to), Ink::Accent, 1.75);
-            }
-            from = gap.bottom().max(from);
-        }
-        if has_room_for_head {
-            let head = [(-5.0, -4.0), (5.0, -4.0), (0.0, 4.0)];
-            scene.polygon(at(x, 5.0), 1.0, &head, Some(Ink::Accent), None);
-        }
-    }
 }
 
 #[cfg(test)]

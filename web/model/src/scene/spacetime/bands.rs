@@ -79,7 +79,7 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>) -> Vec<PhaseLabel> {
     names
 }
 
-/// Draws the phase labels, on top of the playhead.
+/// Draws the phase labels, except where `taken` has the room.
 pub(super) fn draw_labels(scene: &mut Scene, names: &[PhaseLabel], taken: &[Rect]) {
     for &PhaseLabel {
         text,

@@ -25,7 +25,9 @@ fn position(sketch: &Sketch<'_>, marker: &Marker) -> Option<Point> {
     let grid = &sketch.grid;
     let x = grid.x(marker.at);
     let y = marker.node.map_or(HEADER + 5.0, |node| grid.y(node));
-    (x >= grid.left() && x <= grid.size.0).then_some(at(x, y))
+    // A marker at the start of its lane would cover the lane's name.
+    let leftmost = grid.left() + marker_radius(marker.kind);
+    (x >= grid.left() && x <= grid.size.0).then_some(at(x.max(leftmost), y))
 }
 
 pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
@@ -77,13 +79,24 @@ pub(super) fn draw(scene: &mut Scene, sketch: &Sketch<'_>, item: &LaneMarker) {
 
 /// The shape, radius and colour of a marker.
 pub(in crate::scene) fn marker_style(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) {
+    let (corners, ink) = match kind {
+        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => (polygon(8, 0.0, 1.0), Ink::Ink),
+        Kind::Executed(_) | Kind::Answered => (polygon(4, 0.125, 1.0), Ink::Good),
+        Kind::Timeout => (polygon(12, 0.0, 1.0), Ink::Warn),
+        Kind::Action => (polygon(4, 0.0, 1.0), Ink::Warn),
+        Kind::Entered(_) => (polygon(3, 0.25, 1.0), Ink::Accent),
+        Kind::Violated => (star(8, 1.0, 0.5), Ink::Bad),
+    };
+    (corners, marker_radius(kind), ink)
+}
+
+const fn marker_radius(kind: Kind) -> f32 {
     match kind {
-        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => (polygon(8, 0.0, 1.0), 3.0, Ink::Ink),
-        Kind::Executed(_) | Kind::Answered => (polygon(4, 0.125, 1.0), 6.5, Ink::Good),
-        Kind::Timeout => (polygon(12, 0.0, 1.0), 5.0, Ink::Warn),
-        Kind::Action => (polygon(4, 0.0, 1.0), 7.0, Ink::Warn),
-        Kind::Entered(_) => (polygon(3, 0.25, 1.0), 6.5, Ink::Accent),
-        Kind::Violated => (star(8, 1.0, 0.5), 10.0, Ink::Bad),
+        Kind::Reached(_) | Kind::Final(_) | Kind::Noted => 3.0,
+        Kind::Timeout => 5.0,
+        Kind::Executed(_) | Kind::Answered | Kind::Entered(_) => 6.5,
+        Kind::Action => 7.0,
+        Kind::Violated => 10.0,
     }
 }
 
@@ -91,7 +104,7 @@ pub(in crate::scene) fn marker_style(kind: Kind) -> (Vec<(f32, f32)>, f32, Ink) 
 pub(super) fn reserve(labels: &mut Labels, sketch: &Sketch<'_>) {
     for LaneMarker { marker, .. } in &sketch.markers {
         if let Some(middle) = position(sketch, marker) {
-            let side = 2.0 * marker_style(marker.kind).1;
+            let side = 2.0 * marker_radius(marker.kind);
             labels.reserve(Rect::from_center(middle, (side, side)));
         }
     }

@@ -11,7 +11,7 @@ mod router;
 
 use super::labels::LINE;
 use super::sketch::Sketch;
-use super::{Grid, Sources, Window, draw_playhead, time_axis};
+use super::{Grid, Sources, Window, playhead, time_axis};
 use crate::geometry::at;
 use crate::run::time_scale::TimeScale;
 use crate::scene::measure::{abridged, width};
@@ -102,7 +102,8 @@ fn draw_on(
         placing.write(&mut scene, label);
     }
     if sources.now < replay.end {
-        draw_playhead(&mut scene, sources, &sketch.grid);
+        let on_top = scene.marks.len();
+        playhead::draw(&mut scene, on_top, sources.now, &sketch.grid);
     }
     // Nodes and messages have menus, but a figure has no inspector for an event.
     scene

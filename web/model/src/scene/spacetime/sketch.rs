@@ -17,6 +17,8 @@ use std::ops::Range;
 const MAX_EVENTS: usize = 1_400;
 /// The number of events sampled from a larger window.
 const SAMPLE_SIZE: usize = 500;
+/// So many messages in flight are all drawn, however dense the rest of the window is.
+const FEW_FLIGHTS: usize = 40;
 /// The maximum events read from the comparison run.
 const MAX_GHOST_EVENTS: usize = 500;
 /// The maximum number of markers of each kind.
@@ -233,7 +235,13 @@ impl<'a> Sketch<'a> {
             MAX_EVENTS
         };
         self.stride = stride(window.len(), max);
-        for event in sample(&event_log.events, window, max) {
+        let mut events = Vec::from_iter(sample(&event_log.events, window, max));
+        if self.stride > 1 {
+            let from = Time(self.grid.lanes.from as u64);
+            let causes = rare_causes(event_log, &events, from);
+            events.extend(causes);
+        }
+        for event in events {
             if let (EventKind::Delivered(transit), Some(alpha)) = (&event.kind, self.alpha(event)) {
                 self.add_arrow(*transit, event.at, (None, true), alpha);
             }
@@ -346,8 +354,12 @@ impl<'a> Sketch<'a> {
         } else {
             MAX_EVENTS
         };
-        // Sample no more densely than the delivered messages.
-        let min_stride = self.stride / self.sources.present.sample_stride.max(1);
+        // Sample no more densely than the delivered messages, unless that would lose a small phase.
+        let min_stride = if flights.len() > FEW_FLIGHTS {
+            self.stride / self.sources.present.sample_stride.max(1)
+        } else {
+            1
+        };
         let every = stride(flights.len(), max).max(min_stride) as u64;
         let is_sampled =
             |transit: &Transit| (transit.message.0 + u64::from(transit.to.0)).is_multiple_of(every);
@@ -399,4 +411,37 @@ impl<'a> Sketch<'a> {
             }
         }
     }
+}
+
+/// The deliveries since `from` that led to those of a `sample`, and are of a kind that is rare in it.
+///
+/// An even sample has hardly any message of a small phase, such as one request beside a thousand votes.
+fn rare_causes<'a>(event_log: &'a EventLog, sample: &[&Event], from: Time) -> Vec<&'a Event> {
+    /// A kind is rare if it has less than one in so many of the sample's deliveries.
+    const RARITY: usize = 8;
+    /// So many events of each causal chain are read.
+    const DEPTH: usize = 6;
+    let kind_of = |event: &Event| match event.kind {
+        EventKind::Delivered(transit) => Some(usize::from(transit.kind)),
+        _ => None,
+    };
+    let mut counts = [0_usize; 256];
+    for kind in sample.iter().filter_map(|event| kind_of(event)) {
+        counts[kind] += 1;
+    }
+    let total: usize = counts.iter().sum();
+    let is_rare = |cause: &&Event| kind_of(cause).is_some_and(|kind| counts[kind] * RARITY < total);
+    let mut causes: Vec<&Event> = Vec::new();
+    for event in sample {
+        let chain = event_log.causal_chain(event.id).take(DEPTH);
+        for cause in chain.take_while(|cause| cause.at >= from).filter(is_rare) {
+            let find = |events: &[&Event]| events.binary_search_by_key(&cause.id, |known| known.id);
+            if find(sample).is_err()
+                && let Err(index) = find(&causes)
+            {
+                causes.insert(index, cause);
+            }
+        }
+    }
+    causes
 }

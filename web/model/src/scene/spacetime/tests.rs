@@ -244,3 +244,113 @@ fn a_violation_does_not_repeat_the_label_of_the_last_event() {
     assert!(drawn.contains("deliver 0.6"));
     assert!(!drawn.contains("deliver 0.6, deliver 0.6"));
 }
+
+/// The bounds of each path with this fill and this stroke.
+fn paths(scene: &Scene, filled: Option<Ink>, stroked: Option<(Ink, f32)>) -> Vec<Rect> {
+    let mut all = Vec::new();
+    for mark in &scene.marks {
+        if let Mark::Path {
+            segs, fill, stroke, ..
+        } = mark
+            && *fill == filled
+            && *stroke == stroked
+        {
+            let points = segs.iter().filter_map(|seg| match seg {
+                Seg::Move(point) | Seg::Line(point) => Some(*point),
+                _ => None,
+            });
+            let least = points
+                .clone()
+                .reduce(|a, b| at(a.x.min(b.x), a.y.min(b.y)))
+                .unwrap();
+            let most = points
+                .reduce(|a, b| at(a.x.max(b.x), a.y.max(b.y)))
+                .unwrap();
+            all.push(rect(
+                least.x,
+                least.y,
+                (most.x - least.x).max(0.01),
+                (most.y - least.y).max(0.01),
+            ));
+        }
+    }
+    all
+}
+
+/// The diagram of the first 280 ms of a scenario's run, when the playhead is at `ms`.
+fn opening(document: &str, ms: u64, size: (f32, f32)) -> Scene {
+    systems::add(systems::FIRST);
+    let scenario = Scenario::parse(document).expect("a scenario");
+    let mut session = Session::open(&scenario);
+    session.advance(Time(ms * 1000), &mut || true);
+    let present = session.present(Span::ZERO);
+    let mut marks = Marks::default();
+    marks.update(&session.reader());
+    session.reader().event_log(|event_log| {
+        let sources = Sources::plain((&scenario, &present), (event_log, &marks), present.now);
+        spacetime(&sources, Window::following(280e3), size)
+    })
+}
+
+#[test]
+fn the_playhead_strikes_through_no_text() {
+    for ms in (5..200).step_by(10) {
+        let scene = opening(
+            r#"{"latency": {"model": "constant", "ms": 40}}"#,
+            ms,
+            SIZES[1],
+        );
+        let mut playhead = paths(&scene, None, Some((Ink::Accent, 1.75)));
+        assert!(!playhead.is_empty(), "at {ms} ms");
+        playhead.extend(paths(&scene, Some(Ink::Accent), None));
+        for (text, _, bounds) in texts(&scene) {
+            let is_struck = playhead.iter().any(|piece| piece.intersects(bounds));
+            assert!(!is_struck, "{text} at {ms} ms");
+        }
+    }
+}
+
+#[test]
+fn a_marker_at_time_zero_covers_no_name_of_a_lane() {
+    let traitors = r#"{"nodes": 10, "script": [{"do": "corrupt", "node": 1, "behaviour": "silent"},
+        {"do": "corrupt", "node": 2, "behaviour": "silent"}]}"#;
+    for height in [150.0, 170.0, 260.0] {
+        let scene = opening(traitors, 1, (912.0, height));
+        let markers = paths(&scene, Some(Ink::Warn), Some((Ink::Paper, 1.0)));
+        assert_eq!(markers.len(), 2);
+        assert!(markers.iter().all(|marker| marker.x >= GUTTER - 0.01));
+    }
+}
+
+#[test]
+fn a_sampled_diagram_keeps_the_small_phases() {
+    let (width, height) = SIZES[0];
+    let scene = opening(
+        r#"{"nodes": 31, "latency": {"model": "constant", "ms": 40}}"#,
+        210,
+        (width, height),
+    );
+    assert!(
+        texts(&scene)
+            .iter()
+            .any(|(text, ..)| text.starts_with("one arrow for every"))
+    );
+    let phase_of = |x: f32| (x - GUTTER) / (width - GUTTER) * 7.0;
+    let mut arrows = [0; 5];
+    for mark in &scene.marks {
+        if let Mark::Path {
+            segs,
+            stroke: Some((Ink::Kind(_), _)),
+            ..
+        } = mark
+            && let [Seg::Move(from), Seg::Line(to)] = segs[..]
+        {
+            arrows[phase_of(from.x.midpoint(to.x)) as usize] += 1;
+        }
+    }
+    assert!(
+        arrows[0] >= 1 && arrows[1] >= 25 && arrows[4] >= 1,
+        "{arrows:?}"
+    );
+    assert!(arrows.iter().sum::<usize>() < 600, "{arrows:?}");
+}
