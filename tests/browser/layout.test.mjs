@@ -194,7 +194,7 @@ test('the stage gets the room, and keeps it whatever appears below', async () =>
     await closePage(page);
   }
   // On a phone, the bare address gives three rows to the invitation.
-  for (const [size, height] of [[SIZES.usual, 420], [SIZES.phone, 350], [{ ...SIZES.phone, path: '?latency=40' }, 385]]) {
+  for (const [size, height] of [[SIZES.usual, 425], [SIZES.phone, 445], [{ ...SIZES.phone, path: '?latency=40' }, 480]]) {
     const page = await openPage(size);
     assert.ok((await page.locator('.stage canvas').first().boundingBox()).height >= height, JSON.stringify(size));
     const before = await page.locator('.stages').boundingBox();
@@ -208,6 +208,47 @@ test('the stage gets the room, and keeps it whatever appears below', async () =>
     await closePage(page);
   }
 });
+
+/** Runs in the page: collects each size that the stage has from now on. */
+function recordStageSizes() {
+  globalThis.stageSizes = new Set();
+  const record = ([{ contentRect }]) => globalThis.stageSizes.add(`${contentRect.width} by ${contentRect.height}`);
+  new ResizeObserver(record).observe(document.querySelector('.stage canvas'));
+}
+
+test('the stage keeps its size from the start of a run to its reason', inEachFont(async () => {
+  for (const query of ['f=2&attack=two-faced&latency=40', 'preset=crashed-primary&lang=de']) {
+    for (const size of [SIZES.usual, { width: 1024, height: 768 }, SIZES.phone]) {
+      const page = await openPage({ path: `?${query}&autoplay=0`, ...size });
+      await page.evaluate(recordStageSizes);
+      for (const key of ['Space', 'Space', 'End']) await page.keyboard.press(key);
+      await page.locator('.phase-bar button.verdict').click();
+      await page.locator('.explanation').waitFor();
+      const sizes = await page.evaluate(() => [...globalThis.stageSizes]);
+      assert.equal(sizes.length, 1, `${query} at ${size.width} px: ${sizes}`);
+      await closePage(page);
+    }
+  }
+}));
+
+test('on a phone, one row has the names of the phases, the legend and the verdict', async () => {
+  const page = await openPage({ path: '?autoplay=0&t=0.3', ...SIZES.phone });
+  const row = await edges(page, '.phase-bar');
+  assert.ok(row.bottom - row.top <= 40, JSON.stringify(row));
+  const parts = await page.locator('.phase-bar :is(ol span, .more, .verdict)').evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
+  assert.equal(parts.length, 7);
+  assert.deepEqual(parts.filter(({ top, bottom, right }) => top < row.top || bottom > row.bottom || right > row.right), []);
+});
+
+test('the link to the settings is whole, however little room the overview has', inEachFont(async () => {
+  const page = await openPage({ path: '?preset=lying-primary', calm: true });
+  for (const height of [800, 720, 600]) {
+    await page.setViewportSize({ width: 1280, height });
+    const link = page.getByRole('button', { name: 'Settings, faults and scenarios' });
+    const box = await link.boundingBox();
+    assert.ok(box.y + box.height <= height && await reached(link), `${height} px: ${JSON.stringify(box)}`);
+  }
+}));
 
 test('each system opens with its own diagram, and a link brings back the one that was open', async () => {
   const page = await openPage({ path: '?protocol=raft&autoplay=0' });

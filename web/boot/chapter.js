@@ -14,7 +14,6 @@ import { showScreen } from './screen.js';
  * @property {string[]} systems those of its runs, the one on the stage first
  * @property {string} [html] the side panel, or the whole screen of the tour
  * @property {string} [run] the fragment of a link to the run on the stage
- * @property {boolean} [phases] whether the bar above the stage lists phases
  * @property {boolean} [lab] whether the run on the stage has the user's program
  * @property {string[]} [labels] the captions of two runs side by side
  * @property {boolean} [before] whether the second run is on the left
@@ -105,14 +104,13 @@ function mayHaveKeyword() {
 }
 
 /** @param {Preview} page */
-function show({ html, phases, labels, before }) {
+function show({ html, labels, before }) {
   const side = document.querySelector('.coming > .side');
   if (!side || !html || list('hide').includes('side')) return;
   if (flag('embed')) root.classList.add('with-lesson', 'with-side');
   if (flag('projector')) root.classList.add('projector');
   if (chapter.features.includes('lab')) side.before(element('div', { className: 'lab' }));
   if (labels) divideStage(labels, before);
-  document.querySelector('.coming .phase-bar')?.classList.toggle('one-row', !phases);
   // The build has escaped the lesson's text.
   side.innerHTML = html;
   // A screen reader may skip a busy region.

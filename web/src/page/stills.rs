@@ -25,9 +25,9 @@ use std::path::{Path, PathBuf};
 /// The stage sizes of a desktop (before zooming), an iframe and a phone. CSS picks the nearest and
 /// scales it.
 const STAGES: [(&str, (f32, f32)); 3] = [
-    ("roomy", (783.0, 352.0)),
+    ("roomy", (780.0, 356.0)),
     ("low", (640.0, 292.0)),
-    ("narrow", (390.0, 388.0)),
+    ("narrow", (390.0, 480.0)),
 ];
 
 const STYLE: &str = "<style>

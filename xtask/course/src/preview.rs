@@ -6,7 +6,6 @@ use quorumscope_course::lesson::{Lesson, Step};
 use quorumscope_course::library::TOUR;
 use quorumscope_engine::base::time::Time;
 use quorumscope_export::link::{self, LinkExtras};
-use quorumscope_systems::phases;
 use serde_json::{Value, json};
 
 /// The pages of the lesson with this number, by the parameter `step`. The first is its
@@ -35,8 +34,6 @@ fn run(step: &Step) -> Result<Value> {
         .collect();
     systems.dedup();
     let mut page = json!({ "systems": systems, "personal": step.has_personal_seed() });
-    let has_phases = |name: &&str| !phases(name).is_empty() && !step.hides_faults();
-    page["phases"] = systems.first().is_some_and(has_phases).into();
     if scenarios
         .first()
         .is_some_and(|scenario| scenario.spec.is_programmable())
