@@ -1,7 +1,7 @@
 // Keeps the files of this build that were used, so that they open again without a network.
 //
-// The page itself is asked for first, so that a new release arrives; its files lie in
-// a folder named after their content, or VERSION tells of it, and come from the cache. A new worker
+// The page itself and the scripts beside it are asked for first, so that a new release arrives. Its other
+// files lie in a folder named after their content, or VERSION tells of it, and come from the cache. A new worker
 // takes over when a page of its release asks for that, or when no page of the old release is open.
 // The old files are cleared away once no other page can need them.
 // What is neither on the list nor in such a folder is none of its business: it passes by,
@@ -40,6 +40,7 @@ addEventListener('fetch', (event) => {
   const place = url.split(/[?#]/)[0];
   const pageFile = place.endsWith('/') ? `${place}index.html` : place;
   if (mode === 'navigate' && isPage(pageFile) && kept.has(pageFile)) event.respondWith(page(event.request, pageFile));
+  else if (mode !== 'navigate' && kept.has(place) && isLooseScript(place)) event.respondWith(looseScript(event.request, place));
   else if (mode !== 'navigate' && (kept.has(place) || LASTING.test(place.slice(home.length)))) event.respondWith(file(event, place));
   else if (mode !== 'navigate' && isLessonFile(place)) event.respondWith(lessonFile(event.request, place));
 });
@@ -213,6 +214,32 @@ async function page(request, pageFile) {
   try {
     const response = await inTime(fetch(request));
     return response.ok || response.type === 'opaqueredirect' ? response : copy;
+  } catch {
+    return copy;
+  }
+}
+
+/**
+ * A script whose address is the same in every release, such as `embed.js`.
+ * @param {string} url
+ */
+function isLooseScript(url) {
+  return url.endsWith('.js') && !LASTING.test(url.slice(home.length));
+}
+
+/**
+ * The page that loads such a script may be of a newer release than this worker, so the saved copy is
+ * used only when the network fails or is slow.
+ * @param {Request} request
+ * @param {string} place
+ */
+async function looseScript(request, place) {
+  const copy = await caches.match(place, { cacheName: CACHE });
+  const download = fetch(request, { cache: 'no-cache' });
+  if (!copy) return download;
+  try {
+    const response = await inTime(download);
+    return isFile(response) ? response : copy;
   } catch {
     return copy;
   }

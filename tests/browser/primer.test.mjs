@@ -121,6 +121,26 @@ test('a visited primer opens without a network, with its live figure', WITH_STIL
   page.problems.length = 0;
 });
 
+test('the primer of a new release runs with its own scripts at the first visit', async (t) => {
+  const { below, pages } = await theSite();
+  const scripts = ['embed.js', 'primer/primer.js'];
+  const page = await openPrimer('', { serviceWorkers: 'allow' });
+  const areSaved = async (names) => Boolean(navigator.serviceWorker.controller)
+    && (await Promise.all(names.map((name) => caches.match(`../${name}`)))).every(Boolean);
+  await becomes(() => page.evaluate(areSaved, scripts), true);
+  for (const name of scripts) {
+    pages.set(below + name, `${readFileSync(join(DIST, name), 'utf8')}\n;(globalThis.newer ??= []).push('${name}');`);
+    t.after(() => pages.delete(below + name));
+  }
+  await page.reload();
+  assert.deepEqual(await page.evaluate(() => globalThis.newer?.toSorted()), scripts);
+  await page.context().setOffline(true);
+  await page.reload();
+  assert.ok(await page.evaluate(() => Boolean(customElements.get('quorumscope-run'))), 'the saved script runs without a network');
+  // The browser logs what a figure could not download.
+  page.problems.length = 0;
+});
+
 test('a presentation that was given once is given again without a network, with its questions', WITH_STILLS, async () => {
   const page = await openPrimer('?quorumscope-present=1.999', { serviceWorkers: 'allow' });
   const slide = page.locator('dialog quorumscope-run:not([inert])').frameLocator('iframe');
