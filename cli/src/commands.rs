@@ -47,7 +47,7 @@ pub(crate) type Outcome = Result<ExitCode, String>;
 
 const STATUS: &str = "Exit status:
   0  the run ended, and no property was violated
-  1  a property was violated (`run`, `search`, `soak` and `fuzz` only), a submitted run misses its goal or has somebody else's seed (`check`), a lesson has an error (`lesson check`), a picture is outdated (`figures --check`), a student's run has no answer (`lesson variants`), or a program fails a lab (`lesson test`)
+  1  a property was violated (`run`, `search`, `soak` and `fuzz` only), a submitted run misses its goal or has somebody else's seed (`check`), a lesson has an error (`lesson check`), a picture is outdated or cannot be compared (`figures --check`), a student's run has no answer (`lesson variants`), or a program fails a lab (`lesson test`)
   2  the input was rejected; the reason is on standard error. `check` still marks all that it can read, and `figures` draws the other figures
   3  the run exceeds `--max-events` or `--max-memory`: it was refused or stopped. Or the machine has no memory for a user's program, or `search` finished no run in its time
   130  Ctrl-C interrupted `search`, `sweep`, `check` or `lesson test`, which printed its result so far";

@@ -10,7 +10,7 @@ use super::limits::Limits;
 use super::runner::Runner;
 use super::{Outcome, print, style, wildcards};
 use files::Note;
-use pictures::Pictures;
+use pictures::{Assurance, Pictures};
 use quorumscope_export::source::with_line_feeds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -26,7 +26,7 @@ pub(crate) struct Args {
     /// Markdown files in UTF-8 of at most 16 MiB, or folders of them
     #[arg(required = true)]
     notes: Vec<PathBuf>,
-    /// Change nothing, and exit with status 1 if something is outdated
+    /// Change nothing, and exit with status 1 if something is outdated or cannot be compared
     #[arg(long)]
     check: bool,
     #[command(flatten)]
@@ -40,9 +40,10 @@ struct Report {
     /// The files that were written, or that would be.
     changed: Vec<PathBuf>,
     has_errors: bool,
-    /// How many figures have a picture that was compared with its link, and how many another.
+    /// How many figures have a picture with each [`Assurance`].
     compared: usize,
-    others: usize,
+    published: usize,
+    unknown: usize,
 }
 
 impl Report {
@@ -76,8 +77,8 @@ impl Args {
                 report.fail(&error);
             }
         }
-        let (count, others) = (report.compared, report.others);
-        if count + others == 0 && !report.has_errors {
+        let count = report.compared;
+        if count + report.published + report.unknown == 0 && !report.has_errors {
             style::warn("the notes have no figure; write one as ![](PAGE?preset=scaling&figure)");
         }
         let verb = if self.check { "outdated" } else { "written" };
@@ -85,8 +86,15 @@ impl Args {
             for file in &report.changed {
                 writeln!(out, "{verb}: {}", style::plain(&file.to_string_lossy()))?;
             }
-            if others > 0 {
-                writeln!(out, "pictures that were not compared: {others}")?;
+            if report.published > 0 {
+                writeln!(
+                    out,
+                    "pictures that the page's site keeps up to date: {}",
+                    report.published
+                )?;
+            }
+            if report.unknown > 0 {
+                writeln!(out, "pictures that were not compared: {}", report.unknown)?;
             }
             match report.changed.is_empty() && !report.has_errors {
                 true if count == 1 => writeln!(out, "1 figure is up to date"),
@@ -94,10 +102,10 @@ impl Args {
                 _ => Ok(()),
             }
         })?;
-        let is_outdated = self.check && !report.changed.is_empty();
+        let fails_check = self.check && (!report.changed.is_empty() || report.unknown > 0);
         Ok(ExitCode::from(match report.has_errors {
             true => 2,
-            false => u8::from(is_outdated),
+            false => u8::from(fails_check),
         }))
     }
 }
@@ -120,9 +128,12 @@ fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<
             report.write(file, svg)
         });
         match edits {
-            Ok((edits, is_compared)) => {
-                report.compared += usize::from(is_compared);
-                report.others += usize::from(!is_compared);
+            Ok((edits, assurance)) => {
+                match assurance {
+                    Assurance::Compared => report.compared += 1,
+                    Assurance::Published => report.published += 1,
+                    Assurance::Unknown => report.unknown += 1,
+                }
                 for (range, replacement) in edits {
                     text += &note.text[copied..range.start];
                     text += &replacement;

@@ -111,6 +111,23 @@ fn check_calls_only_a_compared_picture_up_to_date() {
 }
 
 #[test]
+fn check_fails_for_a_picture_that_it_cannot_compare() {
+    for (picture, status) in [
+        ("/figures/scaling-1.svg", 1),
+        ("https://else.example/figures/stale-restart.svg", 1),
+        ("own.svg", 1),
+        ("https://q.example/figures/scaling.svg", 1),
+        ("https://q.example/figures/stale-restart.svg", 0),
+    ] {
+        let note = format!("[![A]({picture})]({LINK})");
+        let root = folder("notes-unknown", &[("a.md", &note), ("own.svg", "<svg/>")]);
+        let (found, printed) = figures(&root, &["--check"]);
+        assert_eq!(found, status, "{picture}: {printed}");
+        assert_eq!(figures(&root, &[]).0, 0, "{picture}");
+    }
+}
+
+#[test]
 fn every_dialect_has_its_figures_completed_and_nothing_else_changed() {
     let dialects = [
         ("slides.md", "# A\n\n---\n## B\n\nFIGURE\n\n---\nFIGURE\n"),
@@ -152,6 +169,9 @@ fn what_stands_around_a_figure_keeps_its_meaning() {
         ("![](LINK){ width=3 }", "[![So](FILE){ width=3 }](LINK)"),
         ("Try!![](LINK)", "Try\\![![So](FILE)](LINK)"),
         ("![|400](LINK)", "[![So|400](FILE)](LINK)"),
+        ("![|450|450](LINK)", "[![So|450|450](FILE)](LINK)"),
+        ("![\\|4x3\\|4](LINK)", "[![So\\|4x3\\|4](FILE)](LINK)"),
+        ("![A|b|4|4](LINK)", "[![A|b|4|4](FILE)](LINK)"),
         (
             "![](LINK+%3C%20$)",
             "[![So &#60; &#36;](FILE)](LINK+%3C%20$)",

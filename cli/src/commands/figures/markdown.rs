@@ -174,11 +174,15 @@ fn form(image: &str, kind: LinkType, around: Option<&str>) -> Option<(String, Fo
     Some((image.into(), form))
 }
 
-/// A text without Obsidian's size, such as `|400` or `|400x300`.
-fn without_size(text: &str) -> &str {
+/// A text without Obsidian's size, such as `|400` or `|400x300`. Resizing a picture can repeat it.
+fn without_size(mut text: &str) -> &str {
     let is_size = |size: &str| size.split('x').all(|number| number.parse::<u16>().is_ok());
-    let sized = text.rsplit_once('|').filter(|(_, size)| is_size(size));
-    sized.map_or(text, |(text, _)| text.strip_suffix('\\').unwrap_or(text))
+    while let Some((rest, size)) = text.rsplit_once('|')
+        && is_size(size)
+    {
+        text = rest.strip_suffix('\\').unwrap_or(rest);
+    }
+    text
 }
 
 impl Found {

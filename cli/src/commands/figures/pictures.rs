@@ -36,8 +36,21 @@ enum Held {
     Right,
     /// It is missing, or another link's. The flag says whether the line's text was written for it.
     Wrong(bool),
+    /// It is the picture that the page's own site has for the link's preset.
+    Published,
     /// It stays without a comparison, for this reason.
-    Unknown(Option<&'static str>),
+    Unknown(&'static str),
+}
+
+/// How far a figure's picture is known to show its link.
+#[derive(Clone, Copy)]
+pub(super) enum Assurance {
+    /// It was compared with the link, and replaced if it differed.
+    Compared,
+    /// The page's own site draws it anew with each release, so it cannot be outdated.
+    Published,
+    /// It could not be compared, and may show any run.
+    Unknown,
 }
 
 impl Pictures {
@@ -48,15 +61,15 @@ impl Pictures {
         }
     }
 
-    /// Gives a figure the picture of its link. Returns the edits of its line, and whether its
-    /// picture was compared.
+    /// Gives a figure the picture of its link. Returns the edits of its line, and how far its
+    /// picture was checked.
     pub(super) fn refresh(
         &mut self,
         note: &Note,
         figure: &Found,
         place: &str,
         write: Writer<'_>,
-    ) -> Result<(Vec<Edit>, bool), String> {
+    ) -> Result<(Vec<Edit>, Assurance), String> {
         let warn = |text: &str| style::warn(&format!("{place}: {text}"));
         if let Form::Unusable(cause) = figure.form {
             return Err(cause.into());
@@ -68,14 +81,16 @@ impl Pictures {
         };
         let is_ours = figure.text.is_empty() || matches!(held, Held::Wrong(true));
         let sentence = is_ours.then_some(&*drawn.sentence);
-        if let (Held::Unknown(Some(cause)), Form::Linked(picture)) = (&held, &figure.form) {
+        if let (Held::Unknown(cause), Form::Linked(picture)) = (&held, &figure.form) {
             warn(&format!("{picture} is not refreshed, because {cause}"));
         }
         let Held::Wrong(_) = held else {
-            return Ok((
-                figure.edits(&note.text, sentence, None),
-                matches!(held, Held::Right),
-            ));
+            let assurance = match held {
+                Held::Published => Assurance::Published,
+                Held::Unknown(_) => Assurance::Unknown,
+                Held::Right | Held::Wrong(_) => Assurance::Compared,
+            };
+            return Ok((figure.edits(&note.text, sentence, None), assurance));
         };
         if language(&figure.link) != "en" {
             let language = language(&figure.link);
@@ -87,7 +102,7 @@ impl Pictures {
         let is_new = !matches!(&figure.form, Form::Linked(picture) if *picture == path);
         Ok((
             figure.edits(&note.text, sentence, is_new.then_some(&path)),
-            true,
+            Assurance::Compared,
         ))
     }
 
@@ -139,11 +154,11 @@ impl Pictures {
                 page.trim_end_matches("index.html").trim_end_matches('/')
             );
             return Ok(match name.filter(|_| address.starts_with(&gallery)) {
-                Some(name) if name == drawn.name => Held::Unknown(None),
+                Some(name) if name == drawn.name => Held::Published,
                 Some(name) if presets::find(name).is_some() => {
                     Held::Wrong(self.has_written(name, &figure.text))
                 }
-                _ => Held::Unknown(Some("it is no file beside the note")),
+                _ => Held::Unknown("it is no file beside the note"),
             });
         }
         let bytes = match (files::read(&note.folder().join(&*path)), name) {
@@ -153,10 +168,10 @@ impl Pictures {
             (read, _) => read.map_err(|error| format!("{path}: {error}"))?,
         };
         Ok(match StoredPicture::of(&bytes) {
-            None => Held::Unknown(Some("Quorumscope has not drawn it")),
+            None => Held::Unknown("Quorumscope has not drawn it"),
             Some(_) if bytes == drawn.svg.as_bytes() => Held::Right,
             Some(stored) if !stored.is_english() => {
-                Held::Unknown(Some("only Share in the page draws a translation"))
+                Held::Unknown("only Share in the page draws a translation")
             }
             Some(stored) => Held::Wrong(stored.says(&figure.text)),
         })
