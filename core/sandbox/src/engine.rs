@@ -49,9 +49,10 @@ pub(crate) enum Entry {
     Backtrace,
     CompileFiles,
     ReleaseMessage,
+    RunNextTicks,
 }
 
-type Entries = [Value; 7];
+type Entries = [Value; 8];
 
 /// A copy of an engine's state between calls.
 pub(crate) struct Image {
@@ -219,11 +220,16 @@ impl Engine {
         Ok(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    /// Runs all promise jobs, then throws the earliest rejection that is still unhandled.
+    /// Runs all promise jobs and the callbacks of `process.nextTick` in turns, then throws the
+    /// earliest rejection that is still unhandled.
     pub(crate) fn run_jobs(&mut self) -> Result<(), Abort> {
         loop {
             match self.call("qjs_execute_pending_job", &[])? {
-                0 => break,
+                0 => {
+                    if self.query(Entry::RunNextTicks, None)? == "idle" {
+                        break;
+                    }
+                }
                 1.. => {}
                 _ => return Err(self.exception()),
             }

@@ -7,6 +7,7 @@
 const FILES: &[&str] = &[
     include_str!("runtime/cluster.js"),
     include_str!("runtime/output.js"),
+    include_str!("runtime/next-tick.js"),
     include_str!("runtime/console.js"),
     include_str!("runtime/timers.js"),
     include_str!("runtime/signatures.js"),

@@ -2,6 +2,7 @@
 
 import { SETUP, ownId } from './cluster.js';
 import { usesLibrary } from './library.js';
+import { nextTick } from './next-tick.js';
 import { MAX_OUTPUT, TOO_MUCH_OUTPUT, emit, forward, has, parse, refuse, send, stringify } from './output.js';
 
 /** A replacer for values that JSON would lose. @param {string} _key @param {unknown} value */
@@ -99,7 +100,7 @@ function writable(fd, onLine) {
       unfinished = lines.pop() ?? '';
       if (unfinished.length > MAX_OUTPUT) refuse(TOO_MUCH_OUTPUT);
       for (const line of lines) onLine(line);
-      if (typeof done === 'function') queueMicrotask(() => done());
+      if (typeof done === 'function') nextTick(/** @type {() => void} */ (done));
       return true;
     },
   };

@@ -158,7 +158,9 @@ export function markEsMain(file) {
 export function evaluateEsMain(file) {
   const module = compileEsFile(file);
   markEsMain(file);
-  holdMessagesDuring(evaluateEsModule(module, checkedGraph(module)));
+  const evaluation = evaluateEsModule(module, checkedGraph(module));
+  holdMessagesDuring(evaluation);
+  return evaluation;
 }
 
 /** What `require` returns for an ES module. @param {ProgramFile} file */

@@ -4,6 +4,7 @@
 
 import { handlers, pendingCalls, usesLibrary } from './library.js';
 import { quickjs } from './native.js';
+import { runNextTicks } from './next-tick.js';
 import { hint, parse } from './output.js';
 import { lineListeners, receive } from './stdin.js';
 
@@ -57,6 +58,7 @@ export function releaseMessage() {
   if (index < unwanted.messages) unwanted.messages--;
   if (next) {
     receive(...next.message);
+    runNextTicks();
     return 'delivered';
   }
   holdsMessages = !isReady;

@@ -7,6 +7,7 @@ import { define } from './files.js';
 import { holdMessage, holdsMessages, releaseMessage } from './held.js';
 import { startLibrary } from './library.js';
 import { compileFiles, loadMain } from './modules.js';
+import { runNextTicks } from './next-tick.js';
 import { describe, parse, stringify, takeOutput } from './output.js';
 import { performanceGlobal, processGlobal, startProcess } from './process.js';
 import { setSecret } from './signatures.js';
@@ -23,18 +24,25 @@ function start([main, entry, index, servers, clients, restarts, stored]) {
   loadMain(main, entry);
 }
 
+/** @param {string} src @param {string} body */
+function arrive(src, body) {
+  if (holdsMessages) return holdMessage(src, body);
+  receive(src, body);
+  runNextTicks();
+}
+
 /** @param {string} text A line of JSON with the moment and the event, then its payload. */
 function step(text) {
   const end = text.indexOf('\n');
   const header = parse(text.slice(0, end));
   const payload = text.slice(end + 1);
   setMoment(header[0], header[1], header[2]);
-  const arrive = holdsMessages ? holdMessage : receive;
   switch (header[3]) {
     case 'message':
       return arrive(header[4], payload);
     case 'timer':
-      return fire(header[4]);
+      fire(header[4]);
+      return runNextTicks();
     case 'secret':
       return setSecret(header[4], header[5]);
     case 'start':
@@ -70,4 +78,4 @@ Object.assign(globalThis, {
   clearImmediate: clearTimer,
 });
 
-export default [define, step, takeOutput, describe, backtrace, compileFiles, releaseMessage];
+export default [define, step, takeOutput, describe, backtrace, compileFiles, releaseMessage, runNextTicks];

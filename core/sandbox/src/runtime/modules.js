@@ -6,6 +6,7 @@ import { baseNameOf, declaredKind, fileUrlOf, findByBaseName, findFile, folderOf
 import { isFilePath, moduleNotFound, programFiles, resolveName, sourceOf } from './files.js';
 import { useLibrary } from './library.js';
 import { quickjs } from './native.js';
+import { runNextTicks } from './next-tick.js';
 import { hint } from './output.js';
 
 /** @import { Callback } from './cluster.js' */
@@ -140,5 +141,7 @@ export function loadMain(name, entry) {
   globalThis.process.argv = ['node', `/${name}`];
   if (mainFile !== entryFile && !mainFile.factory) markEsMain(mainFile);
   if (entryFile.factory) loadCommonJs(entryFile);
-  else evaluateEsMain(entryFile);
+  // Node.js evaluates modules with a top-level `await` within a promise job, so the jobs come first.
+  else if (quickjs.stateOf(evaluateEsMain(entryFile)) === 'pending') return;
+  runNextTicks();
 }

@@ -1,6 +1,7 @@
 // The globals `process` and `performance`.
 
 import { stderr, stdout } from './console.js';
+import { nextTick } from './next-tick.js';
 import { halt, hint } from './output.js';
 import { LineSource } from './stdin.js';
 import { monotonicMicros } from './timers.js';
@@ -60,8 +61,7 @@ export const processGlobal = {
   cwd: () => '/',
   hrtime: Object.assign(hrtime, { bigint: () => BigInt(monotonicMicros) * 1000n }),
   uptime: () => (monotonicMicros - startMicros) / 1e6,
-  /** @param {Callback} callback @param {unknown[]} args */
-  nextTick: (callback, ...args) => queueMicrotask(() => callback(...args)),
+  nextTick,
   exit(code = processGlobal.exitCode ?? 0) {
     for (const listener of exitListeners.splice(0)) listener(code);
     halt(`The program called process.exit(${code}), but a server must keep running.`);
