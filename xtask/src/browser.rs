@@ -39,7 +39,7 @@ const FIREFOX: Browser = Browser {
     name: "Firefox",
     probe_script: "import('./tests/browser/firefox.mjs').then((own) => own.theFirefox().then(() => own.close()))",
     download_args: &[
-        "node_modules/@puppeteer/browsers/lib/cjs/main-cli.js",
+        "node_modules/@puppeteer/browsers/lib/main-cli.js",
         "install",
         "firefox@stable",
         "--path",
