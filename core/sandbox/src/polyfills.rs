@@ -17,6 +17,7 @@ const TRIGGERS: &str = "abort AbortController AbortSignal
 assert :assert
 buffer :buffer Buffer
 clone structuredClone
+collation localeCompare
 crypto crypto
 events :events
 fs :fs

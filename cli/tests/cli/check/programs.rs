@@ -126,6 +126,25 @@ fn a_program_of_an_earlier_version_that_fails_now_is_no_silent_zero() {
 }
 
 #[test]
+fn a_program_of_version_0_23_that_sorts_compares_and_hashes_keeps_its_mark() {
+    let program = "const node = require('quorumscope'), assert = require('assert');
+        const { createHash } = require('crypto');
+        const numbers = new Set(Array.from({ length: 2000 }, (_, index) => index));
+        const names = [...numbers].slice(0, 300).map((number) => `n${number * 7 % 300}`);
+        names.sort((a, b) => a.localeCompare(b));
+        const digest = (value) => createHash('sha256').update(JSON.stringify(value)).digest('hex');
+        node.on('echo', (msg) => {
+          const copy = structuredClone(msg.body);
+          assert.deepStrictEqual(copy, msg.body);
+          assert.equal(digest(copy), digest(msg.body));
+          process.nextTick(node.reply, msg, { echo: copy.echo });
+        });";
+    let stored = saved_by("0.23.0", "Ann", "quick.echo", &Code::single(program));
+    let steps = check_lab("stored-polyfills", &stored, &["--csv"]);
+    assert_eq!(steps.column("result"), ["reproduced"]);
+}
+
+#[test]
 fn a_stored_program_that_passed_by_refusing_everything_is_of_another_version() {
     let stored = include_str!("../../../../tests/compat/lab-code-0.7.1-refusing.txt");
     let steps = check_codes("refusing", stored, &["--csv"]);

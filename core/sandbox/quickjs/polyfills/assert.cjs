@@ -1,7 +1,7 @@
 // The modules `assert` and `assert/strict`. The npm package of that name needs over thirty others.
 
-const { dequal } = require('dequal');
 const { format, provide } = require('sandbox:runtime');
+const { isDeepEqual, isDeepStrictEqual, isLooselyEqual } = require('./equal.cjs');
 
 class AssertionError extends Error {
   name = 'AssertionError';
@@ -27,19 +27,6 @@ function ok(value, message) {
   if (!value) fail(message ?? `Expected a truthy value, not ${show(value)}.`, value, true);
 }
 
-/** @param {any} one @param {any} other */
-// eslint-disable-next-line eqeqeq
-const isLooselyEqual = (one, other) => one == other || Object.is(one, other);
-
-/** @param {any} one @param {any} other @returns {boolean} */
-function isLooselyDeepEqual(one, other) {
-  if (Object(one) !== one) return Object(other) !== other && isLooselyEqual(one, other);
-  const [kind, otherKind] = [one, other].map((value) => Object.prototype.toString.call(value));
-  if (kind !== otherKind || !/ (Object|Array)]/.test(kind)) return dequal(one, other);
-  const keys = Object.keys(one);
-  return keys.length === Object.keys(other).length && keys.every((key) => key in other && isLooselyDeepEqual(one[key], other[key]));
-}
-
 /** An assertion and its negation. @param {(actual: any, expected: any) => boolean} holds @param {string} verb */
 function pair(holds, verb) {
   return [true, false].map((wanted) => (/** @type {unknown[]} */ ...[actual, expected, message]) => {
@@ -56,7 +43,11 @@ function fits(error, expected) {
     return expected !== Error && !(expected.prototype instanceof Error) && expected(error) === true;
   }
   const keys = [...Object.keys(expected), ...(expected instanceof Error ? ['name', 'message'] : [])];
-  return keys.every((key) => (expected[key] instanceof RegExp ? expected[key].test(error?.[key]) : dequal(error?.[key], expected[key])));
+  return keys.every((key) => {
+    if (!(key in Object(error))) return false;
+    const isPattern = expected[key] instanceof RegExp && typeof error[key] === 'string';
+    return isPattern ? expected[key].test(error[key]) : isDeepStrictEqual(error[key], expected[key]);
+  });
 }
 
 /** @param {unknown[]} caught The error, if there was one. @param {unknown} expected @param {unknown} message */
@@ -82,8 +73,8 @@ const outcome = async (action) => void (await (typeof action === 'function' ? ac
 
 const [equal, notEqual] = pair(isLooselyEqual, 'equal');
 const [strictEqual, notStrictEqual] = pair(Object.is, 'equal');
-const [deepEqual, notDeepEqual] = pair(isLooselyDeepEqual, 'equal');
-const [deepStrictEqual, notDeepStrictEqual] = pair(dequal, 'equal');
+const [deepEqual, notDeepEqual] = pair(isDeepEqual, 'equal');
+const [deepStrictEqual, notDeepStrictEqual] = pair(isDeepStrictEqual, 'equal');
 const [match, doesNotMatch] = pair((text, pattern) => pattern.test(text), 'match');
 
 const shared = {

@@ -1,8 +1,8 @@
 // The hashes of the module and the global `crypto`.
 
-const { hmac } = require('@noble/hashes/hmac');
-const { md5, sha1 } = require('@noble/hashes/legacy');
-const { sha256, sha384, sha512 } = require('@noble/hashes/sha2');
+const { hmac } = require('@noble/hashes/hmac.js');
+const { md5, sha1 } = require('@noble/hashes/legacy.js');
+const { sha256, sha384, sha512 } = require('@noble/hashes/sha2.js');
 const { Buffer } = require('./buffer.cjs');
 const nodeCrypto = require('./crypto.cjs');
 

@@ -1,7 +1,7 @@
 // The module `util`. The npm package of that name needs over thirty others.
 
-const { dequal } = require('dequal');
 const { format, formatAll, provide } = require('sandbox:runtime');
+const { isDeepStrictEqual } = require('./equal.cjs');
 const { promises } = require('./timers.cjs');
 
 const CUSTOM = Symbol.for('nodejs.util.promisify.custom');
@@ -31,7 +31,7 @@ provide('util', {
     (/** @type {unknown} */ value) => (typeof value === 'string' ? `'${value}'` : format(value)),
     { custom: Symbol.for('nodejs.util.inspect.custom'), defaultOptions: {} },
   ),
-  isDeepStrictEqual: dequal,
+  isDeepStrictEqual,
   /** @param {Function} child @param {Function} parent */
   inherits: (child, parent) => void Object.setPrototypeOf(child.prototype, parent.prototype),
   /** @param {unknown} original */

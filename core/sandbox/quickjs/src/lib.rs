@@ -1,6 +1,7 @@
 //! Obtains QuickJS from npm and instruments it, and joins the polyfills. The command line and the
 //! page both use the results.
 
+mod commonjs;
 mod instrument;
 mod loader;
 mod polyfills;
@@ -16,8 +17,8 @@ use sha2::{Digest, Sha256};
 pub use polyfills::{Polyfills, fetch_polyfills};
 
 /// Must agree with `package.json`. Another version changes tick counts.
-const PACKAGE: &str = "quickjs-wasi@3.7.1";
-const SHA256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f776ee21";
+const PACKAGE: &str = "quickjs-wasi@3.12.0";
+const SHA256: &str = "c1241b248bfb581220b8876206020ca88a746cc64e705116bbdf5e4db800a689";
 const FOLDER: &str = "node_modules/quickjs-wasi";
 
 /// The environment variable that names a folder with the unpacked npm package.

@@ -8,10 +8,10 @@ use std::{env, fs};
 
 use anyhow::{Result, ensure};
 
-use crate::{PACKAGE_VARIABLE, install, sha256};
+use crate::{PACKAGE_VARIABLE, commonjs, install, sha256};
 
 /// The hash of the files that [`PACKAGES`] lists, in that order.
-const SHA256: &str = "d4a32aa862fd9bf36653a6c6b1d48ca433f246022f78f4bf025f2dbaae5af967";
+const SHA256: &str = "314124fd42dad9717b2db7472a8c433fa9b08237270af2b44193d705c49b8a19";
 const BANNER: &str = "// Modules of Node.js for programs in the sandbox; see lab-licences.txt.";
 
 /// An npm package.
@@ -56,23 +56,16 @@ const PACKAGES: &[Source] = &[
         files: &[("path-browserify", "index.js")],
     },
     Source {
-        name: "dequal",
-        version: "2.0.3",
-        licence: "license",
-        files: &[("dequal", "dist/index.js")],
-    },
-    Source {
         name: "@noble/hashes",
-        version: "1.8.0",
+        version: "2.5.1",
         licence: "LICENSE",
         files: &[
-            ("@noble/hashes/crypto", "crypto.js"),
             ("./utils.js", "utils.js"),
-            ("./_md.js", "_md.js"),
             ("./_u64.js", "_u64.js"),
-            ("@noble/hashes/sha2", "sha2.js"),
-            ("@noble/hashes/legacy", "legacy.js"),
-            ("@noble/hashes/hmac", "hmac.js"),
+            ("./_md.js", "_md.js"),
+            ("@noble/hashes/sha2.js", "sha2.js"),
+            ("@noble/hashes/legacy.js", "legacy.js"),
+            ("@noble/hashes/hmac.js", "hmac.js"),
         ],
     },
 ];
@@ -83,13 +76,16 @@ macro_rules! files {
     };
 }
 
-/// The files that make modules and globals of the packages, or stand in where none fits.
+/// The files that make modules and globals of the packages, or stand in where none fits. Each comes
+/// after those that it requires.
 const OWN_FILES: &[(&str, &str)] = files![
     "abort",
     "abort-error",
+    "equal",
     "assert",
     "buffer",
     "clone",
+    "collation",
     "crypto",
     "events",
     "fs",
@@ -137,7 +133,7 @@ fn read(modules: &Path) -> Result<Polyfills> {
         let file = |path| fs::read_to_string(modules.join(package.name).join(path));
         for (name, path) in package.files {
             let source = file(*path)?;
-            append(&mut text, name, &source);
+            append(&mut text, name, &commonjs::convert(&source));
             originals += &source;
         }
         let heading = format!("==== {} {} ====\n\n", package.name, package.version);

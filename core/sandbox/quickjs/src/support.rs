@@ -24,6 +24,9 @@ pub(crate) const ADDED_GLOBALS: usize = 8;
 const GRACE_TICKS: i32 = 2_000_000;
 const PAGE_BITS: i32 = 16;
 const WASI_NOT_SUPPORTED: i32 = 52;
+/// Each byte of the seeds of the engine's hash tables. With zeros, small integers would collide, and
+/// a large `Set` of them would take a hundred times the ticks.
+const SEED_BYTE: i32 = 0x42;
 
 /// An added export, from `i32` parameters to one `i32`.
 pub(crate) struct Helper {
@@ -161,7 +164,11 @@ pub(crate) fn replace_import(name: &str, malloc: u32) -> Function {
             code.local_get(2).global_get(CLOCK_HIGH).i32_store(word(1));
             code.i32_const(0);
         }
-        "host_get_timezone_offset" | "random_get" => {
+        "random_get" => {
+            code.local_get(0).i32_const(SEED_BYTE).local_get(1);
+            code.memory_fill(0).i32_const(0);
+        }
+        "host_get_timezone_offset" => {
             code.i32_const(0);
         }
         "fd_close" | "fd_fdstat_get" | "fd_seek" | "fd_write" => {

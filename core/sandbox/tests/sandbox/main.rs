@@ -5,6 +5,7 @@
 mod foreign;
 mod mistakes;
 mod modules;
+mod nodejs;
 mod platform;
 mod shortage;
 
