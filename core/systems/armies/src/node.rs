@@ -103,8 +103,12 @@ impl Protocol for General {
 impl General {
     /// The numbers of the messages that are meant for him.
     pub(crate) fn expected(&self) -> impl Iterator<Item = u16> + use<> {
-        let first = if self.context.id() == FIRST { 2 } else { 1 };
-        (first..=self.context.settings.messages).step_by(2)
+        (self.first_number()..=self.context.settings.messages).step_by(2)
+    }
+
+    /// The number of the first message that can be meant for him, even if the exchange is shorter.
+    fn first_number(&self) -> u16 {
+        if self.context.id() == FIRST { 2 } else { 1 }
     }
 
     pub(crate) const fn has_received(&self, number: u16) -> bool {
@@ -120,7 +124,7 @@ impl General {
         let dawn = self.context.settings.dawn;
         out.set_timer((), Span(dawn.0.saturating_sub(passed(moment).0)));
         if self.awaited == 0 {
-            self.awaited = self.expected().next().unwrap_or_default();
+            self.awaited = self.first_number();
             if self.context.id() == FIRST {
                 self.send(1, out);
             }

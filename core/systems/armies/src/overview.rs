@@ -22,11 +22,15 @@ pub(super) const OPENING: Opening = Opening {
 };
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
-    Experiment::inject(text!("Lose the last messenger"), |scenario| {
-        losing(scenario, &kinds::LAST_ACK)
+    Experiment::inject(text!("Lose the last messenger"), |scenario| match scenario
+        .settings
+        .number(ACKS.name)
+    {
+        Some(0) => losing(scenario, &kinds::ORDER),
+        _ => losing(scenario, &kinds::LAST_ACK),
     })
     .when(|world| unsent(world) > 0)
-    .promises("lost(kind = last-ack) and attackers == 1"),
+    .promises("(lost(kind = last-ack) or messages == 1 and lost) and attackers == 1"),
     Experiment::inject(text!("Lose an earlier one"), |scenario| {
         losing(scenario, &kinds::ACK).filter(|_| scenario.settings.number(ACKS.name) > Some(1))
     })

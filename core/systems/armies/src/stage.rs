@@ -2,6 +2,7 @@
 
 use crate::message::Msg;
 use crate::node::{FIRST, General};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::{NodeId, Protocol};
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
@@ -83,7 +84,10 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 /// His plan, which fills as his messages arrive.
 pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Option<Principal> {
     let general = run.node(node);
-    let level = received(general) as f32 / general.expected().count() as f32;
+    let level = match general.expected().count() {
+        0 => 1.0,
+        expected => received(general) as f32 / expected as f32,
+    };
     let text = Text::from(t(general.sketch().phase));
     Some(Principal::new(text, Hue::SKY, level))
 }
@@ -99,7 +103,11 @@ fn attackers(run: &Run<'_>) -> Vec<NodeId> {
 /// Who attacks.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let who = attackers(run);
+    let dawn = Time::ZERO + run.node(FIRST).context.settings.dawn;
+    let is_cut_short = dawn > run.world.scenario().until
+        && run.nodes.iter().all(|general| general.attacks.is_none());
     let template = match who.len() {
+        0 if is_cut_short => text!("The run ends before dawn, so neither general decides"),
         0 => text!("Neither general attacks"),
         1 => text!("{Who} attacks alone"),
         _ => text!("Both generals attack"),

@@ -86,7 +86,10 @@ fn added_fault<'a>(event: &Event, world: &'a dyn World) -> Option<&'a FaultInjec
         return None;
     };
     let action = world.scenario().script.get(index as usize)?;
-    (!is_ambush(action)).then_some(action)
+    // The capture of a dropped messenger has its own step, at the same instant.
+    let is_capture = action.args.name("how") == Some("drop")
+        && !world.event_log().no_effect.contains_key(&index);
+    (!is_ambush(action) && !is_capture).then_some(action)
 }
 
 /// The steps have room for one fault besides an ambush, and none may go untold.
@@ -107,6 +110,11 @@ fn at_dawn(world: &dyn World) -> Option<Step> {
         (true, true, None) => {
             text!(
                 "Every messenger has arrived, so both attack. Yet {who} does not know that his last one did."
+            )
+        }
+        (true, false, Some(_)) if settings(world).messages == 1 => {
+            text!(
+                "{Who} awaits no acknowledgement, so he attacks in any case. His order was lost, so he attacks alone."
             )
         }
         (true, false, Some(_)) => {

@@ -11,7 +11,7 @@ declare!(
     pub(crate) const ALL: &[Parameter];
 
     pub(crate) const ACKS: Parameter =
-        Parameter::new("acks", ParameterType::Number { min: 1, max: 10 })
+        Parameter::new("acks", ParameterType::Number { min: 0, max: 10 })
             .title("Acknowledgements")
             .description("How many messages follow the order. Each acknowledges the one before.")
             .default_value(DefaultValue::Number(3));
@@ -40,7 +40,7 @@ impl Settings {
         }
     }
 
-    /// The general who sends the last acknowledgement.
+    /// The general who sends the last message. Without acknowledgements, that is the order.
     pub(crate) const fn last_sender(self) -> NodeId {
         match self.messages % 2 {
             1 => FIRST,

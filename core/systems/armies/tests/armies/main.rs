@@ -41,7 +41,7 @@ fn guaranteed_properties_hold() {
 
 #[test]
 fn only_the_loss_of_the_last_messenger_parts_the_generals() {
-    for acks in 1..=10 {
+    for acks in 0..=10 {
         assert_eq!(attackers(&*exchange(acks, &json!([]))), [0, 1]);
         for lost in 0..=acks {
             let at = 10 * u64::from(lost);
@@ -71,6 +71,13 @@ fn a_restart_keeps_the_hour_and_loses_the_messages_only_with_the_disk() {
         assert_eq!(attackers(&*world), expected);
         assert_eq!(world.now().ms(), 1000.0);
     }
+}
+
+#[test]
+fn a_general_who_awaits_nothing_does_not_repeat_his_order_after_a_restart() {
+    let world = exchange(0, &json!([{ "at_ms": 500, "do": "restart", "node": 0 }]));
+    assert_eq!(world.stats().total_sent(), 1);
+    assert_eq!(attackers(&*world), [0, 1]);
 }
 
 #[test]
