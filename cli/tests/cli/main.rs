@@ -19,4 +19,5 @@ mod programs;
 mod run;
 mod search;
 mod sweep;
+mod timeline;
 mod variants;

@@ -48,7 +48,7 @@ fn quorumscope(args: &[&str], scenario: &Value) -> Said {
     with_environment(args, scenario, &[])
 }
 
-fn summary(scenario: &Value) -> String {
+pub(super) fn summary(scenario: &Value) -> String {
     quorumscope(&["run", "-", "--summary"], scenario).out
 }
 

@@ -19,6 +19,7 @@ mod recording;
 mod showing;
 mod written;
 
+pub use count::is_lie_of;
 pub use ending::result;
 pub use written::written;
 

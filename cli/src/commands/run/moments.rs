@@ -1,9 +1,12 @@
 //! Collects the notable events of a run as it goes, for the summary's timeline.
 
+use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::base::time::Time;
+use quorumscope_engine::fault::Sending;
 use quorumscope_engine::model::protocol::{Claim, Label, NodeId, Rule};
 use quorumscope_engine::trace::{Event, EventId, EventKind};
 use quorumscope_engine::world::World;
+use quorumscope_explain::account::is_lie_of;
 use quorumscope_systems::declared;
 use std::collections::BTreeSet;
 
@@ -42,6 +45,8 @@ pub(super) enum Moment {
     Began(usize, Option<(NodeId, u32)>),
     /// The script action at an index ended.
     Ended(usize),
+    /// The lie that the script action at an index had planned was told in this message.
+    Lied(usize, Sending),
     /// A node became the leader in a round, or is the leader from the start.
     Leads(NodeId, Option<u32>),
     /// These nodes reported the same `Claim` in succession; the time is that of the last report.
@@ -59,7 +64,7 @@ pub(super) enum Moment {
 impl Moment {
     pub(super) const fn rank(&self) -> Rank {
         match self {
-            Self::Began(..) | Self::Ended(_) | Self::Scripted(..) => Rank::Action,
+            Self::Began(..) | Self::Ended(_) | Self::Lied(..) | Self::Scripted(..) => Rank::Action,
             Self::Leads(_, Some(_)) | Self::Claimed(..) | Self::Applied(..) => Rank::Reaction,
             Self::Leads(_, None) | Self::Machine(..) | Self::Response(..) => Rank::Detail,
         }
@@ -76,6 +81,8 @@ pub(super) struct Moments {
     action: Option<(EventId, usize)>,
     /// The latest leader, unless it may have lost that role since.
     leader: Option<NodeId>,
+    /// The script actions whose lies have not been told yet, by index.
+    planned_lies: Vec<usize>,
     /// Who suspects whom.
     suspicions: BTreeSet<(NodeId, NodeId)>,
     /// Whether a request was answered at all, and whether the leader has changed since.
@@ -104,6 +111,30 @@ impl Moments {
             if let Some(moment) = self.notable(world, event) {
                 self.add(event.at, moment);
             }
+            self.follow_lies(world, event);
+        }
+    }
+
+    /// Adds a lie at the time of its sending. The trace marks a message as false only where it ends.
+    fn follow_lies(&mut self, world: &dyn World, event: &Event) {
+        let script = &world.scenario().script;
+        if let EventKind::ActionStarted(index) = event.kind
+            && script[index as usize].liar().is_some()
+        {
+            self.planned_lies.push(index as usize);
+        }
+        let Some(arrow) = Arrow::of(event) else {
+            return;
+        };
+        let mut planned = self.planned_lies.iter();
+        if let Some(place) = planned.position(|index| is_lie_of(&script[*index], &arrow, world)) {
+            let sending = Sending {
+                from: arrow.transit.from,
+                kind: arrow.transit.kind,
+                label: arrow.transit.label,
+            };
+            let index = self.planned_lies.remove(place);
+            self.add(arrow.transit.sent, Moment::Lied(index, sending));
         }
     }
 

@@ -101,6 +101,9 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
         Moment::Ended(index) => {
             action(index, true).filter(|_| reason(no_effect, index).is_none())?
         }
+        Moment::Lied(index, sending) => {
+            sentence(scenario.script.get(index)?, scenario, Some(sending), false).text
+        }
         Moment::Leads(node, None) => {
             format!("{} is the {}.", name(node), scenario.spec.words.leads?)
         }

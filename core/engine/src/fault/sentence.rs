@@ -14,7 +14,7 @@ use crate::fault::names;
 use crate::model::key_value::key_name;
 use crate::model::parameter::Value;
 use crate::model::protocol::{About, Kind, Label, NodeId};
-use crate::model::spec::Spec;
+use crate::model::spec::{Choice, Spec};
 use crate::scenario::Scenario;
 use crate::text::language::numeral;
 use crate::text::template::{Arg, Fields, Rendered, capital, list, names, say};
@@ -32,7 +32,7 @@ pub struct Sending {
 }
 
 /// Describes a script action, or its end if `over`. `sending` is the message that the action refers
-/// to by number, if known.
+/// to, if known. Without it, a lie is told as one that is still to come.
 #[must_use]
 pub fn sentence(
     action: &FaultInjection,
@@ -40,10 +40,29 @@ pub fn sentence(
     sending: Option<Sending>,
     over: bool,
 ) -> Rendered {
+    let planned = planned_lie(action).filter(|_| sending.is_none() && !over);
     say(
-        template(action, scenario.spec, over),
+        planned.unwrap_or_else(|| template(action, scenario.spec, over)),
         &fields(action, scenario, sending, over),
     )
+}
+
+/// The template for the start of a lie. Its node only becomes Byzantine then, and may send the
+/// message much later.
+fn planned_lie(action: &FaultInjection) -> Option<&'static str> {
+    action.liar()?;
+    Some(match action.args.name("choice")? {
+        "genuine" => return None,
+        "withhold" => {
+            "{From} is Byzantine, and will withhold {kind|a message}[ ({about})] from {to}."
+        }
+        choice if choice == Choice::EXTRA_VOTE.name => {
+            "{From} is Byzantine, and will send {to} {kind|a message}[ ({about})], and {choice}."
+        }
+        _ => {
+            "{From} is Byzantine, and will send {to} {choice} in place of {kind|a message}[ ({about})]."
+        }
+    })
 }
 
 fn template(action: &FaultInjection, spec: &Spec, over: bool) -> &'static str {

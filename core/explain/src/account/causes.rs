@@ -61,12 +61,13 @@ pub(super) fn of(
     for fault in &begun {
         let is_added = added == Some(fault.indices[0]);
         let is_failure = fault.action.is_failure() && fault.action.fault.name != names::WEAR;
-        if (is_added || fault.has_acted && is_failure) && !fault.is_traitor() && !is_in_story(fault)
-        {
+        let is_lie = fault.action.liar().is_some();
+        let has_struck = fault.has_acted && (is_failure || is_lie);
+        if (is_added || has_struck) && !fault.is_traitor() && !is_in_story(fault) {
             all.push(Cause {
                 step: of_action(world, &fault.action),
                 count: 1,
-                is_decisive: is_added,
+                is_decisive: is_added || is_lie,
                 is_repair: false,
             });
         }

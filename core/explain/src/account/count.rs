@@ -25,6 +25,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::text::template::{Fields, Rendered, say};
 use quorumscope_engine::world::{World, open};
+pub use struck::is_lie_of;
 use struck::{Fate, Struck};
 
 const STILL: &str = text!(

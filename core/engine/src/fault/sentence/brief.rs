@@ -1,6 +1,6 @@
 //! A script action in the few words of a caption.
 
-use super::{fields, template};
+use super::{fields, planned_lie, template};
 use crate::fault::{FaultInjection, NodeReference, names};
 use crate::model::protocol::NodeId;
 use crate::scenario::Scenario;
@@ -54,6 +54,10 @@ fn short_template(
     let is_discarded =
         args.name("cause") == Some("corruption") && !action.delivers_corruption(scenario.spec);
     let template = match (action.fault.name, over) {
+        (names::DICTATE, false) => return planned_lie(action),
+        (names::SLOW | names::CUT, false) if args.flag("both") && (has(&"from") || has(&"to")) => {
+            two_way_template(action, is_one_link)
+        }
         (names::SLOW, false) if is_whole && !has(&"per_mille") => {
             "{From} is slowed down: its messages take {extra_ms} longer."
         }
@@ -99,6 +103,17 @@ fn short_template(
         _ => return None,
     };
     Some(template)
+}
+
+/// The template of a slowdown or a link failure that affects both directions.
+fn two_way_template(action: &FaultInjection, is_one_link: bool) -> &'static str {
+    if action.fault.name == names::SLOW {
+        "Messages[ from {from}][ to {to}] and back are slowed down."
+    } else if is_one_link {
+        "The link between {from} and {to} fails in both directions[ for some messages{?kinds}]."
+    } else {
+        "The links[ from {from}][ to {to}] fail in both directions[ for some messages{?kinds}]."
+    }
 }
 
 /// A narration without the explanation that follows its first statement.

@@ -48,10 +48,7 @@ impl Struck {
         let (action, log) = (&world.scenario().script[index], world.event_log());
         let fate = Fate::of(action).filter(|_| !log.no_effect.contains_key(&(index as u32)))?;
         let shows_fate = |arrow: &Arrow| match fate {
-            Fate::Lie => {
-                arrow.transit.sent >= action.at
-                    && (arrow.transit.forged || arrow.lost == Some(DropReason::Withheld))
-            }
+            Fate::Lie => is_lie_of(action, arrow, world),
             Fate::Dropped => arrow.lost == Some(DropReason::Chosen) && arrow.ended == action.at,
             Fate::Delayed | Fate::Doubled => {
                 (arrow.transit.sent..=arrow.ended).contains(&action.at)
@@ -104,6 +101,14 @@ impl Struck {
             .filter(|other| (other.kind, other.label.view) == (own.kind, own.label.view));
         alike.clone().all(|other| other.from == own.from) && alike.any(|other| other.to != own.to)
     }
+}
+
+/// Whether a message is forged or withheld, and is one that a `dictate` action is about.
+#[must_use]
+pub fn is_lie_of(action: &FaultInjection, arrow: &Arrow, world: &dyn World) -> bool {
+    arrow.transit.sent >= action.at
+        && (arrow.transit.forged || arrow.lost == Some(DropReason::Withheld))
+        && is_meant(action, &arrow.transit, world)
 }
 
 fn kind_name(transit: &Transit, world: &dyn World) -> &'static str {
