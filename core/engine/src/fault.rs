@@ -20,7 +20,7 @@ use crate::model::membership::Membership;
 use crate::model::parameter::{Args, NodeFilter, Parameter, ValidationError};
 use crate::model::protocol::NodeId;
 use crate::model::spec::Spec;
-use crate::t;
+use crate::{t, text};
 
 pub use crate::network::{Network, NodeAction};
 pub use kind::ActionKind;
@@ -225,6 +225,17 @@ impl FaultInjection {
             args,
             must_act: false,
             written: Written::default(),
+        }
+    }
+
+    /// Its name in a sentence, in English, such as "the crash". That of a fault of one message says
+    /// what happens to the message.
+    #[must_use]
+    pub fn noun(&self) -> &'static str {
+        match (self.fault.name, self.args.name("how")) {
+            (names::TAMPER, Some("delay")) => text!("the delay of one message"),
+            (names::TAMPER, Some("duplicate")) => text!("the duplication of one message"),
+            _ => self.fault.noun,
         }
     }
 

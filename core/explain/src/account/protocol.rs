@@ -10,10 +10,11 @@ use crate::phases::Stretch;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::Step;
 use quorumscope_engine::declarations::overview::Brief;
+use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::trace::{Event, EventKind, event_index};
+use quorumscope_engine::trace::{DropReason, Event, EventKind, event_index};
 use quorumscope_engine::world::{World, open};
 
 /// The steps of a system's default run in which its usual events are looked for.
@@ -275,6 +276,14 @@ fn is_pretence(event: &Event, scenario: &Scenario, traitors: &mut Vec<NodeId>) -
     traitors.contains(&event.node)
 }
 
+/// Whether an event is the loss of the one message that an action of the script drops.
+fn is_dropped_by_hand(event: &Event, scenario: &Scenario) -> bool {
+    let drops =
+        |action: &FaultInjection| action.fault.name == names::TAMPER && action.at == event.at;
+    matches!(event.kind, EventKind::Dropped(_, DropReason::Chosen))
+        && scenario.script.iter().any(drops)
+}
+
 /// The first use of each rule, and the first loss, that the system's default run does not have. So
 /// is the first message of a kind, if a traitor sends it.
 fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
@@ -303,6 +312,8 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
                 continue;
             }
             EventKind::Sent { .. } => continue,
+            // The step of its fault has told this loss.
+            EventKind::Dropped(..) if is_dropped_by_hand(event, scenario) => continue,
             EventKind::RuleApplied(rule, _) if is_declared(rule.name) => {
                 narrator.narrate(event, Level::Paper)
             }

@@ -338,9 +338,9 @@ fn candidates<'a>(said: &'a Statement<'_>) -> impl Iterator<Item = Run> + 'a {
 
 /// Whether the sentence has the noun of a script action.
 fn is_named(said: &Statement<'_>, index: usize) -> bool {
-    let fault = said.run.scenario().script[index].fault;
-    said.says(fault.noun)
-        || match fault.name {
+    let action = &said.run.scenario().script[index];
+    said.says(action.noun())
+        || match action.fault.name {
             "corrupt" | "dictate" => said.says("traitor"),
             "omit" => said.says("limited queue") || said.says("undetected corruption"),
             "restart" => said.says("crash"),

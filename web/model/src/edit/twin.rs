@@ -155,7 +155,7 @@ fn varied_titles(first: &Scenario, second: &Scenario, variation: &Variation) -> 
             first,
             &Variation::Setting(name.clone(), setting_of(first, name)),
         ),
-        Variation::Without(index) => t!("With {what}", what = first.script[*index].fault.noun),
+        Variation::Without(index) => t!("With {what}", what = first.script[*index].noun()),
         _ => run_title(first),
     };
     [own, title(first, variation)]

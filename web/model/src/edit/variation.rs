@@ -329,10 +329,7 @@ pub fn title(first: &Scenario, variation: &Variation) -> String {
             role.map_or_else(|| count.to_string(), |(role, _)| role.counted(*count))
         }
         Variation::Without(index) => {
-            let noun = first
-                .script
-                .get(*index)
-                .map_or("", |action| action.fault.noun);
+            let noun = first.script.get(*index).map_or("", |action| action.noun());
             t!("Without {what}", what = noun)
         }
         Variation::WithoutCauses(causes) => {

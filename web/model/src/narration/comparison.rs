@@ -134,10 +134,11 @@ fn extra_actions<'a>(ours: &'a Scenario, theirs: &Scenario) -> Vec<&'a FaultInje
 
 /// A short noun phrase for the actions.
 fn noun(actions: &[&FaultInjection]) -> &'static str {
-    let first = actions.first().map_or("", |action| action.fault.name);
-    match actions.iter().all(|action| action.fault.name == first) {
-        true => actions.first().map_or("", |action| action.fault.noun),
-        false => text!("the faults"),
+    let first = actions.first().map_or("", |action| action.noun());
+    if actions.iter().all(|action| action.noun() == first) {
+        first
+    } else {
+        text!("the faults")
     }
 }
 

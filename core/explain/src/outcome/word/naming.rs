@@ -62,7 +62,7 @@ fn on_links(all: &[&Fault], one: &Fault) -> Option<String> {
     let link = |fault: &Fault| {
         let args = &fault.action.args;
         let ends = (args.fixed_node("from")?, args.fixed_node("to")?);
-        (fault.action.fault.name == one.action.fault.name).then_some(ends)
+        (fault.action.noun() == one.action.noun()).then_some(ends)
     };
     let own = link(one)?;
     let mut links = vec![own];
@@ -71,7 +71,7 @@ fn on_links(all: &[&Fault], one: &Fault) -> Option<String> {
             links.push(other);
         }
     }
-    let (some, count) = (t(one.action.fault.noun), links.len());
+    let (some, count) = (t(one.action.noun()), links.len());
     (count > 1).then(|| t!("{some} on {count} links", some, count))
 }
 
@@ -110,7 +110,7 @@ fn fault(
         .args
         .number("per_mille")
         .filter(|_| action.fault.name == names::OMIT);
-    let fields = (Fields::new(&scenario.membership).text("fault", action.fault.noun))
+    let fields = (Fields::new(&scenario.membership).text("fault", action.noun()))
         .maybe(
             "amount",
             action
@@ -135,6 +135,7 @@ fn fault(
         _ if action.args.flag("both") && !node("from").is_empty() && !node("to").is_empty() => {
             "{fault}[ of {amount}] between {from} and {to}"
         }
+        _ if action.fault.name == names::TAMPER => "{fault}[ by {amount}][ from {from}][ to {to}]",
         _ if action.fault.family == Family::Omission => {
             "{fault}[ of {amount}][ at {who}][ from {from}][ to {to}]"
         }

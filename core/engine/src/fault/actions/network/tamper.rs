@@ -12,7 +12,7 @@ use crate::t;
 pub(crate) const TAMPER: Fault = Fault {
     name: names::TAMPER,
     title: "One message",
-    noun: "the change to one message",
+    noun: "the loss of one message",
     description: "One message in flight is dropped, delayed or duplicated.",
     start_template: |args| match args.name("how") {
         Some("drop") => "{Kind|Message}[ {message}][ ({about})][ from {from}] to {to} is dropped.",
