@@ -46,7 +46,7 @@ pub enum Role {
 /// The words for one event in the story of a failure.
 ///
 /// The templates are whole sentences. Their fields are `who`, the nodes at which the event occurs,
-/// and the `round` and `slot` of its label.
+/// and the `round` and `slot` of its label. A slot after the first is also the field `height`.
 #[derive(Clone, Copy, Debug)]
 pub struct Cue {
     /// The event that it describes.
@@ -57,6 +57,8 @@ pub struct Cue {
     pub says: &'static str,
     /// The sentence for what the node waits for until then; may be empty.
     pub waits: &'static str,
+    /// The sentence in place of `waits` for a client that has some replies; may be empty.
+    pub waits_for_more: &'static str,
     /// The sentence for a repetition; may be empty.
     pub again: &'static str,
     /// The change of leader that it is, for a table; may be empty.
@@ -75,6 +77,7 @@ impl Cue {
             role,
             says,
             waits: "",
+            waits_for_more: "",
             again: "",
             means: "",
             is_minor: false,
@@ -137,6 +140,16 @@ impl Cue {
     #[must_use]
     pub const fn blocked(says: &'static str) -> Self {
         Self::new(Role::Blocked, says)
+    }
+
+    /// Says that its client needs several equal replies. One that has received some is then not
+    /// told to have none.
+    #[must_use]
+    pub const fn needing_equal_replies(self) -> Self {
+        Self {
+            waits_for_more: "{Who} {who:has|have} too few equal replies.",
+            ..self
+        }
     }
 
     /// Tells a second detection of this kind too, if no recovery has come in between.

@@ -11,6 +11,7 @@ pub(crate) const WORDING: &[Wording] = &[
             "{Who} {who:has|have} no reply yet.",
             "Timeout. {Who} {who:sends its|send their} request again.",
         )
+        .needing_equal_replies()
         .minor(),
     ),
     shared::NEW_LEADER.cue(

@@ -18,10 +18,13 @@ declare!(
         .description("{Who} times out and sends its request to all replicas.")
         .source("OSDI'99 §4.1")
         .term("Request broadcast")
-        .cue(Cue::detection(
-            "{Who} {who:has|have} no reply yet.",
-            "Timeout. {Who} {who:sends its|send their} request to all replicas.",
-        ));
+        .cue(
+            Cue::detection(
+                "{Who} {who:has|have} no reply yet.",
+                "Timeout. {Who} {who:sends its|send their} request to all replicas.",
+            )
+            .needing_equal_replies(),
+        );
 
     pub(crate) const READ: &Rule = Rule::new(text!("read"), Request)
         .description(

@@ -11,10 +11,11 @@ pub(crate) const WORDING: &[Wording] = &[
             "{Who} {who:has|have} no reply yet.",
             "Timeout. {Who} {who:sends its|send their} request again.",
         )
+        .needing_equal_replies()
         .minor(),
     ),
     shared::NEW_LEADER.cue(
-        Cue::recovery("{Who} takes over as the proposer of round {round}.")
+        Cue::recovery("{Who} takes over as the proposer of round {round}[ of height {height}].")
             .means(text!("new proposer")),
     ),
     shared::inputs(&["request_bytes"]).needs(LIMITED_BANDWIDTH),

@@ -57,7 +57,7 @@ pub(super) const LAWS: &[Law] = &[
         let last = said.run.states().last().unwrap();
         2 * count(said.run, last, None).1 > said.run.voters().len() as u64
     }),
-    law(&["the other {count:one is"], |said| {
+    law(&["the other {count:one is", "of the other {n}"], |said| {
         let mut others = said.run.voters();
         others.retain(|node| !said.nodes("who").contains(node));
         let state = said.run.state(said.end());
@@ -65,8 +65,13 @@ pub(super) const LAWS: &[Law] = &[
             .iter()
             .map(|node| state.reach(*node, &others).0)
             .max();
+        let running = others.iter().filter(|node| state.nodes[node.index()].up);
+        let counts_all = match said.field("n") {
+            Some(_) => said.agrees("n", others.len() as u64),
+            None => said.agrees("count", running.count() as u64),
+        };
         changes_members(said.run)
-            || best == Some(said.number("count")) && best >= Some(quorum(said.run))
+            || best == Some(said.number("count")) && best >= Some(quorum(said.run)) && counts_all
     }),
     law(&["Further requests would lack"], |said| {
         askers(said.run)

@@ -58,6 +58,14 @@ pub(super) const LAWS: &[Law] = &[
                 })
         },
     ),
+    law(&["too few equal replies"], |said| {
+        let during = &said.beat().during;
+        let open = |node: NodeId| {
+            let requests = said.run.requests();
+            requests.filter(move |own| own.op.client == node && own.is_open_at(during.start))
+        };
+        waits(said) && said.each("who", |node| open(node).next().is_some())
+    }),
     law(
         &[
             "hear} nothing from {node}",
@@ -371,7 +379,9 @@ fn is_sign(said: &Statement<'_>, sign: Sign, who: NodeId, event: &Event) -> bool
             *leader == Some(who) && has_round(*round)
         }
         (Sign::Leader, EventKind::RuleApplied(rule, label)) => {
-            rule.name == "start-round" && has_round(label.view)
+            rule.name == "start-round"
+                && has_round(label.view)
+                && said.agrees("height", label.sequence)
         }
         _ => false,
     }

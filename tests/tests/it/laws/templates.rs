@@ -90,7 +90,15 @@ pub(super) fn all() -> Vec<Template> {
     let cues = quorumscope_systems::ALL
         .iter()
         .flat_map(|system| system.vocabulary.cues);
-    let texts = cues.flat_map(|cue| [cue.waits, cue.says, cue.again, cue.means]);
+    let texts = cues.flat_map(|cue| {
+        [
+            cue.waits,
+            cue.waits_for_more,
+            cue.says,
+            cue.again,
+            cue.means,
+        ]
+    });
     for text in texts.flat_map(sentences) {
         if all.iter().all(|known| known.text != text) {
             all.push(Template::new(text, CUES));

@@ -462,11 +462,17 @@ impl<'a> Plot<'a> {
         {
             who.clone_from(peers);
         }
+        let has_replies = wave.marks.iter().any(|mark| mark.has_replies);
+        let template = if has_replies && !wave.cue.waits_for_more.is_empty() {
+            wave.cue.waits_for_more
+        } else {
+            wave.cue.waits
+        };
         (!who.is_empty()).then(|| {
             Beat::new(
                 Part::Wait,
                 since + self.delay..at,
-                words::cue(&*self.run.world, wave.cue.waits, wave.first, &who),
+                words::cue(&*self.run.world, template, wave.first, &who),
                 who,
             )
         })

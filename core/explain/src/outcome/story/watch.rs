@@ -11,10 +11,10 @@ use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::declarations::cue::{Cue, Role, Sign};
 use quorumscope_engine::fault::{FaultInjection, names};
-use quorumscope_engine::model::protocol::{Claim, Label, NodeId};
+use quorumscope_engine::model::protocol::{About, Claim, Label, NodeId};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::event_log::ActionWarning;
-use quorumscope_engine::trace::{Event, EventKind};
+use quorumscope_engine::trace::{Event, EventKind, Transit};
 use quorumscope_engine::world::World;
 use std::ops::Range;
 
@@ -72,6 +72,8 @@ pub(super) struct Mark {
     pub(super) label: Label,
     /// When its node last got a message from that other.
     pub(super) heard: Time,
+    /// Whether its node is a client that has received a reply to the request of its label.
+    pub(super) has_replies: bool,
     /// When the timer was set whose expiry has led to it, and all who ran that timer.
     pub(super) timer: Option<(Time, Vec<NodeId>)>,
 }
@@ -91,6 +93,8 @@ struct Watcher<'a> {
     down: Vec<bool>,
     /// In a system that suspects nodes, when each node last got a message from each other.
     heard: Option<Vec<Vec<Time>>>,
+    /// For each client, the highest number of a request to which it has received a reply.
+    replied: Vec<u64>,
     /// Who suspects whom.
     suspected: Vec<(NodeId, NodeId)>,
     /// The nodes that a fault has slowed down so far.
@@ -113,6 +117,7 @@ pub(super) async fn run(scenario: &Scenario, explainer: &Explainer, cues: &[Cue]
         down: Vec::new(),
         heard: (cues.iter().any(|cue| cue.sign == Sign::Suspects))
             .then(|| vec![Vec::new(); scenario.total_nodes().into()]),
+        replied: vec![0; scenario.total_nodes().into()],
         suspected: Vec::new(),
         slow: Vec::new(),
         seeks_leader: false,
@@ -220,6 +225,7 @@ impl Watcher<'_> {
                 EventKind::Delivered(transit) => {
                     self.hold_up(transit.from, transit.sent..event.at);
                     self.hear(transit.from, event);
+                    self.note_reply(past.scenario(), transit);
                 }
                 EventKind::WorkDone { .. } => {
                     let begun = past.event_log().event(event.cause);
@@ -254,6 +260,16 @@ impl Watcher<'_> {
             let own = &mut heard[event.node.index()];
             own.resize(own.len().max(sender.index() + 1), Time::ZERO);
             own[sender.index()] = event.at;
+        }
+    }
+
+    fn note_reply(&mut self, scenario: &Scenario, transit: &Transit) {
+        let kind = scenario.spec.kinds.get(usize::from(transit.kind));
+        if kind.is_some_and(|kind| kind.about == About::Request)
+            && scenario.membership.is_client(transit.to)
+            && let Some(highest) = self.replied.get_mut(transit.to.index())
+        {
+            *highest = transit.label.sequence.max(*highest);
         }
     }
 
@@ -430,10 +446,12 @@ impl Watcher<'_> {
             other: None,
             label: Label::default(),
             heard: Time::ZERO,
+            has_replies: false,
             timer: None,
         };
         if let Some((round, leader)) = self.new_leader(past, event) {
             (mark.node, mark.label.view) = (leader, round);
+            mark.label.sequence = self.slot_at(past, event).unwrap_or(0);
             self.marks
                 .extend(find(Sign::Leader).map(|cue| Mark { cue, ..mark }));
             return;
@@ -464,8 +482,19 @@ impl Watcher<'_> {
         }
         let heard = |other: NodeId| self.heard.as_ref()?[event.node.index()].get(other.index());
         mark.heard = other.and_then(heard).copied().unwrap_or_default();
+        let replied = self.replied.get(event.node.index());
+        mark.has_replies = replied.is_some_and(|highest| *highest >= label.sequence.max(1));
         (mark.cue, mark.label, mark.other) = (cue, label, other);
         self.marks.push(mark);
+    }
+
+    /// The slot in which the node of an event is, where each slot counts its rounds anew. A claim
+    /// names none, so it is that of the rule before it.
+    fn slot_at(&self, past: &dyn World, event: &Event) -> Option<u64> {
+        let slots = self.explainer.slots?;
+        let events = past.event_log().events.iter().rev();
+        let own = events.filter(|other| other.node == event.node && other.id <= event.id);
+        own.map(slots.of).find(|slot| *slot > 0)
     }
 
     /// The round and the working leader that an event installs after a timeout.

@@ -90,11 +90,14 @@ pub(super) fn about(scenario: &Scenario, template: &str, who: &[NodeId]) -> Stri
 /// A cue's sentence for a mark.
 pub(super) fn cue(world: &dyn World, template: &str, mark: &Mark, who: &[NodeId]) -> String {
     let scenario = world.scenario();
-    let fields = fields(scenario)
+    let mut fields = fields(scenario)
         .nodes("who", who)
         .nodes("node", mark.other.as_slice())
         .number("round", mark.label.view)
         .number("slot", mark.label.sequence);
+    if mark.label.sequence > 1 {
+        fields = fields.number("height", mark.label.sequence);
+    }
     tell(scenario, template, &fields)
 }
 
@@ -175,9 +178,19 @@ pub(super) fn masked(world: &dyn World, subjects: &[NodeId], roll: &Roll) -> Opt
         .iter()
         .filter(|(_, presence)| *presence == Presence::Correct)
         .count();
-    let template = "Nobody waits for {who}: the other {count:one is|# are} a quorum.";
+    // A traitor or an unreachable node still runs, so a reader would count it among "the other".
+    let has_uncounted = others
+        .iter()
+        .any(|(_, presence)| matches!(presence, Presence::Traitor | Presence::Unreachable));
+    let template = if has_uncounted {
+        "Nobody waits for {who}: {count} of the other {n} {count:is|are} correct and reachable, \
+         which is a quorum."
+    } else {
+        "Nobody waits for {who}: the other {count:one is|# are} a quorum."
+    };
     let fields = fields(world.scenario())
         .nodes("who", subjects)
+        .number("n", others.len() as u64)
         .number("count", count as u64);
     (others.len() < roll.members.len() && count >= roll.needed)
         .then(|| tell(world.scenario(), template, &fields))
