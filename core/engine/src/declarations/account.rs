@@ -368,6 +368,10 @@ impl WrittenStep {
 /// One way in which an account ends: its point, if that is true of the ended run.
 pub type Ending = fn(&dyn World) -> Option<Step>;
 
+/// The steps that tell one mechanism of a system, such as a null request; none if the run has not
+/// used it so far. They must not tell how the run ends.
+pub type Episode = fn(&dyn World) -> Vec<Step>;
+
 /// An account as its author writes it. It fits every run in which its claims hold.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
@@ -386,6 +390,8 @@ pub struct Written {
     pub concludes: bool,
     /// If it is about two runs: the presets that name it, and its proof. It then fits no single run.
     pub twins: Option<([&'static str; 2], TwinProof)>,
+    /// If it is only a part of other accounts: its steps. It then fits no run by itself.
+    pub episode: Option<Episode>,
 }
 
 impl Written {
@@ -400,6 +406,16 @@ impl Written {
             endings,
             concludes: false,
             twins: None,
+            episode: None,
+        }
+    }
+
+    /// Steps that join the inferred steps of every run that has them, whatever its faults are.
+    #[must_use]
+    pub const fn of_episode(episode: Episode) -> Self {
+        Self {
+            episode: Some(episode),
+            ..Self::new(&[], &[])
         }
     }
 

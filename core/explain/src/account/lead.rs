@@ -1,8 +1,8 @@
 //! Chooses the inferred steps that lead to a point.
 //!
-//! The causes are always told. The beats of their stories and the protocol's own steps compete for
-//! the remaining room, by rank. After a fault, the protocol's usual steps only fill a short account:
-//! the first that the fault meets, and those just before the point.
+//! The causes and the system's episodes are always told. The beats of the causes' stories and the
+//! protocol's own steps compete for the remaining room, by rank. After a fault, the protocol's usual
+//! steps only fill a short account: the first that the fault meets, and those just before the point.
 
 use super::recording::Recording;
 use super::{causes, passages, protocol};
@@ -77,6 +77,8 @@ pub(super) async fn of(
     let mut chosen = causes::of(world, stories, added, demo.is_none());
     let first_cause = chosen.iter().map(|step| step.at).min();
     let changes = outcome::changes_of_leader(world).await;
+    let episodes = episodes(run, point);
+    chosen.extend_from_slice(&episodes);
     chosen.extend(causes::successions(world, stories, &changes));
     let most = MAX_STEPS.max(chosen.len() + MIN_REACTIONS);
     if let Some(demo) = demo {
@@ -90,6 +92,7 @@ pub(super) async fn of(
     let tells_results = world.scenario().clients() == 0 && *source != Source::Inferred;
     all.extend(beats(world, stories, !changes.is_empty(), tells_results));
     all.extend(stresses(world, first_cause.unwrap_or_default()));
+    all.retain(|(_, step)| episodes.iter().all(|told| told.at != step.at));
     let events = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank == Rank::Event));
     let usual = Vec::from_iter(all.extract_if(.., |(rank, _)| *rank >= Rank::Phase));
     choose(&mut chosen, all, point, most);
@@ -116,6 +119,14 @@ pub(super) async fn of(
     let most = if is_simple { most } else { MIN_STEPS - 1 };
     choose(&mut chosen, events, point, most);
     in_order(chosen)
+}
+
+/// The steps of the system's episodes that come before the point.
+fn episodes(run: &Recording, point: &Step) -> Vec<Step> {
+    let declared = deferred::accounts(run.world.scenario().spec.name).iter();
+    let episodes = declared.filter_map(|written| written.episode.filter(|_| run.is_whole));
+    let steps = episodes.flat_map(|episode| episode(&*run.world));
+    steps.filter(|step| step.at < point.at).collect()
 }
 
 /// Fills a short account of a fault: with the first of the `usual` steps, with those of the `latest`

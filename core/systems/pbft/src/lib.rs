@@ -88,6 +88,7 @@ mod replica;
 mod rules;
 mod shared;
 mod spec;
+mod split_read;
 mod stage;
 
 pub use message::Msg;

@@ -72,6 +72,32 @@ pub(super) const LIES: &[Law] = &[
     law(&["|false replies}", "sent false replies"], |said| {
         lies_arrive(said, "reply")
     }),
+    law(
+        &["with {first} and {fewer}", "different results."],
+        |said| {
+            split_reads(said).iter().any(|(client, counts)| {
+                *client == said.node("client")
+                    && said.agrees("count", counts.len() as u64)
+                    && said.agrees("more", counts[0])
+                    && said.agrees("fewer", counts[1])
+            })
+        },
+    ),
+    law(&["Such a request needs"], |said| {
+        let reads = split_reads(said);
+        let mut counts = reads.iter().flat_map(|(_, counts)| counts).peekable();
+        has_its_sizes(said)
+            && counts.peek().is_some()
+            && counts.all(|count| *count < quorum(said.run))
+    }),
+    law(&["has confirmed the last write"], |said| {
+        let settings = &said.run.scenario().settings;
+        settings.flag("read_only")
+            && settings.flag("reply_quorum")
+            && said.run.traitors() + (said.run.voters().len() as u64) < 2 * quorum(said.run)
+            && has_its_sizes(said)
+            && follows_its_rules(said)
+    }),
     law(&["with a false digest"], |said| {
         lies_arrive(said, "checkpoint")
     }),
@@ -309,6 +335,37 @@ fn lies_arrive(said: &Statement<'_>, kind: &str) -> bool {
             .map(|transit| transit.from),
     );
     said.each("who", |node| senders.contains(&node))
+}
+
+/// The answered read-only requests that had different results when their client first asked again:
+/// the client of each, and how many replicas gave each result, in the order of arrival.
+fn split_reads(said: &Statement<'_>) -> Vec<(NodeId, Vec<u64>)> {
+    let run = said.run;
+    let is_read_only = run.scenario().settings.flag("read_only");
+    let reads = run
+        .requests()
+        .filter(|request| is_read_only && request.op.read && request.response.is_some());
+    Vec::from_iter(reads.filter_map(|read| {
+        let client = read.op.client;
+        let number = u64::from(read.op.number);
+        let mut retries = run.uses("ask-all");
+        let (retry, _) =
+            retries.find(|(event, label)| event.node == client && label.sequence == number)?;
+        let mut results: Vec<(u64, BTreeSet<NodeId>)> = Vec::new();
+        for event in run.events().iter().take_while(|event| event.id < retry.id) {
+            if let EventKind::Delivered(reply) = &event.kind
+                && (reply.to, reply.label.sequence) == (client, number)
+            {
+                let digest = reply.label.digest;
+                match results.iter_mut().find(|(known, _)| *known == digest) {
+                    Some((_, senders)) => senders.extend([reply.from]),
+                    None => results.push((digest, BTreeSet::from([reply.from]))),
+                }
+            }
+        }
+        let counts = Vec::from_iter(results.iter().map(|(_, senders)| senders.len() as u64));
+        (counts.len() > 1).then_some((client, counts))
+    }))
 }
 
 /// Whether the nodes have this behaviour, and the run differs from the one without it.

@@ -146,6 +146,24 @@ const RARE: &[(&str, &str)] = &[
         r#"{"at_ms": 500, "do": "crash", "node": 1}"#,
     ),
     (
+        "?latency=40&requests=0&read_only=true",
+        r#"{"do": "write", "value": 7}, {"at_ms": 500, "do": "read"},
+            {"at_ms": 400, "do": "dictate", "from": 2, "to": 4, "kinds": ["reply"], "choice": "false-result"}"#,
+    ),
+    (
+        "?latency=40&requests=0&read_only=true&clients=2",
+        r#"{"do": "write", "value": 1, "client": 4},
+            {"at_ms": 500, "do": "write", "value": 2, "client": 4},
+            {"at_ms": 600, "until_ms": 700, "do": "slow", "extra_ms": 60, "from": 5, "to": 2},
+            {"at_ms": 600, "until_ms": 700, "do": "slow", "extra_ms": 60, "from": 5, "to": 3},
+            {"at_ms": 600, "do": "read", "client": 5}"#,
+    ),
+    (
+        "?n=7&latency=40",
+        r#"{"do": "corrupt", "node": 6, "behaviour": "corrupt-reply"},
+            {"at_ms": 500, "do": "crash", "node": 3}"#,
+    ),
+    (
         "?protocol=detector&mode=swim&n=5",
         r#"{"at_ms": 1000, "do": "slow", "to": 2, "extra_ms": 600}"#,
     ),

@@ -1,18 +1,23 @@
 //! What stopped the lies of Byzantine nodes: a quorum that a second value could not reach, or a
-//! check that rejected the message.
+//! check that rejected the message. Differing replies to a read-only request are told here too,
+//! since they need no traitor but may come from one.
 
 use super::{kind_name, named};
 use crate::overview::voting;
+use crate::spec::settings;
+use crate::split_read::SplitRead;
 use crate::{kinds, rules};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::guards::{self, Guard};
 use quorumscope_bft::outcome::{Defence, Premise, argue};
+use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::fault::behaviours::SILENT;
 use quorumscope_engine::model::protocol::{Claim, NodeId};
 use quorumscope_engine::outcome::explainer::{Reason, fields};
 use quorumscope_engine::outcome::replay::{replay, until};
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::say;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::World;
 use std::collections::BTreeSet;
@@ -22,6 +27,12 @@ const FALSE_REPLY: Defence = (
     "A client accepts a result only from {replies} replicas that agree, so at least one of them is \
         correct.",
     Premise::FewTraitors,
+);
+const FALSE_REPLY_AMID_READS: Defence = (
+    FALSE_REPLY.0,
+    "A client waits for {quorum} equal replies, so that a read-only request hears from a correct \
+        replica that has confirmed the last write.",
+    Premise::Overlap,
 );
 const FALSE_CHECKPOINT: Defence = (
     "{Who} sent {count:a CHECKPOINT|CHECKPOINTs} with a false digest.",
@@ -90,7 +101,7 @@ const GUARDS: &[Guard] = &[
     ),
 ];
 
-/// What the replay has seen of the Byzantine nodes.
+/// What the replay has seen.
 #[derive(Default)]
 struct Reader {
     /// The PRE-PREPAREs and PREPAREs sent.
@@ -101,18 +112,32 @@ struct Reader {
     has_changed_view: bool,
     /// Whether a replica has ignored a VIEW-CHANGE for its certificate.
     has_rejected_change: bool,
+    /// The slowest request, if it is read-only.
+    slow_read: Option<SplitRead>,
 }
 
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let (scenario, now) = (world.scenario(), world.now());
     let mut traitors = scenario.byzantine_by(now);
-    traitors.find(|node| scenario.behaviour_of(*node, now) != Some(SILENT.name))?;
-    let mut reader = Reader::default();
+    let has_liars = traitors.any(|node| scenario.behaviour_of(node, now) != Some(SILENT.name));
+    let mut reader = Reader {
+        slow_read: SplitRead::of_slowest(world),
+        ..Reader::default()
+    };
+    if !has_liars && reader.slow_read.is_none() {
+        return None;
+    }
     let past = replay(world, &mut |past, events| {
         events.iter().for_each(|event| reader.read(past, event));
         until(false)
     })
     .await;
+    let split = (reader.slow_read.take())
+        .filter(|read| read.given_up_at().is_some() && !reader.has_changed_view);
+    let of_read = split.map(|read| of_split_read(world, &read));
+    if !has_liars {
+        return of_read;
+    }
     if let Some(((_, slot), both)) = reader.contests.first(&|it| named(past.as_ref(), it)) {
         let heading = t!("Votes for sequence number {slot}, from", slot);
         return Some(contest::reason(past.as_ref(), heading, &both, &WORDING));
@@ -121,11 +146,17 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let mut lies = reader.lies.into_iter();
     let lie = lies.find(|lie| lie.0 != SPURIOUS_VIEW_CHANGE || !has_changed_view);
     let Some((defence, senders, count)) = lie else {
-        return guards::explain(world, GUARDS).filter(|_| !has_changed_view);
+        return of_read.or_else(|| guards::explain(world, GUARDS).filter(|_| !has_changed_view));
     };
-    let defence = match defence == FALSE_VIEW_CHANGE && reader.has_rejected_change {
-        true => FALSE_CERTIFICATE,
-        false => defence,
+    let reads_need_quorum = [settings::READ_ONLY.name, settings::REPLY_QUORUM.name]
+        .iter()
+        .all(|name| scenario.settings.flag(name));
+    let defence = if defence == FALSE_VIEW_CHANGE && reader.has_rejected_change {
+        FALSE_CERTIFICATE
+    } else if defence == FALSE_REPLY && reads_need_quorum {
+        FALSE_REPLY_AMID_READS
+    } else {
+        defence
     };
     let sizes = scenario.votes();
     let fields = fields(world)
@@ -134,13 +165,47 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         .number("replies", FaultAssumptions::of(world).accepted_replies())
         .number("weak", sizes.weak())
         .number("quorum", sizes.quorum);
-    Some(argue(world, defence, &fields))
+    let of_lie = argue(world, defence, &fields);
+    Some(match of_read {
+        Some(reason) => Reason {
+            details: of_lie.fact,
+            ..reason
+        },
+        None => of_lie,
+    })
+}
+
+/// Why a read-only request took longer than any other request.
+fn of_split_read(world: &dyn World, read: &SplitRead) -> Reason {
+    let mut fields = fields(world)
+        .node("client", read.op.client)
+        .number("count", read.results.len() as u64)
+        .number("quorum", world.scenario().votes().quorum);
+    let mut fact = "The read-only request of {client} got {count} different results.";
+    let value = |result: u64| Operations::of(world).result(read.op, result);
+    if let [(first, first_senders), (second, second_senders)] = &read.results[..]
+        && let Some((first, second)) = value(*first).zip(value(*second))
+    {
+        fact = "The read-only request of {client} got {more:# reply|# replies} with {first} and \
+            {fewer} with {second}.";
+        fields = fields
+            .text("first", first)
+            .number("more", first_senders.len() as u64)
+            .text("second", second)
+            .number("fewer", second_senders.len() as u64);
+    }
+    let cause = "Such a request needs {quorum} equal replies, so the client timed out and had it \
+        ordered like a write.";
+    Reason::new(say(fact, &fields).text, say(cause, &fields).text)
 }
 
 impl Reader {
     fn read(&mut self, past: &dyn World, event: &Event) {
         if let Some(vote) = voting::PREPARE.cast(past, event) {
             self.contests.count(vote);
+        }
+        if let Some(read) = &mut self.slow_read {
+            read.read(event);
         }
         let is_correct = || past.node_status(event.node).honest;
         match event.kind {

@@ -2,6 +2,7 @@
 
 mod bound;
 mod commit;
+mod episodes;
 mod failover;
 mod handover;
 mod lie;
@@ -50,8 +51,14 @@ pub(crate) const ACCOUNTS: &[Written] = &[
     Written::new(&["lying-new-view"], &[handover::rejected])
         .given(|world| handover::has_traitor_and_crash(world, "lying-new-view"))
         .after(handover::OMITTING),
+    Written::new(&[], &[failover::censored])
+        .given(failover::has_only_censors)
+        .concluding(),
     old_value::ORDERED,
     old_value::READ_ONLY,
     old_value::THREE_AND_FOUR,
     super::twins::TWO_TESTS,
+    Written::of_episode(|world| episodes::split_read(world).unwrap_or_default()),
+    Written::of_episode(|world| Vec::from_iter(episodes::false_report(world))),
+    Written::of_episode(|world| episodes::gap(world).unwrap_or_default()),
 ];

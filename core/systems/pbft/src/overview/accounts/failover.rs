@@ -1,4 +1,5 @@
-//! View changes: after the primary has crashed, and when a healthy one is too slow for the timeout.
+//! View changes: after the primary has crashed, when it ignores a client, and when a healthy one is
+//! too slow for the timeout.
 
 use super::reading::{
     Sent, fields, first_execution, has_losses, including, is_textbook, latency, name, request_of,
@@ -6,8 +7,10 @@ use super::reading::{
 };
 use crate::replica::primary;
 use crate::{kinds, rules, spec};
+use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, WrittenStep};
 use quorumscope_engine::fault::{FaultInjection, names};
+use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::{Label, NodeId};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::text;
@@ -80,6 +83,14 @@ pub(super) fn has_one_crash(world: &dyn World) -> bool {
     (faults.next()).is_some_and(|fault| is_crash(fault) && fault.until.is_none())
         && faults.next().is_none()
         && is_textbook(scenario)
+}
+
+/// Whether the only faults are replicas that ignore a client.
+pub(super) fn has_only_censors(world: &dyn World) -> bool {
+    let script = world.scenario().script.iter();
+    let mut faults = script.filter(|action| !action.is_in_baseline());
+    faults.clone().next().is_some()
+        && faults.all(|fault| fault.args.name("behaviour") == Some("ignored-client"))
 }
 
 /// Whether nothing fails, but the two rounds of votes may outlast a backup's timer.
@@ -188,6 +199,29 @@ pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
     let is_harmless = issued_requests(world).all(|request| request.response.is_some());
     let point = step(world, request.response?.0, (template, &fields), &[]);
     (is_cause && is_harmless).then_some(point)
+}
+
+/// The first primary ignores a client, whose request is answered only in a later view.
+pub(super) fn censored(world: &dyn World) -> Option<Step> {
+    let scenario = world.scenario();
+    let censor = (scenario.script.iter()).find(|action| action.corrupts(FIRST).is_some())?;
+    let ignored = (censor.args.node("client"))
+        .or_else(|| scenario.membership.matching(NodeFilter::Requesting).next())?;
+    let request = late(world).filter(|request| request.op.client == ignored)?;
+    let views = view_changes(world, request)?;
+    let (_, usual_views) = without_faults(world, request.op)?;
+    let is_cause = censor.at <= request.at && views > 0 && usual_views == 0;
+    let is_harmless = issued_requests(world).all(|request| request.response.is_some())
+        && world.properties().iter().all(PropertyStatus::holds);
+    let fields = about_late(world)?
+        .node("client", ignored)
+        .number("views", views)
+        .text("time", duration(latency(request)?));
+    let template = text!(
+        "The primary ignores {client}, so the backups replace it. After {views:a view change|# view changes}, {request} is answered in {time}."
+    );
+    let point = step(world, request.response?.0, (template, &fields), &[]);
+    (is_cause && is_harmless).then(|| including(point, &servers(world, &|_| true)))
 }
 
 fn healthy_proposal(moment: Moment<'_>) -> Option<Step> {

@@ -171,6 +171,14 @@ impl<'a> Reading<'a> {
         servers(self.world, &|node| !is_honest(self.world, node))
     }
 
+    /// The traitors that answer with the old value.
+    fn liars(&self) -> Vec<NodeId> {
+        let answerers = self.answerers(self.writes[0]);
+        let mut nodes = self.traitors();
+        nodes.retain(|node| answerers.contains(node) || *node == self.lie.transit.from);
+        nodes
+    }
+
     /// The honest replicas that answer with the old value.
     fn behind(&self) -> Vec<NodeId> {
         let mut nodes = self.answerers(self.writes[0]);
@@ -188,7 +196,9 @@ impl<'a> Reading<'a> {
             .text("key", key_name(self.read.key))
             .text("old", value(self.writes[0]))
             .text("new", value(self.writes[1]))
-            .node("traitor", self.lie.transit.from)
+            .nodes("liars", &self.liars())
+            .number("count", self.liars().len() as u64)
+            .number("f", self.world.scenario().votes().f)
             .nodes("behind", &self.behind())
             .number("by", self.by)
     }
@@ -212,7 +222,7 @@ impl<'a> Reading<'a> {
     fn answering(&self) -> Option<&'static str> {
         match (self.traitors().len(), self.behind().len()) {
             (_, 0) => Some(text!(
-                "It reads {key}. {Traitor} is a traitor, and answers with the old value {old}. The client cannot tell who lies."
+                "It reads {key}. {Liars} {liars:is a traitor, and answers|are traitors, and answer} with the old value {old}. The client cannot tell who lies."
             )),
             (1, 1) => Some(text!(
                 "The client reads {key}. The traitor answers {old}, and so does {behind}, which knows no better."
@@ -258,9 +268,16 @@ fn outvoted(world: &dyn World) -> Option<Step> {
 fn fooled(world: &dyn World) -> Option<Step> {
     let run = Reading::of(world)?;
     let is_fooled = run.accepted == result_of(run.writes[0]) && run.behind().is_empty();
-    let template = text!(
-        "The client believes {by:a single reply|# equal replies}, so it needs no honest replica. It accepts the old value {old}."
-    );
+    let tolerated = world.scenario().votes().f as usize;
+    let template = if tolerated > 0 && run.liars().len() > tolerated {
+        text!(
+            "{n} replicas tolerate only {f:one traitor|# traitors}, but {count} lie. The client gets {by:one reply|# equal replies} from them, and accepts the old value {old}."
+        )
+    } else {
+        text!(
+            "The client believes {by:a single reply|# equal replies}, so it needs no honest replica. It accepts the old value {old}."
+        )
+    };
     is_fooled.then(|| run.step(run.accepted_at, template))
 }
 
