@@ -61,20 +61,26 @@ async fn of_system(scenario: &Scenario) -> Option<Account> {
         Some(demo) => (std::slice::from_ref(&demo.account), LONGEST_RUN),
         None => (deferred::accounts(scenario.spec.name), MAX_EVENTS),
     };
-    let mut alone = all.iter().filter(|written| !written.endings.is_empty());
+    let alone = all.iter().filter(|written| !written.endings.is_empty());
     alone.clone().next()?;
     // A premise reads only the scenario, so it can save the run.
     let start = open(scenario);
     let may_fit = |written: &&Written| (written.premise)(&*start);
     alone.clone().find(may_fit)?;
     let mut world = whole_run(scenario, max_events).await?;
-    let violated_at = demo.and_then(|_| first_violation(&*world));
-    if let Some(at) = violated_at {
+    let prove = |world: &dyn World| alone.clone().find_map(|written| written.prove(world));
+    let mut account = prove(&*world);
+    if let Some(at) = demo.and_then(|_| first_violation(&*world)) {
         world = Recording::until(scenario, at).await.world;
+        let mut earlier = prove(&*world)?;
+        // A sentence that the rest of the run outdates is dated by the violation, as the verdict is.
+        if account.is_none_or(|whole| whole.point.sentence != earlier.point.sentence) {
+            earlier.concludes = false;
+            return Some(earlier);
+        }
+        account = Some(earlier);
     }
-    let mut account = alone.find_map(|written| written.prove(&*world))?;
-    // Its counts are those of that instant, and the run goes on.
-    account.concludes &= violated_at.is_none();
+    let mut account = account?;
     if demo.is_some() {
         account.point.at = account.point.at.min(last_news(&*world));
     }

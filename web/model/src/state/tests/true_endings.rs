@@ -277,6 +277,28 @@ fn a_count_at_a_demos_first_violation_is_dated_at_the_end_of_its_run() {
 }
 
 #[test]
+fn a_demos_ending_that_stays_true_has_no_time_beside_that_of_the_verdict() {
+    let mut run = presets::find("parallelism").unwrap().scenario().to_value();
+    run["script"] = serde_json::json!([{ "at_ms": 2000, "do": "crash", "node": 1 }]);
+    let mut page = paused(&Scenario::from_value(&run).unwrap());
+    page.finish(Navigation::End);
+    assert!(page.state.view.verdict().violation.is_some());
+    assert_eq!(
+        page.state.view.caption.as_ref().unwrap().text,
+        "Without a DataNode, the job cannot finish."
+    );
+}
+
+#[test]
+fn the_last_messenger_of_an_exchange_without_acknowledgements_is_the_order() {
+    let mut page = Page::open("?preset=armies-all-arrive&acks=0");
+    press_at_end(&mut page, "Lose the last messenger");
+    page.finish(Navigation::End);
+    let caption = &page.state.view.caption.as_ref().unwrap().text;
+    assert!(caption.contains("His order was lost"), "{caption}");
+}
+
+#[test]
 fn a_ring_that_is_still_split_has_a_result_and_no_recovery() {
     use outcome::story::{self, Part};
     for (fault, part) in [("isolate", Part::Result), ("crash", Part::Recovery)] {
