@@ -28,7 +28,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let template = match lookups.asked {
         0 => text!("{right} of {all} members {right:has|have} the right successor"),
         _ => text!(
-            "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}][, {left} {left:was|were} not], and {right} of {all} members {right:has|have} the right successor"
+            "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}][, {left:# lookup|# lookups} got no answer], and {right} of {all} members {right:has|have} the right successor"
         ),
     };
     Some(say(template, &fields).text)
