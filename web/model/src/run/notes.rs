@@ -49,6 +49,12 @@ pub(crate) fn for_export(run: Rc<Scenario>, annotated: &Scenario, format: &str) 
     }
 }
 
+/// Whether some notes tell a run in place of its account. A single note that does not pause is only
+/// a remark on one moment.
+pub(crate) fn narrate(notes: &[Note]) -> bool {
+    notes.len() > 1 || notes.iter().any(|note| note.pause)
+}
+
 /// The notes of one moment, which are shown together.
 pub fn at(notes: &[Note], moment: Time) -> impl Iterator<Item = &Note> {
     notes.iter().filter(move |note| note.at == moment)

@@ -8,11 +8,10 @@ use super::follow::{self, Cue};
 use super::{State, still, update};
 use crate::action::{External, Navigation};
 use crate::address::link_view::LinkView;
-use crate::view::telling::{WORD_MS, on_stage};
+use crate::view::telling::{WORD_MS, as_played};
 use crate::visibility::Fact;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::account::Focus;
 use quorumscope_explain::narrator::Line;
 use quorumscope_explain::outcome::slices::pause;
 use std::rc::Rc;
@@ -48,7 +47,7 @@ pub async fn frames(
     state.install(1, &Captions);
     state.install(2, &Explaining);
     let point = match state.ui.allows(Fact::Outcome) {
-        true => Some(on_stage(scenario, Focus::default()).await.point),
+        true => Some(as_played(scenario).await.point),
         false => None,
     };
     let mut camera = Camera {

@@ -12,7 +12,7 @@ use crate::scene::measure::{abridged, wrap};
 use crate::scene::stage::draw_stage;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Mark, Scene, figure};
-use crate::view::telling::{on_stage, paced};
+use crate::view::telling::{as_played, paced};
 use crate::visibility::Fact;
 use quorumscope_engine::base::sorted::insertion_sort_by_key;
 use quorumscope_engine::base::time::{Span, Time};
@@ -21,7 +21,6 @@ use quorumscope_engine::declarations::account::{Account, Source, Step};
 use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::model::stage::{Flow, duration};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_explain::account::Focus;
 use quorumscope_export::Size;
 use quorumscope_systems::Presentation;
 
@@ -81,7 +80,7 @@ impl Strip {
     /// That of a run with the viewpoint of `shown`, in [slices](quorumscope_explain::outcome::slices).
     pub async fn of(scenario: &Scenario, shown: &LinkView, hides_faults: bool) -> Self {
         let mut strip = Self {
-            account: on_stage(scenario, Focus::default()).await,
+            account: as_played(scenario).await,
             state: still::page(scenario, shown, None, hides_faults),
         };
         if !strip.state.ui.allows(Fact::Outcome) {

@@ -6,8 +6,8 @@ mod twins;
 use super::figure::{LeadStep, TellingInstant};
 use crate::edit::twin::TwinRun;
 use crate::run::names::Names;
-use crate::run::session;
 use crate::run::spotlight::Spotlight;
+use crate::run::{notes, session};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, Source, Step};
 use quorumscope_engine::fault::names;
@@ -122,6 +122,28 @@ pub(crate) async fn on_stage(run: &Scenario, focus: Focus) -> Account {
         if notes.iter().all(|note| *note.text != step.sentence) {
             step.sentence = names.sentence(&step.sentence);
         }
+    }
+    account
+}
+
+/// The account that a strip or a film plays to its end. As on the page, a single note that does not
+/// pause is one step among the run's own. A figure takes that note as its sentence instead.
+pub(crate) async fn as_played(run: &Scenario) -> Account {
+    let mut all = run.reached_notes();
+    let is_narrated = notes::narrate(&all);
+    let Some(note) = all.pop().filter(|_| !is_narrated) else {
+        return on_stage(run, Focus::default()).await;
+    };
+    let mut account = on_stage(&run.without_commentary(), Focus::default()).await;
+    let mut remark = Step::new(note.at, &*note.text);
+    if note.at > account.point.at {
+        let point = std::mem::replace(&mut account.point, remark);
+        account.lead.push(point);
+    } else {
+        // Like a fault, it must keep its still where others give way.
+        remark.is_cause = true;
+        let place = account.lead.partition_point(|step| step.at <= note.at);
+        account.lead.insert(place, remark);
     }
     account
 }

@@ -24,10 +24,9 @@ pub(crate) struct Notes {
 }
 
 impl Notes {
-    /// Whether they tell the run and set its pace, in place of its account. A single note that
-    /// does not pause is only a remark on one moment.
+    /// Whether they tell the run and set its pace, in place of its account.
     pub(crate) fn narrate(&self) -> bool {
-        self.all.len() > 1 || self.all.iter().any(|note| note.pause)
+        notes::narrate(&self.all)
     }
 }
 

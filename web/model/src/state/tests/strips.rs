@@ -120,12 +120,34 @@ fn the_notes_of_an_exercise_stay_and_give_no_traitor_away() {
     .unwrap();
     for is_exercise in [false, true] {
         let stills = played(&run, is_exercise).stills(usize::MAX);
-        assert_eq!(stills.last().unwrap().caption, "Look");
+        assert!(stills.iter().any(|still| still.caption == "Look"));
         let told = String::from_iter(stills.into_iter().map(|still| still.caption));
         for secret in ["Byzantine", "traitor"] {
             assert_eq!(told.contains(secret), !is_exercise, "{told}");
         }
     }
+}
+
+#[test]
+fn a_single_note_is_one_still_of_the_story_unless_it_pauses() {
+    let with_note = |at_ms: u32, pause: bool| {
+        let document = serde_json::json!({ "protocol": "raft",
+            "script": [{ "at_ms": 1500, "do": "crash", "node": "leader" }],
+            "notes": [{ "at_ms": at_ms, "text": "Look", "pause": pause }] });
+        Scenario::from_value(&document).unwrap()
+    };
+    let early = with_note(900, false);
+    let mut story = titles(&played(&early.without_commentary(), false));
+    assert!(story.contains(&"Fault".into()) && story.contains(&"Recovery".into()));
+    let film = finish(animation::frames(&early, &LinkView::default(), None, false));
+    assert!(film.last().unwrap().at.ms() > 1500.0);
+
+    let noted = titles(&played(&early, false));
+    assert_eq!((&*noted[0], &noted[1..]), ("Look", &story[..]));
+    let paused = titles(&played(&with_note(900, true), false));
+    assert_eq!(paused.last().unwrap(), "Look");
+    story.push("Look".into());
+    assert_eq!(titles(&played(&with_note(9000, false), false)), story);
 }
 
 fn strip_of(document: &str) -> Vec<String> {
