@@ -39,10 +39,15 @@ impl Message {
     /// Its label, with its kind if the label does not name that.
     pub(crate) fn says(&self) -> String {
         let [label, _] = &self.label;
-        let text = match label.to_lowercase().contains(&self.kind.to_lowercase()) {
-            true => label.clone(),
-            false if label.is_empty() => self.kind.into(),
-            false => format!("{} {label}", self.kind),
+        let first_word = label.split(' ').next().unwrap_or_default();
+        let last_of_kind = self.kind.rsplit(' ').next().unwrap_or_default();
+        let text = if label.to_lowercase().contains(&self.kind.to_lowercase()) {
+            label.clone()
+        } else if label.is_empty() || first_word.eq_ignore_ascii_case(last_of_kind) {
+            // The kind "last ack" and the label "ack 3" share a word.
+            format!("{}{}", self.kind, &label[first_word.len()..])
+        } else {
+            format!("{} {label}", self.kind)
         };
         match self.is_duplicate {
             true => format!("{text} ({})", t!("duplicate")),
