@@ -243,6 +243,7 @@ fn a_validation_error_names_its_line_and_what_would_be_right() {
         ("script:\n- do: heal\n  at: 5", 3, "mean \"at_ms\"?"),
         ("script:\n  do: heal", 1, "dash"),
         ("nodes: 4\nlatency: slow", 2, "\"constant\""),
+        ("preset:\n  chapter: byzantine", 1, "title is missing"),
         ("nodse: 4", 1, "mean \"nodes\"?"),
         (
             "script:\n- do: heal\n- do: crash",

@@ -16,7 +16,7 @@ const MERGED: [&str; 3] = ["settings", "workload", "cast"];
 const APPENDED: &str = "faults";
 
 /// Removes a `preset` that describes the file's own scenario for the gallery. One without a title
-/// was meant to name a preset, and stays an error.
+/// may be meant to name a preset, so [`resolve`] rejects it.
 pub(super) fn drop_description(root: &mut Node) {
     let is_description = |entry: &Entry| {
         let mut fields = entry.value.entries().iter();
@@ -33,6 +33,10 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
     let Some(preset) = root.take("preset") else {
         return append_faults(root);
     };
+    if preset.value.is_object() {
+        let message = t!("its title is missing: add one, or write the name of a built-in preset");
+        return Err(preset.at.with(Problem::new("preset", message)));
+    }
     let (mut document, name) = (Value::Null, preset.value.text().unwrap_or_default());
     query::apply(&mut document, "preset", name).map_err(|it| preset.at.with(it))?;
     let system = document["protocol"]
