@@ -34,6 +34,23 @@ test('on a phone, the verdict leads to the reason, which fits for a hundred repl
   await accessible(page);
 }));
 
+test('a long name of a voter keeps its beginning, and ends in an ellipsis', async () => {
+  const page = await openPage({ path: '?names=Wolfeschlegel,Schwarzenberger&f=2&behaviour=silent&autoplay=0', calm: true });
+  await page.locator('.phase-bar .verdict').click();
+  const box = await page.locator('.roll .boxes i', { hasText: 'Schwarzenberger' }).evaluate((element) => {
+    const text = document.createRange();
+    text.selectNodeContents(element);
+    const { display, textOverflow } = getComputedStyle(element);
+    return {
+      isTooLong: element.scrollWidth > element.clientWidth,
+      keepsBeginning: text.getBoundingClientRect().left >= element.getBoundingClientRect().left,
+      display,
+      textOverflow,
+    };
+  });
+  assert.deepEqual(box, { isTooLong: true, keepsBeginning: true, display: 'block', textOverflow: 'ellipsis' });
+});
+
 test('in a frame, the reason covers the stage only on request', async () => {
   const page = await openPage({ width: 640, height: 400, path: `${FORK}&t=0.3&embed=1`, calm: true });
   assert.equal(await page.locator('.explanation:visible').count(), 0);
