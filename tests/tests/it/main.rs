@@ -2,6 +2,7 @@
 //!
 //! `budget.rs` is a separate binary because it counts every allocation of its process.
 
+mod accounts;
 mod annotations;
 mod attacks;
 #[cfg(test)]
