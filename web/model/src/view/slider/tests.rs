@@ -369,3 +369,40 @@ fn a_move_reports_its_gain_and_its_price_over_whole_runs() {
         );
     }
 }
+
+#[test]
+fn a_total_is_not_compared_with_a_run_that_had_less_work() {
+    let run = |query: &str| address::read(query).unwrap().scenario;
+    let field = Field::named(run("?preset=parallelism").spec, "replication").unwrap();
+    let line = |newer: Scenario| {
+        let runs = [run("?preset=parallelism&n=4&replication=3"), newer].map(Rc::new);
+        finish(whole_runs::compared(&runs, field, None)).unwrap()
+    };
+    let mut newer = run("?preset=parallelism&n=4&replication=2");
+    assert!(line(newer.clone()).contains("Replicas on disk"));
+    let job = serde_json::json!({ "at_ms": 4000, "do": "request" });
+    newer.script = crate::edit::setup::parse_actions(&[job], &newer).unwrap();
+    assert!(line(newer).starts_with("Job completion time"));
+}
+
+#[test]
+fn every_slider_of_a_demo_gives_the_same_mean_of_a_metric() {
+    let line = |name: &str, queries: [&str; 2]| {
+        let runs = queries.map(|query| Rc::new(address::read(query).unwrap().scenario));
+        let field = Field::named(runs[0].spec, name).unwrap();
+        let line = finish(whole_runs::compared(&runs, field, None)).unwrap();
+        let mut parts = line.split(" · ");
+        let stale = parts.find_map(|part| part.strip_prefix("Stale reads (24 runs): "));
+        let (now, before) = stale
+            .and_then(|values| values.split_once(", was "))
+            .expect(&line);
+        [now, before].map(String::from)
+    };
+    let with_writes = "?preset=caching&edges=3&reads_per_mille=800";
+    let [shown, _] = line("reads_per_mille", ["?preset=caching&edges=3", with_writes]);
+    let [_, former] = line(
+        "edges",
+        [with_writes, "?preset=caching&reads_per_mille=800"],
+    );
+    assert_eq!(former, shown);
+}

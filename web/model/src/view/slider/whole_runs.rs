@@ -6,7 +6,8 @@ use crate::edit::setup::Field;
 use crate::run::session::point::Point;
 use crate::text::quantity;
 use quorumscope_engine::analysis::requests::Requests;
-use quorumscope_engine::declarations::metric::Metric;
+use quorumscope_engine::declarations::metric::{Metric, Unit};
+use quorumscope_engine::fault::names;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
@@ -44,7 +45,13 @@ pub(super) async fn compared(
             return is_untold.then(|| violation_since(property, &*worlds[1]));
         }
     }
+    // A move adds work if the visitor's fault would now come too late. A total would credit the setting
+    // with that work.
+    let has_other_work = added_work(older) != added_work(newer);
     for (index, metric) in metrics.into_iter().enumerate() {
+        if has_other_work && metric.unit == Unit::Count && !counts_failures(metric) {
+            continue;
+        }
         let mut values = worlds.each_ref().map(|world| measure(metric, &**world));
         let mut title = t(metric.title).to_owned();
         let mut is_of_picture = true;
@@ -85,6 +92,13 @@ pub(super) async fn compared(
     // A figure leaves the price to the full page.
     parts.truncate(if is_demo && sentence.is_none() { 2 } else { 1 });
     Some(parts.join(" · ")).filter(|text| !text.is_empty())
+}
+
+fn added_work(run: &Scenario) -> usize {
+    let script = run.script.iter();
+    script
+        .filter(|action| action.fault.name == names::REQUEST)
+        .count()
 }
 
 /// The number of runs over which a demo averages a metric, as the gain of any of its sliders.
