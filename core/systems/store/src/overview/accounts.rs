@@ -21,6 +21,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
         .after(MISSED_WRITE)
         .concluding(),
     split_brain::TWO_WRITES,
+    split_brain::STILL_SPLIT,
     overlap::LAGGING_REPLICA,
     skew::LAST_WRITE_WINS,
 ];

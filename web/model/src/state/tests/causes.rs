@@ -143,27 +143,39 @@ fn playback_rests_on_the_request_of_a_struck_reply_or_proposal() {
     );
 }
 
+/// The ending of a preset's figure after a crash of node 0.
+fn after_crash(preset: &str) -> String {
+    let mut page = figure::open(&format!("?figure&preset={preset}"));
+    page.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(0)))));
+    figure::instant(&page).sentence.to_string()
+}
+
 #[test]
 fn after_a_crash_a_figure_tells_its_violation_in_the_past_tense() {
-    for preset in [
-        "each-buries-the-other",
-        "skewed-timestamps",
-        "two-sides-write",
-    ] {
-        let mut page = figure::open(&format!("?figure&preset={preset}"));
-        page.finish(Change::ByHand(Intervention::Toggle(Some(NodeId(0)))));
-        let says = figure::instant(&page).sentence;
-        println!("{preset}: {says}");
-        let mut properties = page.state.view.present.properties.iter();
-        assert!(properties.any(|status| !status.holds()), "{preset}");
-        assert!(says.contains("” was violated at "), "{preset}: {says}");
-        assert!(!says.contains("which is alive"), "{says}");
-    }
+    let says = after_crash("each-buries-the-other");
+    assert!(says.starts_with("Node 0 is suspected at the end"), "{says}");
+    assert!(
+        says.ends_with("“Strong accuracy” was violated at 2.2 s."),
+        "{says}"
+    );
+    let says = after_crash("skewed-timestamps");
+    assert!(
+        says.ends_with("“No stale reads” was violated at 520 ms."),
+        "{says}"
+    );
+}
+
+#[test]
+fn a_crash_does_not_hide_a_split_brain() {
+    let says = after_crash("two-sides-write");
+    assert!(says.contains("the split brain remains"), "{says}");
 }
 
 #[test]
 fn the_closing_caption_tells_a_violation_that_is_over_in_the_past_tense() {
-    let mut page = Page::open("?autoplay=0&preset=each-buries-the-other");
+    let document = json!({ "protocol": "detector", "until_ms": 6000,
+        "script": [{ "at_ms": 2000, "until_ms": 4000, "do": "isolate", "node": 1 }] });
+    let mut page = Page::open(&link_to(&document, &LinkExtras::default()));
     page.finish(Navigation::End);
     let line = page.state.view.caption.clone().unwrap();
     assert!(line.text.contains("” was violated at 2."), "{}", line.text);

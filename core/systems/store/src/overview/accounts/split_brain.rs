@@ -2,6 +2,8 @@
 
 use crate::kinds;
 use crate::spec::settings;
+use quorumscope_engine::base::sorted::sorted_by_key;
+use quorumscope_engine::check::property::PropertyStatus;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::protocol::NodeId;
@@ -20,6 +22,9 @@ pub(super) const TWO_WRITES: Written = Written::new(&["two-sides-write"], &[endi
     ])
     .concluding();
 
+/// Further faults and requests do not end a split brain for as long as the partition lasts.
+pub(super) const STILL_SPLIT: Written = Written::new(&[], &[still_split]).concluding();
+
 /// One side of the partition.
 struct Side<'a> {
     write: &'a RequestRecord,
@@ -28,18 +33,21 @@ struct Side<'a> {
 
 /// The two sides in the order of their writes, if the run has nothing else.
 fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
+    let script = world.scenario().script.iter();
+    let faults = script.filter(|action| action.is_failure()).count();
+    first_sides(world).filter(|_| faults == 1 && issued_requests(world).count() == 2)
+}
+
+/// The two sides, if the run begins with a partition and a write on each side of it.
+fn first_sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
     let scenario = world.scenario();
-    let mut faults = scenario.script.iter().filter(|action| action.is_failure());
-    let partition = faults
-        .next()
+    let mut script = scenario.script.iter();
+    let partition = script
+        .find(|action| action.is_failure())
         .filter(|action| action.fault.name == names::PARTITION)?;
-    let [first, second] = Vec::from_iter(issued_requests(world))[..] else {
+    let requests = sorted_by_key(issued_requests(world).collect(), |request| request.at.0);
+    let [first, second, ..] = requests[..] else {
         return None;
-    };
-    let (first, second) = if first.at <= second.at {
-        (first, second)
-    } else {
-        (second, first)
     };
     let side = |write: &'_ RequestRecord| {
         let mut groups = partition.args.groups("groups").iter();
@@ -50,8 +58,7 @@ fn sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
         Some(Vec::from_iter(replicas.copied())).filter(|all| !all.is_empty() && !write.op.read)
     };
     let (one, other) = (side(first)?, side(second)?);
-    let is_plain = faults.next().is_none()
-        && partition.until.is_none()
+    let is_plain = partition.until.is_none()
         && partition.at <= first.at
         && first.op.key == second.op.key
         && one != other
@@ -89,4 +96,22 @@ fn ending(world: &dyn World) -> Option<Step> {
     };
     let [first, second] = both.map(|side| side.write.end());
     Some(Step::new(first?.max(second?), sentence))
+}
+
+/// The ending of a run that has gone on after its split brain. A violated property matters more.
+fn still_split(world: &dyn World) -> Option<Step> {
+    let both = first_sides(world)?;
+    let script = &world.scenario().script;
+    let regroups = |name: &&str| matches!(*name, names::PARTITION | names::HEAL);
+    let changes = script.iter().map(|action| action.fault.name);
+    let is_split = changes.filter(regroups).count() == 1
+        && both.iter().all(|side| side.write.response.is_some())
+        && issued_requests(world).all(|request| request.response.is_some())
+        && world.properties().iter().all(PropertyStatus::holds);
+    let ends = issued_requests(world).filter_map(RequestRecord::end);
+    let last = ends.chain(script.iter().map(|action| action.at)).max()?;
+    let sentence = t!(
+        "Every request gets a response, but the split brain remains: neither side knows of the other's write."
+    );
+    is_split.then(|| Step::new(last.min(world.now()), sentence))
 }
