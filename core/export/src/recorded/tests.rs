@@ -87,7 +87,7 @@ fn a_report_from_before_outcomes_is_the_same_as_its_replay() {
 
 #[test]
 fn a_report_with_other_causes_and_sentences_is_the_same_as_its_replay() {
-    let repaired = r#"{ "latency": 40, "workload": { "requests": 12 }, "script": [
+    let repaired = r#"{ "workload": { "requests": 12 }, "script": [
         { "at_ms": 500, "do": "crash", "node": 0 }, { "at_ms": 3000, "do": "restart", "node": 0 },
         { "at_ms": 4500, "do": "pause", "node": 2 }, { "at_ms": 5200, "do": "isolate", "node": 3 }
     ] }"#;

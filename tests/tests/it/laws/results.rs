@@ -46,7 +46,7 @@ pub(super) const LAWS: &[Law] = &[
     law(&["Because of {some}, {what}"], |said| {
         names_its_replay(said) && remedied(said).failed() == 0 && said.ends_truly(said.run)
     }),
-    law(&["That is due to"], |said| {
+    law(&["The failure is due to"], |said| {
         // Without the faults that it does not name, the run still goes worse than without any.
         let mut named = said.run.scenario().clone();
         for (index, action) in named.script.iter_mut().enumerate() {

@@ -12,7 +12,8 @@ fn outcome_of(document: &Value) -> Outcome {
 }
 
 fn pbft(script: &Value) -> Outcome {
-    outcome_of(&json!({ "latency": 40, "workload": { "requests": 12 }, "script": script }))
+    let latency = json!({ "model": "constant", "ms": 40 });
+    outcome_of(&json!({ "latency": latency, "workload": { "requests": 12 }, "script": script }))
 }
 
 #[test]
@@ -35,13 +36,13 @@ fn a_crash_that_was_repaired_is_no_cause_of_a_later_outage() {
 fn of_several_outages_the_last_is_explained_even_if_it_is_shorter() {
     let outcome = pbft(&json!([
         { "at_ms": 300, "do": "crash", "node": "leader" },
-        { "at_ms": 1700, "do": "crash", "node": "leader" },
-        { "at_ms": 3200, "do": "restart", "node": 0 },
-        { "at_ms": 4500, "until_ms": 5400, "do": "pause", "node": 2 },
+        { "at_ms": 2600, "do": "crash", "node": "leader" },
+        { "at_ms": 4100, "do": "restart", "node": 0 },
+        { "at_ms": 6000, "until_ms": 6900, "do": "pause", "node": 2 },
     ]));
     let says = outcome.says();
     assert!(
-        says.starts_with("The last of 2 outages lasted from 4.5 s to 5.4 s"),
+        says.starts_with("The last of 2 outages lasted from 6 s to 6.9 s"),
         "{says}"
     );
     assert_eq!(
@@ -63,10 +64,10 @@ fn two_faults_that_stand_in_for_one_are_causes_too() {
 
 #[test]
 fn a_wait_for_a_quorum_of_correct_replicas_names_its_faults() {
-    let says = outcome_of(&json!({ "protocol": "pbft", "n": 8, "seed": 924, "f": 1,
-        "attack": "two-faced", "latency": "20..60", "faults": [
-            { "at_ms": 250, "do": "crash", "node": 5, "until_ms": 5250 },
-            { "at_ms": 750, "do": "partition", "groups": [[0, 1, 2, 4, 5, 6, 7], [3]] }] }))
+    let says = outcome_of(&json!({ "nodes": 8, "clients": 2, "seed": 924, "script": [
+        { "do": "corrupt", "node": 0, "behaviour": "two-faced", "split_clients": true },
+        { "at_ms": 250, "do": "crash", "node": 5 }, { "at_ms": 5250, "do": "restart", "node": 5 },
+        { "at_ms": 750, "do": "partition", "groups": [[0, 1, 2, 4, 5, 6, 7], [3]] }] }))
     .says();
     for part in [
         "from 750 ms to 5.",
@@ -186,7 +187,8 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
             let faults = absences(seed);
             let document = json!({ "protocol": system, "nodes": 5, "seed": seed, "until_ms": 40_000,
                 "workload": { "requests": 16, "gap_ms": 400 }, "script": script(&faults) });
-            let outcome = outcome_of(&document);
+            let world = run(&read(&document));
+            let outcome = outcome::of(&*world).unwrap();
             let outages = outages(&faults, tolerated);
             // The reason may be about an earlier outage, if no request has felt the last.
             let is_told = |outage: &&(u64, u64)| {
@@ -198,7 +200,15 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
                 OutcomeKind::Recovered => *outages.iter().rfind(is_told).unwrap(),
                 _ => continue,
             };
-            let expected = causes_by_counting(&faults, tolerated, from, to);
+            let mut expected = causes_by_counting(&faults, tolerated, from, to);
+            // A pause or a cut-off that has met no message is never listed.
+            for idle in world
+                .begun_actions()
+                .iter()
+                .filter(|begun| !begun.has_acted)
+            {
+                expected.retain(|cause| *cause != Cause::Action(idle.index));
+            }
             with_bystanders += usize::from(expected.len() < faults.len());
             let mut found = outcome.causes().to_vec();
             found.retain(|cause| matches!(cause, Cause::Action(_)));

@@ -173,8 +173,8 @@ fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
         query,
         &crash,
         "recovered",
-        "crash of servers 0 and 2",
-        &["ithout the crash"],
+        "and the crash of server 2",
+        &["ithout the crash", "message loss"],
     );
 }
 

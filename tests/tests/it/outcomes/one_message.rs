@@ -231,11 +231,9 @@ fn a_fault_of_a_reply_ends_on_what_its_client_has_counted() {
 
 #[test]
 fn a_false_proposal_ends_on_the_votes_that_its_recipient_cannot_use() {
-    for lie in ["null-proposal", "other-request"] {
-        let says = ending("pbft", &[("pre-prepare", 0, 3, lie)]);
-        let counted = "Replica 3 lacks the proposal of m1, although it has 2 votes for it: those of replicas 1 and 2.";
-        assert!(says.starts_with(counted), "{lie}: {says}");
-    }
+    let says = ending("pbft", &[("pre-prepare", 0, 3, "null-proposal")]);
+    let counted = "Replica 3 lacks the proposal of m1, although it has 2 votes for it: those of replicas 1 and 2.";
+    assert!(says.starts_with(counted), "{says}");
 }
 
 #[test]

@@ -155,10 +155,7 @@ impl Inquiry<'_> {
             {
                 return Some(Contrast { alone, ..found });
             }
-            // An outage has its own sentence, so only a cost beside it is news.
-            if !(found.is_cure && matches!(self.finding, Finding::Recovered)) {
-                partial.push(found);
-            }
+            partial.push(found);
         }
         Some(self.of_several(calm, partial).await)
     }
@@ -172,24 +169,48 @@ impl Inquiry<'_> {
             let bystanders = bystanders::among(self, &blamed).await;
             blamed.retain(|cause| !bystanders.contains(cause));
         }
-        let is_blamed = |fault: &&Fault| factors::is_among(fault, &blamed);
-        let culprits = Vec::from_iter(self.run.acted().filter(is_blamed));
-        let has_bystanders = (self.run.acted())
-            .any(|fault| factors::is_among(fault, &calm.removed) && !is_blamed(&fault));
-        if has_bystanders
-            && (1..=MAX_NAMED).contains(&culprits.len())
-            && let Some(found) = self.replay(&factors::actions(culprits)).await
-            && found.is_cure
-        {
-            return found;
+        let is_within = |found: &Contrast| found.removed.iter().all(|cause| blamed.contains(cause));
+        // An outage has its own sentence, so only a cost beside it is news.
+        let is_outage =
+            |found: &Contrast| found.is_cure && matches!(self.finding, Finding::Recovered);
+        partial.retain(|found| {
+            if is_within(found) {
+                !is_outage(found)
+            } else {
+                self.saves_more_than_outages(found)
+            }
+        });
+        let acted = Vec::from_iter(self.run.acted());
+        let is_blamed = |fault: &Fault| factors::is_among(fault, &blamed);
+        let culprits = Vec::from_iter(acted.iter().copied().filter(|fault| is_blamed(fault)));
+        let has_bystanders = (acted.iter())
+            .any(|fault| factors::is_among(fault, &calm.removed) && !is_blamed(fault));
+        if has_bystanders && partial.iter().all(is_within) && culprits.len() <= MAX_NAMED {
+            let actions = factors::actions(culprits);
+            let mut named = blamed.clone();
+            named.retain(|cause| actions.contains(cause));
+            if let Some(found) = self.replay(&named).await.filter(|found| found.is_cure) {
+                return found;
+            }
         }
-        partial.retain(|found| found.removed.iter().all(|cause| blamed.contains(cause)));
         Contrast {
             scope: Scope::AllFaults,
             costliest: costliest(partial).map(Box::new),
             blamed,
             ..calm
         }
+    }
+
+    /// Whether a replay is faster by much more than the run's outages have lasted. Its fault then
+    /// has a cost of its own to tell, although it has caused no outage.
+    fn saves_more_than_outages(&self, found: &Contrast) -> bool {
+        let (Finding::Recovered, Gain::Slowest(usual), Some((own, ..))) =
+            (self.finding, &found.gain, self.run.requests.slowest)
+        else {
+            return false;
+        };
+        let outages = self.run.voters.outages.iter();
+        outages.fold(*usual, |sum, outage| sum + outage.length().times(2)) < own
     }
 
     /// The replay without the actions that pass a test, if one of them has acted.

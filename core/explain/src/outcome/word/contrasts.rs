@@ -156,7 +156,7 @@ pub(super) fn faults(evidence: &Evidence) -> Option<String> {
     let has_failure = evidence.finding.kind().is_failure() || run.voters.holdup.is_some();
     if has_failure && has_cleared && !blamed.is_empty() {
         let some = naming::faults(&run.setup, &blamed);
-        return Some(t!("That is due to {some}.", some));
+        return Some(t!("The failure is due to {some}.", some));
     }
     all_faults(run)
 }
@@ -180,7 +180,7 @@ pub(super) fn with_causes(evidence: &Evidence, change: Option<String>) -> Vec<Op
     let result = Some(evidence.run.achieved.clone());
     match chosen(evidence).map(|contrast| contrast.scope) {
         Some(Scope::AllFaults) => vec![faults(evidence), change, replay(evidence), result],
-        Some(Scope::Fault) if is_blame_shared(evidence) => {
+        Some(Scope::Fault) if is_blame_shared(evidence) || replay(evidence).is_none() => {
             vec![faults(evidence), replay(evidence), change, result]
         }
         _ => with_replay(evidence, change.or(result)),
