@@ -9,6 +9,7 @@
 use crate::run::conflict::Conflict;
 use crate::run::present::Present;
 use crate::run::spotlight::Spotlight;
+use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::model::protocol::About;
 use quorumscope_engine::model::stage::{Rings, Visuals};
 use quorumscope_engine::trace::Transit;
@@ -28,6 +29,12 @@ pub struct AllRings {
 }
 
 impl AllRings {
+    /// Returns whether the votes of a phase fill a ring. The phase bar marks such a phase.
+    #[must_use]
+    pub fn has_ring(&self, phase: &Phase) -> bool {
+        phase.kinds.iter().any(|kind| self.kinds.contains(kind))
+    }
+
     pub(super) fn new(
         visuals: &dyn Visuals,
         present: &Present,

@@ -1,5 +1,7 @@
 //! The curved path of a message between two nodes.
 
+mod detour;
+
 use super::Seg;
 use super::layout::{CardPlace, Layout};
 use crate::geometry::{Point, Rect, at};
@@ -32,13 +34,14 @@ impl Lane {
             return (a.slot != b.slot).then(|| Self::between_cards(layout, a, b, CARD_BEND));
         }
         let distance = a.at.distance(b.at).max(1.0);
+        // Smaller nodes have smaller messages, which need less room to pass.
+        let clearance = a.radius.min(b.radius);
+        if layout.has_rings {
+            let bend = (clearance.min(MAX_CLEARANCE) / distance).min(BEND);
+            return Some(Self::between_rings(layout, *a, *b, bend));
+        }
         let from = a.at.lerp(b.at, (a.radius / distance).min(0.45));
         let to = b.at.lerp(a.at, (b.radius / distance).min(0.45));
-        // Smaller nodes have smaller messages, which need less room to pass.
-        let mut clearance = a.radius.min(b.radius);
-        if layout.has_rings {
-            clearance = clearance.min(MAX_CLEARANCE);
-        }
         let bend = layout.panel.map_or(clearance / distance, |_| BEND);
         Some(Self::bent(from, to, bend.min(BEND)))
     }

@@ -155,14 +155,17 @@ impl PhaseBar {
         symbols * SYMBOL + width(title, SMALL, true) + GAP + 2.0 * PADDING
     }
 
-    /// Draws the symbol of a kind of message from the middle of its left edge. A vote stands in a
-    /// ring like those around the nodes, which is closed once the phase is over.
+    /// Draws the symbol of a kind of message from the middle of its left edge. The first symbol of
+    /// a round of votes stands in a ring like those of the nodes, closed once the phase is over.
     fn draw_symbol(&self, scene: &mut Scene, left: Point, kind: u8, state: &PhaseState) {
         let (hue, form) = style(self.present.spec, kind);
         let centre = left.offset(5.5, 0.0);
         let mut radius = 5.5;
-        let kind = &self.present.kinds[usize::from(kind)];
-        if self.present.board.rings.kinds.contains(&kind.name) {
+        let first = state.kinds(self.present.kinds).next();
+        let first = first.filter(|(index, _)| *index == kind);
+        if let Some((_, kind)) = first
+            && self.present.board.rings.has_ring(state.phase)
+        {
             let ring = Ring::new(kind, Label::default(), 3);
             let ring = ring.with_votes(3, state.progress == Progress::Done);
             let track = Track {

@@ -73,10 +73,12 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
         arcs(0, ring.held, track.width * 1.05)
     };
     // A light colour alone has too little contrast with the background.
+    let mut width = track.width;
     if is_detailed && matches!(hue, Hue::YELLOW | Hue::SKY | Hue::ORANGE) {
-        scene.path(filled.clone(), None, Some((Ink::Edge, track.width + 1.0)));
+        scene.path(filled.clone(), None, Some((Ink::Edge, width)));
+        width -= 0.8;
     }
-    scene.path(filled, None, Some((Ink::Kind(hue.0), track.width)));
+    scene.path(filled, None, Some((Ink::Kind(hue.0), width)));
     if is_dotted && is_detailed {
         let step = needed.div_ceil(MAX_SLOTS) as usize;
         let dots = (0..ring.held).step_by(step).flat_map(|slot| {

@@ -77,7 +77,9 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
         if !board.has_rings() {
             return message_icon(view.present.spec, index, kind.letter);
         }
-        let is_vote = board.rings.kinds.contains(&kind.name);
+        let first = state.kinds(view.present.kinds).next();
+        let is_first = first.is_some_and(|(first, _)| first == index);
+        let is_vote = is_first && board.rings.has_ring(phase);
         let is_closed = state.progress == Progress::Done;
         glyph_icon(view.present.spec, index, is_vote.then_some(is_closed))
     };

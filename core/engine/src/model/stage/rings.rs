@@ -11,7 +11,7 @@ use crate::t;
 /// How a system describes the votes of its nodes.
 #[derive(Clone, Copy, Debug)]
 pub struct RingSource<P: Protocol> {
-    /// The names of the kinds of message that fill a ring. The phase bar marks these kinds.
+    /// The names of the kinds of message that fill a ring. The phase bar marks their phases.
     pub kinds: &'static [&'static str],
     /// Returns the rings of a node. The last argument is the position in the log that the picture
     /// is about. Without one, a node shows its oldest unfinished request, or else its last.

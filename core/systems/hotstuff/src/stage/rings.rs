@@ -22,7 +22,6 @@ const DEPTH: usize = 8;
 
 pub(crate) const RINGS: RingSource<Node> = RingSource {
     kinds: &[
-        kinds::VOTE.name,
         kinds::PREPARE.name,
         kinds::PRE_COMMIT.name,
         kinds::COMMIT.name,

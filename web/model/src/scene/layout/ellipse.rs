@@ -10,7 +10,7 @@ use crate::geometry::{Rect, at, rect};
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::stage::Rings;
 
-const MAX_RADIUS: f32 = 31.0;
+const MAX_RADIUS: f32 = 33.0;
 const MIN_RADIUS: f32 = 1.5;
 /// The room for the text beside the leftmost and the rightmost server.
 const TEXT_ROOM: f32 = 118.0;
@@ -85,7 +85,7 @@ fn place_in_corners(layout: &mut Layout, servers: usize, area: Rect) -> bool {
     let radius = client_radius(area);
     let is_roomy = area.w >= MIN_ROOMY_WIDTH;
     // On a wide stage, a client's text stands centred below it.
-    let x = area.x + if is_roomy { 48.0 } else { radius + 2.0 };
+    let x = area.x + if is_roomy { 52.0 } else { radius + 2.0 };
     let inset = radius + if is_roomy { area.h * 0.03 } else { 2.0 };
     let (ring, clients) = layout.nodes.split_at_mut(servers);
     let corners = [area.y + inset, area.bottom() - inset];

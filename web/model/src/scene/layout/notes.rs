@@ -16,6 +16,8 @@ use quorumscope_engine::model::stage::Rings;
 pub(in crate::scene) const ROW_HEIGHT: f32 = 19.0;
 /// The widths that a note tries in turn.
 const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
+/// A note does not get narrower than this only to stay centred.
+const MIN_CENTRED_WIDTH: f32 = 96.0;
 /// The distance between a node and its note.
 const GAP: f32 = 6.0;
 /// With more clients than this, none has a note.
@@ -82,7 +84,7 @@ fn place_group(
     layout: &Layout,
     taken: &[Rect],
 ) -> Option<Vec<NotePlace>> {
-    let stage = layout.area().inflate(super::MARGIN - 2.0);
+    let stage = layout.area().inflate(super::MARGIN - 4.0);
     let mut notes: Vec<NotePlace> = Vec::new();
     for node in nodes {
         let is_free = |note: &NotePlace| {
@@ -157,7 +159,14 @@ impl Position {
             Self::Below => reach - 3.0 + height / 2.0,
             Self::Above => -(reach + CROWN_HEIGHT + height / 2.0),
         };
-        let mut area = Rect::from_center(node.at.offset(0.0, down), size);
+        // Near the edge of the stage, a note gets narrower if it can then stay centred.
+        let room = 2.0 * (node.at.x - stage.x).min(stage.right() - node.at.x);
+        let width = if room >= MIN_CENTRED_WIDTH {
+            width.min(room - 0.1)
+        } else {
+            width
+        };
+        let mut area = Rect::from_center(node.at.offset(0.0, down), (width, height));
         let shift = area.clamp_to(stage).x - area.x;
         area.x += shift;
         // At the edge of the stage, a centred text would stand beside its node and not under it.

@@ -30,8 +30,12 @@ pub(in crate::scene) fn draw(
     // A single node does not know which links have failed.
     links.retain(|(from, to)| view.viewpoint.is_some() || is_working(present, *from, *to));
     let lines = links.iter().flat_map(|(from, to)| {
-        let [start, end] = [from, to].map(|node| layout.nodes[node.index()].at);
-        [Seg::Move(start), Seg::Line(end)]
+        let [start, end] = [from, to].map(|node| layout.nodes[node.index()]);
+        let link = Lane::between_rings(layout, start, end, 0.0);
+        // A node's place includes its rings. While it has none, the link must reach its body.
+        let [_, curve] = link.part(0.0, 1.0);
+        let edge = Seg::Line(link.at(0.0));
+        [Seg::Move(start.at), edge, curve, Seg::Line(end.at)]
     });
     if !links.is_empty() {
         scene

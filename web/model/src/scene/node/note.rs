@@ -17,6 +17,7 @@ use crate::scene::stage_view::StageView;
 use crate::scene::{Align, Ink, Scene, conflict};
 use quorumscope_engine::model::stage::{Cell, Fill, Hue, Rings, Row, Text};
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
 
 const LINE: Pen = Pen::new(12.0, true, Ink::Ink);
 const CELL_HEIGHT: f32 = 17.0;
@@ -90,7 +91,8 @@ impl<'a> SmallNode<'a> {
             .map(|side| t!("side {side}", side = crate::scene::cut::letter(side)));
         let mut faults = status.tags.iter();
         if let Some(fault) = faults.find(|tag| Some(&tag.full) != side.as_ref()) {
-            rows.push((7, NoteRow::Line(LINE, fault.clone())));
+            let line = Text::from(capital(&fault.full)).or(capital(&fault.short));
+            rows.push((7, NoteRow::Line(LINE, line)));
         }
         if status.down {
             return rows;

@@ -304,7 +304,7 @@ fn beside_a_panel_a_request_has_room_on_its_way_to_the_first_server() {
         let present = open(spec, r#""nodes": 4"#).present(Span::ZERO);
         for width in (800..1000).step_by(20) {
             let layout = Layout::of((width as f32, 430.0), &present);
-            let [client, first] = [4, 0].map(|node| layout.nodes[node].card.unwrap().rect);
+            let [client, first] = [4, 0].map(|node| layout.nodes[node].bounds());
             assert!(client.gap(first) >= 20.0, "{} at {width}", spec.name);
         }
     }

@@ -456,10 +456,10 @@ fn pointing_at_a_dot_opens_its_card_and_selecting_a_shared_card_opens_its_member
     let many = r#"{ "nodes": 100 }"#;
     assert!(!shows(&with_focus(many, None, None), "Replica 57"));
     assert!(shows(&with_focus(many, None, Some(57)), "Replica 57"));
-    let (closed, open) = [None, Some(4)]
+    let (closed, open) = [None, Some(5)]
         .map(|node| {
             with_focus(
-                r#"{ "protocol": "raft", "nodes": 4, "clients": 4 }"#,
+                r#"{ "protocol": "hadoop", "nodes": 4, "clients": 4 }"#,
                 node,
                 None,
             )

@@ -8,7 +8,7 @@
 use super::{Token, is_free, label_of, sample, spread, token_hue};
 use crate::geometry::{Point, Rect, at};
 use crate::run::conflict::Look;
-use crate::run::present::Present;
+use crate::run::present::{Present, is_drawn};
 use crate::scene::layout::Layout;
 use crate::scene::measure::{SMALL, width};
 use crate::scene::node::voter::{followed_server, track};
@@ -22,6 +22,10 @@ use quorumscope_engine::t;
 
 /// More messages than this are a crowd, unless they are no more than one broadcast.
 const MAX_GLYPHS: usize = 24;
+/// A small stage has room for fewer glyphs, each of which needs this many square pixels.
+const AREA_PER_GLYPH: f32 = 9_000.0;
+/// So many messages are never a crowd. It is more than one round of votes among four servers.
+const MIN_CROWD: usize = 16;
 /// Even a single broadcast is a crowd if it has more copies than this.
 const MAX_BROADCAST: usize = 128;
 /// How many different names are written at most.
@@ -120,7 +124,9 @@ fn sort_out_crowd<'a>(
     let (shown, stride) = sample(present, view);
     let all = shown.len() * stride;
     let notable = shown.iter().filter(|index| !is_faint(**index)).count() * stride;
-    let max_glyphs = present.servers().clamp(MAX_GLYPHS, MAX_BROADCAST);
+    let room = (layout.size.0 * layout.size.1 / AREA_PER_GLYPH) as usize;
+    let max_glyphs = room.clamp(MIN_CROWD, MAX_GLYPHS);
+    let max_glyphs = present.servers().clamp(max_glyphs, MAX_BROADCAST);
     let followed = followed_server(present, view).filter(|_| present.servers() <= MAX_BROADCAST);
     let conflict = conflict::shown(present, view);
     let mut crowd = Crowd::of_dots(all, view.reduced_motion && !view.is_resting);
@@ -150,6 +156,28 @@ fn sort_out_crowd<'a>(
         }
     }
     crowd.draw(layers.below);
+    // The dots are only a sample, but the followed server gets every vote that fills its ring.
+    let sampled = indices.len();
+    let left_out = flights.iter().enumerate().filter(|(index, flight)| {
+        let is_followed = stride > 1 && followed == Some(flight.transit.to);
+        is_followed && !is_drawn(&flight.transit, stride) && !is_faint(*index)
+    });
+    for (index, flight) in left_out.take(MAX_BROADCAST) {
+        // Only the sample has colours, so a message takes that of one that says the same.
+        let Some(&twin) = shown.iter().find(|other| {
+            let other = &flights[**other].transit;
+            other.kind == flight.transit.kind && other.label == flight.transit.label
+        }) else {
+            continue;
+        };
+        let hue = token_hue(present, conflict, twin);
+        if !indices[..sampled].contains(&index)
+            && let Some(token) = Token::new(flight, hue, present, (layout, view))
+        {
+            indices.push(index);
+            tokens.push(token);
+        }
+    }
     (indices, tokens)
 }
 

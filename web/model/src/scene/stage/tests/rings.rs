@@ -226,7 +226,7 @@ fn a_nodes_own_view_has_no_rings_of_others() {
 
 #[test]
 fn a_sentence_about_a_later_request_gets_the_rings_of_that_request() {
-    let script = json!([{ "at_ms": 0, "do": "request", "node": 4 }, { "at_ms": 50, "do": "request", "node": 5 }]);
+    let script = json!([{ "at_ms": 0, "do": "request", "client": 4 }, { "at_ms": 50, "do": "request", "client": 5 }]);
     let document = json!({ "clients": 2, "workload": { "requests": 0 }, "script": script });
     let present = at_ms(&mut open(document), 145);
     let transits = present.flights.iter().map(|flight| flight.transit);
