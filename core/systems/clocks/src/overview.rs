@@ -9,6 +9,7 @@ use quorumscope_engine::declarations::experiment::{
     Experiment, has_time_left, is_scripted, on_spare,
 };
 use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
 use serde_json::json;
@@ -70,15 +71,15 @@ fn uncorrected(world: &dyn World) -> Option<Step> {
 
 pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::inject(text!("Delay one direction"), |scenario| {
-        (!is_scripted(scenario, "crash", 0))
+        (synchronizes(scenario) && !is_scripted(scenario, "crash", 0))
             .then(|| json!({ "do": "slow", "from": 0, "extra_ms": 200 }))
     })
     .when(has_time_left)
     .promises("last(clock_set).error_ms < -50 and last(clock_set).time_ms > at_ms"),
     Experiment::inject(text!("Crash a time server"), |scenario| {
-        on_spare(scenario, "crash", 0)
+        on_spare(scenario, "crash", 0).filter(|_| synchronizes(scenario))
     })
-    .when(has_time_left)
+    .when(|world| has_time_left(world) && !awaits_first_poll(world))
     .promises("not clock_set(time_ms > at_ms + 300) and apart_ms > before.apart_ms"),
     Experiment::inject(text!("Make a clock run fast"), |scenario| {
         let node = scenario.membership.nodes_of(1).next()?;
@@ -89,3 +90,14 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         "report(\"nodes.0.state.offset_ms\") > before.report(\"nodes.0.state.offset_ms\") + 50",
     ),
 ];
+
+/// Without synchronization no message is sent, so a fault of the server or of a link changes nothing.
+fn synchronizes(scenario: &Scenario) -> bool {
+    scenario.settings.name(settings::MODE.name) != Some("none")
+}
+
+/// In Berkeley's algorithm the server asks first, so its crash before that would leave an empty run.
+fn awaits_first_poll(world: &dyn World) -> bool {
+    let is_berkeley = world.scenario().settings.name(settings::MODE.name) == Some("berkeley");
+    is_berkeley && (world.now() == Time::ZERO || world.stats().total_sent() == 0)
+}

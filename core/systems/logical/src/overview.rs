@@ -7,6 +7,7 @@ use quorumscope_engine::declarations::attack::{Attacks, Occasion, Traitors};
 use quorumscope_engine::declarations::experiment::{Experiment, is_scripted, last_uncrashed};
 use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::text;
 use quorumscope_engine::world::World;
 use serde_json::json;
@@ -31,15 +32,21 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     ),
     Experiment::inject(text!("Send a message"), |scenario| {
         let send = json!({ "do": "event", "node": last_uncrashed(scenario)?, "to": 0 });
-        (!is_scripted(scenario, "isolate", 0)).then_some(send)
+        let is_blocked = is_scripted(scenario, "isolate", 0) || has_silent_node(scenario);
+        (!is_blocked).then_some(send)
     })
     .promises("count(delivered(to = 0)) == before.count(delivered(to = 0)) + 1"),
-    Experiment::inject(text!("Cut off a node"), |_| {
-        Some(json!({ "do": "isolate", "node": 0 }))
+    Experiment::inject(text!("Cut off a node"), |scenario| {
+        (!has_silent_node(scenario)).then(|| json!({ "do": "isolate", "node": 0 }))
     })
     .when(has_message_left)
     .promises("lost(reason = partition) and events < before.events"),
 ];
+
+/// A silenced node sends nothing, so there may be no message to add or to lose.
+fn has_silent_node(scenario: &Scenario) -> bool {
+    is_scripted(scenario, "silence", 0)
+}
 
 /// Whether node 0 is still to send or receive a message, or the nodes send at random.
 fn has_message_left(world: &dyn World) -> bool {

@@ -4,17 +4,20 @@ pub(crate) mod changes;
 pub(crate) mod moment;
 
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::declarations::experiment::{Experiment, Plan, has_leader};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::world::open;
+use quorumscope_engine::world::{World, open};
 use quorumscope_systems::Presentation;
 
 /// The steps of a trial run between two looks at it, and the most looks. Every change of the run pays
 /// for the trials of its buttons, so they are short.
-const TRIAL_SLICE: u64 = 100;
-const MAX_TRIAL_SLICES: u32 = 100;
+const TRIAL_SLICE: u64 = 20;
+const MAX_TRIAL_SLICES: u32 = 500;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
+///
+/// An experiment that starts over must give a run with messages, which comes to the state that it
+/// waits for, such as a violation. A fault of the leader needs a run that has one at some time.
 pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
     offered(scenario).collect()
 }
@@ -23,7 +26,10 @@ pub fn fitting(scenario: &Scenario) -> Vec<&'static Experiment> {
 pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment> {
     let presentation = Presentation::of(scenario);
     let fits = move |experiment: &&Experiment| match experiment.plan(scenario) {
-        Some(Plan::Rerun(run)) => passes_trial(experiment, &run),
+        Some(Plan::Rerun(run)) => comes_to(&run, &|world| {
+            world.stats().total_sent() > 0 && (experiment.ready)(world)
+        }),
+        Some(Plan::Inject(action)) if action["node"] == "leader" => comes_to(scenario, &has_leader),
         plan => plan.is_some(),
     };
     let recovery = presentation.recoveries().iter().find(fits);
@@ -32,16 +38,16 @@ pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment>
         .chain(recovery)
 }
 
-/// Whether the run of an experiment that starts over sends a message, and comes to the state that the
-/// experiment waits for, such as a violation. A run that is too long to try passes.
-fn passes_trial(experiment: &Experiment, run: &Scenario) -> bool {
+/// Whether a run comes to a `wanted` state, or is too long to find that out.
+fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
     let mut world = open(run);
+    let mut is_over = false;
     for _ in 0..MAX_TRIAL_SLICES {
-        let is_over = world.run_until(Time::NEVER, TRIAL_SLICE);
-        let passes = world.stats().total_sent() > 0 && (experiment.ready)(&*world);
-        if passes || is_over {
-            return passes;
+        let is_there = wanted(&*world);
+        if is_there || is_over {
+            return is_there;
         }
+        is_over = world.run_until(Time::NEVER, TRIAL_SLICE);
     }
     true
 }

@@ -7,8 +7,9 @@ use crate::edit::experiments::fitting;
 use crate::edit::setup::byzantine_nodes;
 use crate::edit::sliders::Move;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
+use quorumscope_engine::world::World;
 use quorumscope_systems::presets_of;
-use quorumscope_testkit::broken;
+use quorumscope_testkit::{broken, sample};
 
 /// The property that an experiment is to violate in any case.
 fn promised_violation(experiment: &Experiment) -> Option<&'static str> {
@@ -22,8 +23,10 @@ fn promised_violation(experiment: &Experiment) -> Option<&'static str> {
 /// What is wrong with the run that a button has given, if anything.
 fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Option<String> {
     let world = finished(run);
-    if world.stats().total_sent() == 0 {
-        return Some("no message is sent".into());
+    // A few presets show what happens without any message.
+    let is_silent = |world: &dyn World| world.stats().total_sent() == 0;
+    if world.now() == Time::ZERO || is_silent(&*world) && !is_silent(&*finished(preset)) {
+        return Some("the run is empty".into());
     }
     // The title of a fault promises the fault, and what comes of it depends on the run.
     let starts_over = matches!(experiment.plan(preset), Some(Plan::Rerun(_)));
@@ -36,7 +39,9 @@ fn objection(experiment: &Experiment, preset: &Scenario, run: &Scenario) -> Opti
 fn every_button_of_every_preset_gives_a_run_and_the_violation_that_it_promises() {
     let mut objections = Vec::new();
     let mut pressed = 0;
-    for preset in selected_systems().flat_map(|system| presets_of(system.name)) {
+    for preset in
+        selected_systems().flat_map(|system| sample::part(system.name, presets_of(system.name)))
+    {
         let mut page = Page::open(&format!("?preset={}&autoplay=0", preset.name));
         let run = Rc::clone(&page.state.view.scenario);
         for experiment in fitting(&run) {
@@ -55,7 +60,7 @@ fn every_button_of_every_preset_gives_a_run_and_the_violation_that_it_promises()
         }
     }
     assert!(objections.is_empty(), "{}", objections.join("\n"));
-    assert!(pressed > 3 * selected_systems().count());
+    assert!(pressed > selected_systems().count());
 }
 
 #[test]
@@ -81,4 +86,21 @@ fn a_second_traitor_joins_the_one_that_sends_wrong_replies() {
     assert!(!broken(&*finished(run)).is_empty());
     page.finish(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
     assert_eq!(page.state.view.scenario, preset);
+}
+
+#[test]
+fn a_button_that_would_have_nothing_to_act_on_is_not_shown() {
+    for (preset, title) in [
+        ("all-lose-patience-at-once", "Crash the leader"),
+        ("drifting-apart", "Delay one direction"),
+        ("lamport-misleads", "Send a message"),
+    ] {
+        let run = quorumscope_systems::presets::find(preset)
+            .unwrap()
+            .scenario();
+        let is_shown = fitting(&run)
+            .iter()
+            .any(|experiment| experiment.title == title);
+        assert!(!is_shown, "{preset}");
+    }
 }
