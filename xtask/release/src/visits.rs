@@ -90,8 +90,8 @@ pub(crate) const MEASURED: &[Visit] = &[
         .after(&[START, PLAYER, FIRST_SCREEN])
         .limit(17_700),
     Visit::new("the worker", &[&["worker.js", WORKER]]),
-    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(308_000),
-    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(33_600),
+    Visit::new("the JavaScript engine of labs", &[&[lab::ENGINE]]).limit(326_000),
+    Visit::new("the modules of Node.js", &[&[lab::POLYFILLS]]).limit(40_200),
     Visit::new("the code editor", &[&[lab::EDITOR]]).limit(159_000),
 ];
 

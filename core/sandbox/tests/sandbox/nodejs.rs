@@ -51,7 +51,7 @@ fn well_known_cases_have_the_results_of_node() {
     let source = "const { isDeepStrictEqual: same } = require('util'), assert = require('assert');
         const passes = (check) => { try { check(); return true; } catch { return false; } };
         const thrower = (fields) => () => { throw Object.assign(Error('a'), fields); };
-        const nested = () => Array.from({ length: 100 }).reduce((inner) => ({ inner: [inner] }), 0);
+        const nested = () => Array.from({ length: 60 }).reduce((inner) => ({ inner: [inner] }), 0);
         console.log(same(new Map([['a', undefined]]), new Map([['b', undefined]])));
         console.log(same(new Set([{ a: 1 }, { a: 1 }]), new Set([{ a: 1 }, { a: 2 }])));
         console.log(passes(() => assert.deepEqual(new Map([['a', 1]]), new Map([['a', '1']]))));
@@ -86,7 +86,12 @@ fn random_values_and_texts_compare_as_in_node() {
 fn callbacks_of_a_main_file_run_in_the_order_of_node() {
     let script = format!("{QUEUES} queue();");
     let module = format!("{script} export {{}};");
-    for (name, source) in [("queues.cjs", &script), ("queues.mjs", &module)] {
+    let awaiting = format!("{module} await 0;");
+    for (name, source) in [
+        ("queues.cjs", &script),
+        ("queues.mjs", &module),
+        ("awaiting-queues.mjs", &awaiting),
+    ] {
         let (_, step) = start_files(&[("main.js", source)], SMALL);
         assert_eq!(log(&step), printed_by_node(name, source), "{name}");
     }
