@@ -69,6 +69,8 @@ fn a_quorum_of_replies_is_explained_by_the_last_write() {
     let read_only = reason(&scripted("settings: { read_only: true }", &script));
     assert_in_order(&read_only, &["3 equal replies", "the last write"]);
     assert!(!read_only.contains("at least one"), "{read_only}");
+    let account = told(&scripted("settings: { read_only: true }", &script));
+    assert_in_order(&account, &["result of get x: it has 3 matching replies"]);
     let ordered = reason(&scripted("n: 4", &script));
     assert_in_order(&ordered, &["from 2 replicas", "at least one"]);
 }

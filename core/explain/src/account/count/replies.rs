@@ -11,13 +11,13 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::World;
 
 const ACCEPTS: &str = text!(
-    "{Who} accepts the result of request {request}: it has {count:# reply|# matching replies}, from {others}."
+    "{Who} accepts the result of {request}: it has {count:# reply|# matching replies}, from {others}."
 );
 const HAD_ACCEPTED: &str = text!(
-    "{Who} has already accepted the result of request {request}: it had {count:# reply|# matching replies}, from {others}."
+    "{Who} has already accepted the result of {request}: it had {count:# reply|# matching replies}, from {others}."
 );
 const ASKED_AGAIN: &str = text!(
-    "{Who} had too few matching replies to request {request}, and asked again. Now it has {count}, from {others}."
+    "{Who} had too few matching replies to {request}, and asked again. Now it has {count}, from {others}."
 );
 
 /// The step in which the recipient of a struck reply accepts a result. There is none for another
@@ -30,6 +30,7 @@ pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<S
     let operations = Operations::of(world);
     let number = operations.carried(&reply)?.number;
     let mut arrived: Vec<(NodeId, u64)> = Vec::new();
+    let mut first_asked_at = None;
     let mut has_asked_again = false;
     let events = world.event_log().events.iter();
     for event in events.filter(|event| event.node == reply.to) {
@@ -40,7 +41,9 @@ pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<S
                 arrived.push((other.from, other.label.digest));
             }
             EventKind::Sent { label, .. } if label.sequence == reply.label.sequence => {
-                has_asked_again |= event.at > began;
+                // A lie may be planned before the request is sent for the first time.
+                let first = *first_asked_at.get_or_insert(event.at);
+                has_asked_again |= event.at > began.max(first);
             }
             EventKind::Claimed(Claim::Answered { op, result, by, .. }) if op.number == number => {
                 let mut senders = Vec::from_iter((0..scenario.servers()).map(NodeId));
