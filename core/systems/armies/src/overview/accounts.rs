@@ -102,6 +102,7 @@ fn loses_only_messages(world: &dyn World) -> bool {
 
 fn at_dawn(world: &dyn World) -> Option<Step> {
     let sender = settings(world).last_sender();
+    let is_only_late = world.scenario().script.is_empty();
     let template = match (
         attacks(world, sender)?,
         attacks(world, other(sender))?,
@@ -125,6 +126,16 @@ fn at_dawn(world: &dyn World) -> Option<Step> {
         (false, false, Some(_)) => {
             text!(
                 "A lost messenger has ended the exchange. Each general still awaits a message, so both stay in camp."
+            )
+        }
+        (true, false, None) if is_only_late => {
+            text!(
+                "{Who} has every message that he awaited, and attacks. His last messenger has not arrived by dawn, so he attacks alone."
+            )
+        }
+        (false, false, None) if is_only_late => {
+            text!(
+                "The exchange takes longer than the night. At dawn each general still awaits a message, so both stay in camp."
             )
         }
         _ => return None,

@@ -104,3 +104,15 @@ fn a_button_that_would_have_nothing_to_act_on_is_not_shown() {
         assert!(!is_shown, "{preset}");
     }
 }
+
+#[test]
+fn an_acknowledgement_that_comes_too_late_has_its_own_ending() {
+    let mut page = Page::open("?preset=armies-all-arrive&latency=100&autoplay=0");
+    for words in ["has not arrived by dawn", "takes longer than the night"] {
+        let mut offered = fitting(&page.state.view.scenario).into_iter();
+        let experiment = offered.find(|experiment| experiment.title == "Add an acknowledgement");
+        page.act(Change::Experiment(experiment.unwrap()));
+        let ending = super::experiments::ending(&page.state.view.scenario);
+        assert!(ending.contains(words), "{ending}");
+    }
+}
