@@ -101,8 +101,10 @@ pub(crate) struct Captioner {
     violations: Rc<[Violation]>,
     /// How many of them were announced to screen readers.
     announced: usize,
-    /// How many phases of the first request had closed a ring, as of an instant.
-    closed_rings: (Time, usize),
+    /// How many phases of the first request had closed a ring in the previous frame.
+    closed_phases: usize,
+    /// On how many of those phases playback has held.
+    held_phases: usize,
 }
 
 impl Captioner {
@@ -333,21 +335,14 @@ fn has_closed_a_ring(state: &mut State) -> bool {
         .board
         .rings
         .closed_for_first_request(present.servers());
-    let now = present.now;
-    let seen = &mut state.track.features.captions.closed_rings;
-    let (then, before) = *seen;
-    // After a seek backwards, the rings close again.
-    *seen = (
-        now,
-        if now < then {
-            closed
-        } else {
-            closed.max(before)
-        },
-    );
-    let shows_phases =
-        state.ui.allows(Fact::GlobalState) && !state.ui.mode.hidden.contains(&Part::Phases);
-    now >= then && closed > before && shows_phases
+    let captioner = &mut state.track.features.captions;
+    let before = std::mem::replace(&mut captioner.closed_phases, closed);
+    // Like the wait for a caption, the hold is only for somebody who sees it for the first time.
+    if closed <= before.max(captioner.held_phases) || !state.playback.is_playing() {
+        return false;
+    }
+    captioner.held_phases = closed;
+    state.ui.allows(Fact::GlobalState) && !state.ui.mode.hidden.contains(&Part::Phases)
 }
 
 /// The wall time that a caption still needs, given the one before and what is left of its wait.

@@ -258,10 +258,11 @@ fn one_run_of_a_pair_does_not_have_the_title_of_both() {
 
 #[test]
 fn a_figure_leaves_out_the_facts_for_which_it_has_no_room() {
-    for (preset, fact) in [
-        ("not-my-machine", "single point"),
-        ("hotstuff-fork", "executed 1"),
-        ("dies-with-the-primary", "does not store it"),
+    // Round nodes leave room for their facts even on a phone.
+    for (preset, fact, fits_a_phone) in [
+        ("not-my-machine", "single point", false),
+        ("hotstuff-fork", "executed 1", true),
+        ("dies-with-the-primary", "does not store it", false),
     ] {
         let (page, _) = open_alike(preset);
         let present = &page.state.view.present;
@@ -272,6 +273,6 @@ fn a_figure_leaves_out_the_facts_for_which_it_has_no_room() {
             signs.any(|(_, sign)| matches!(sign, Sign::Text(text) if text.contains(fact)))
         };
         let sizes = [(638.0, 294.0), (356.0, 294.0)];
-        assert_eq!(sizes.map(shows_fact), [true, false], "{preset}");
+        assert_eq!(sizes.map(shows_fact), [true, fits_a_phone], "{preset}");
     }
 }
