@@ -15,6 +15,12 @@ fn a_worksheet_selects_its_own_format() {
         "Identifier,Email address,Status,Grade,Maximum Grade,Last modified (grade)\r\n\
          Participant 5,a@x.example,Submitted,3.33,10.00,\r\n"
     );
+    let reordered = "Feedback comments,Maximum Grade,Grade,Last modified (grade),Identifier,Text\n\
+        late,10.00,,-,Participant 5,$A\n";
+    assert_eq!(
+        gradebook("own-format", reordered, &[]).out,
+        "Maximum Grade,Grade,Last modified (grade),Identifier\r\n10.00,5,,Participant 5\r\n"
+    );
     let book = gradebook("own-format", "$A", &["--lms", "moodle-worksheet"]);
     assert_says(&book, 2, "no input is");
 }

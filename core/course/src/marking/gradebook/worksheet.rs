@@ -40,7 +40,7 @@ impl Gradebook {
             .students
             .iter()
             .flat_map(rows)
-            .map(|(row, sheet)| row.cell(sheet.maximum()));
+            .map(|(row, sheet)| row.cell(sheet.maximum));
         let some = maximums.find(|maximum| Decimal::read(maximum).is_none())?;
         Some(if Decimal::is_ambiguous(some) {
             t!(
@@ -60,9 +60,10 @@ impl Gradebook {
         };
         let headings = &first.layout.headings;
         let mut kept = Vec::from_iter(0..headings.len());
-        kept.retain(|column| {
-            *column <= sheet.maximum() || [sheet.id, sheet.modified].contains(column)
-        });
+        // In Moodle's own order of the columns, the feedback comes after the grade.
+        let has_own_order = sheet.maximum == sheet.grade + 1;
+        let needed = [sheet.id, sheet.grade, sheet.maximum, sheet.modified];
+        kept.retain(|column| has_own_order && *column < sheet.grade || needed.contains(column));
         let mut table = vec![Vec::from_iter(
             kept.iter().map(|column| headings[*column].clone()),
         )];
@@ -131,7 +132,7 @@ impl Gradebook {
         let (row, sheet) = rows(student).next().filter(|_| self.has_points(student))?;
         let points = self.total(student)? as u64;
         let possible = self.possible().max(1) as u64;
-        let maximum = Decimal::read(row.cell(sheet.maximum()))?;
+        let maximum = Decimal::read(row.cell(sheet.maximum))?;
         Some(Decimal {
             // An earlier version of a chapter may have had more steps, and Moodle skips a grade
             // above the maximum.
@@ -172,7 +173,7 @@ pub(super) fn has_several_assignments(class: &[Vec<Student>]) -> bool {
         for code in submissions {
             for (row, sheet) in rows(code) {
                 participants.insert(row.cell(sheet.id));
-                let maximum = Decimal::read(row.cell(sheet.maximum()));
+                let maximum = Decimal::read(row.cell(sheet.maximum));
                 maximums.extend(maximum.map(|maximum| maximum.hundredths));
                 for mark in code.marks.iter().filter(|_| !code.has_only_unknown_steps()) {
                     let lessons = lessons_by_file.entry(&code.submission.file).or_default();

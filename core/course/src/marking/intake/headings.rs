@@ -120,9 +120,13 @@ fn position(cells: &[String], headings: &str) -> Option<usize> {
 pub(super) fn worksheet(cells: &[String]) -> Option<Worksheet> {
     let modified = "lastmodifiedgrade zuletztgeandertbewertung ultimamodificacioncalificacion \
         dernieremodificationnote";
+    let maximum = "maximumgrade bestwertung maximalebewertung calificacionmaxima notemaximale";
+    let grade = position(cells, "grade bewertung calificacion note")?;
     Some(Worksheet {
         id: position(cells, "identifier id identificador identifiant")?,
-        grade: position(cells, "grade bewertung calificacion note")?,
+        grade,
+        // Moodle puts the maximum after the grade, under a heading that varies with the translation.
+        maximum: position(cells, maximum).unwrap_or(grade + 1),
         modified: position(cells, modified)?,
         status: position(cells, "status estado estatus statut"),
     })

@@ -20,15 +20,9 @@ pub(crate) struct Layout {
 pub(crate) struct Worksheet {
     pub(crate) id: usize,
     pub(crate) grade: usize,
+    pub(crate) maximum: usize,
     pub(crate) modified: usize,
     pub(super) status: Option<usize>,
-}
-
-impl Worksheet {
-    /// The column of the maximum grade.
-    pub(crate) const fn maximum(self) -> usize {
-        self.grade + 1
-    }
 }
 
 /// A row of a table.
