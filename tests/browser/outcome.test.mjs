@@ -125,10 +125,11 @@ test('an experiment rests on its deciding event, whose terms and symbols explain
   await page.keyboard.press('Shift+Tab');
   assert.equal(await reason.locator('.term:focus').count(), 0);
 
-  const card = await page.locator('.actor[data-node="0"]').boundingBox();
-  await page.mouse.move(card.x + 16, card.y + 15);
+  // The crown is above the node, and the first line of its note is at its right.
+  const node = await page.locator('.actor[data-node="0"]').boundingBox();
+  await page.mouse.move(node.x + node.width / 2, node.y - 3);
   await page.getByRole('tooltip').getByText('Crown').waitFor();
-  await page.mouse.move(card.x + card.width - 30, card.y + 15);
+  await page.mouse.move(node.x + node.width + 30, node.y + node.height / 2 - 18);
   await page.getByRole('tooltip').getByText('Byzantine failure').waitFor();
   await page.getByRole('button', { name: /all message types and symbols/i }).click();
   await page.locator('.phases .all').getByText('Only you, the observer').waitFor();
