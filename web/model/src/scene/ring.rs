@@ -14,13 +14,17 @@ const MAX_SLOTS: u32 = 7;
 /// A thinner ring has no room for the outline of its empty slots, or for the dots of a second value.
 const MIN_DETAILED_WIDTH: f32 = 2.0;
 
+/// The width of an open ring, relative to a closed one. From a distance its gaps vanish, and only
+/// its width tells that it still lacks a vote.
+const OPEN_WIDTH: f32 = 0.7;
+
 /// The circle on which a ring lies.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Track {
     pub(super) centre: Point,
     /// The radius at the middle of the ring's line.
     pub(super) radius: f32,
-    /// The width of a filled slot.
+    /// The width of the ring when it is closed.
     pub(super) width: f32,
 }
 
@@ -74,6 +78,9 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
     };
     // A light colour alone has too little contrast with the background.
     let mut width = track.width;
+    if !ring.is_closed {
+        width *= OPEN_WIDTH;
+    }
     if is_detailed && matches!(hue, Hue::YELLOW | Hue::SKY | Hue::ORANGE) {
         scene.path(filled.clone(), None, Some((Ink::Edge, width)));
         width -= 0.8;
@@ -86,6 +93,6 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
             [Seg::Move(middle), Seg::Line(middle.offset(0.01, 0.0))]
         });
         let ink = Ink::OnKind(hue.0);
-        scene.path(dots.collect(), None, Some((ink, track.width * 0.5)));
+        scene.path(dots.collect(), None, Some((ink, width * 0.55)));
     }
 }
