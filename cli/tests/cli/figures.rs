@@ -42,7 +42,7 @@ fn the_stage_of_every_system_is_exported_at_an_instant() {
         assert!(slide.contains(" · Time: 7 ms</text>") && slide.matches("<text").count() > 4);
     }
     let (_, column, _) = export(&["stage-svg", "?n=4", "--size", "column"]);
-    assert!(column.starts_with(COLUMN) && column.contains(">Replica 3<"));
+    assert!(column.starts_with(COLUMN) && column.contains(">R3<"));
     assert!(column.contains(">Agreement holds<"));
 }
 

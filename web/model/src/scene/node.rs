@@ -178,8 +178,13 @@ impl<'a> SmallNode<'a> {
             None => self.body(scene),
         };
         self.draw_face(scene, ink);
-        let corner = middle.offset(0.85 * reach, -0.85 * reach);
         let sign_radius = (self.place.radius * 0.45).clamp(2.5, timer::RADIUS);
+        let mut shift = 0.85 * reach;
+        if voter.is_some() {
+            // A body without rings is small, and the sign must not cover its name.
+            shift = shift.max(0.7 * reach + 0.6 * sign_radius);
+        }
+        let corner = middle.offset(shift, -shift);
         if status.paused {
             pause_sign(scene, corner, sign_radius.max(4.0));
         } else if let Some(left) = status.timeout {

@@ -16,8 +16,6 @@ use quorumscope_engine::model::stage::Rings;
 pub(in crate::scene) const ROW_HEIGHT: f32 = 19.0;
 /// The widths that a note tries in turn.
 const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
-/// A note does not get narrower than this only to stay centred.
-const MIN_CENTRED_WIDTH: f32 = 96.0;
 /// The distance between a node and its note.
 const GAP: f32 = 6.0;
 /// With more clients than this, none has a note.
@@ -28,7 +26,8 @@ const MAX_CLIENTS: usize = 4;
 pub struct NotePlace {
     /// The area of all its rows.
     pub area: Rect,
-    /// How the rows are aligned, so that they stay next to the node.
+    /// How the rows are aligned, so that they stay next to the node. `Middle` centres each row on
+    /// the node, as far as the area allows.
     pub align: Align,
 }
 
@@ -159,24 +158,9 @@ impl Position {
             Self::Below => reach - 3.0 + height / 2.0,
             Self::Above => -(reach + CROWN_HEIGHT + height / 2.0),
         };
-        // Near the edge of the stage, a note gets narrower if it can then stay centred.
-        let room = 2.0 * (node.at.x - stage.x).min(stage.right() - node.at.x);
-        let width = if room >= MIN_CENTRED_WIDTH {
-            width.min(room - 0.1)
-        } else {
-            width
-        };
-        let mut area = Rect::from_center(node.at.offset(0.0, down), (width, height));
-        let shift = area.clamp_to(stage).x - area.x;
-        area.x += shift;
-        // At the edge of the stage, a centred text would stand beside its node and not under it.
-        let align = if shift > width / 6.0 {
-            Align::Start
-        } else if shift < -width / 6.0 {
-            Align::End
-        } else {
-            Align::Middle
-        };
+        let mut area = Rect::from_center(node.at.offset(0.0, down), size);
+        area.x = area.clamp_to(stage).x;
+        let align = Align::Middle;
         NotePlace { area, align }
     }
 }

@@ -61,8 +61,12 @@ impl<'a> SmallNode<'a> {
         };
         for (index, (_, row)) in rows.into_iter().enumerate() {
             let y = top + ROW_HEIGHT * index as f32;
-            let room = rect(place.area.x, y, place.area.w, ROW_HEIGHT);
-            taken.extend(row.draw(scene, room, place.align, &style, view));
+            let room = Room {
+                area: rect(place.area.x, y, place.area.w, ROW_HEIGHT),
+                align: place.align,
+                node_x: self.place.at.x,
+            };
+            taken.extend(row.draw(scene, room, &style, view));
         }
     }
 
@@ -126,36 +130,35 @@ impl NoteRow<'_> {
     fn draw(
         self,
         scene: &mut Scene,
-        room: Rect,
-        align: Align,
+        room: Room,
         style: &CardStyle<'_>,
         view: &StageView<'_>,
     ) -> Option<Rect> {
         match self {
             Self::Line(pen, text) => {
                 let shortened = || {
-                    let name = abridged(style.status.name?, (pen.size, pen.bold), room.w)?;
+                    let name = abridged(style.status.name?, (pen.size, pen.bold), room.area.w)?;
                     (Some(&*text.full) == style.status.name).then(|| pen.measure(&text, &name))
                 };
-                let fitted = pen.shrink(&text, room.w).or_else(shortened)?;
-                let used = aligned(room, fitted.width, align);
-                let x = match align {
+                let fitted = pen.shrink(&text, room.area.w).or_else(shortened)?;
+                let used = room.part(fitted.width);
+                let x = match room.align {
                     Align::Start => used.x,
                     Align::Middle => used.center().x,
                     Align::End => used.right(),
                 };
-                fitted.draw(scene, at(x, room.center().y), align);
+                fitted.draw(scene, at(x, room.area.center().y), room.align);
                 Some(used)
             }
             Self::Fact(fact) => {
                 let wanted = width(&fact.text.full, LINE.size, true) + 14.0;
-                let used = aligned(room, wanted.min(room.w), align);
+                let used = room.part(wanted.min(room.area.w));
                 conflict::painter()?.fact(scene, fact, used.inflate(-0.5));
                 Some(used)
             }
-            Self::Cells(rings) => draw_cells(scene, rings, room, align, style, view),
+            Self::Cells(rings) => draw_cells(scene, rings, room, style, view),
             Self::Meter(meter) => {
-                let used = aligned(room, room.w.min(MAX_METER_WIDTH), align);
+                let used = room.part(room.area.w.min(MAX_METER_WIDTH));
                 card::draw_row(scene, (0, &meter), used, style)?;
                 Some(used)
             }
@@ -163,32 +166,43 @@ impl NoteRow<'_> {
     }
 }
 
-/// Returns the part of a row that a content of this width takes.
-fn aligned(room: Rect, width: f32, align: Align) -> Rect {
-    let share = match align {
-        Align::Start => 0.0,
-        Align::Middle => 0.5,
-        Align::End => 1.0,
-    };
-    rect(room.x + (room.w - width) * share, room.y, width, room.h)
+/// The room for one row of a note.
+#[derive(Clone, Copy)]
+struct Room {
+    area: Rect,
+    align: Align,
+    /// The horizontal position of the note's node.
+    node_x: f32,
+}
+
+impl Room {
+    /// Returns the part of the room that a content of this width takes.
+    fn part(self, width: f32) -> Rect {
+        let last_x = self.area.right() - width;
+        let x = match self.align {
+            Align::Start => self.area.x,
+            Align::Middle => (self.node_x - width / 2.0).min(last_x).max(self.area.x),
+            Align::End => last_x,
+        };
+        rect(x, self.area.y, width, self.area.h)
+    }
 }
 
 /// Draws the cells that fit: the newest entries of a log, or the first stored values.
 fn draw_cells(
     scene: &mut Scene,
     rings: &Rings,
-    room: Rect,
-    align: Align,
+    room: Room,
     style: &CardStyle<'_>,
     view: &StageView<'_>,
 ) -> Option<Rect> {
-    let cell_width = |cell: &Cell| (width(&cell.text.full, SMALL, true) + 9.0).min(room.w);
+    let cell_width = |cell: &Cell| (width(&cell.text.full, SMALL, true) + 9.0).min(room.area.w);
     let total = |cells: &[Cell]| {
         let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP
     };
     let mut cells = &rings.cells[..];
-    while total(cells) > room.w + 0.01 {
+    while total(cells) > room.area.w + 0.01 {
         let (_, rest) = if rings.has_stored_values {
             cells.split_last()?
         } else {
@@ -196,7 +210,7 @@ fn draw_cells(
         };
         cells = rest;
     }
-    let used = aligned(room, total(cells), align);
+    let used = room.part(total(cells));
     let mut x = used.x;
     for cell in cells {
         let mut cell = cell.clone();
@@ -206,7 +220,7 @@ fn draw_cells(
             cell.hue = Hue::SLATE;
         }
         cell.flag.take_if(|_| view.viewpoint.is_some());
-        let bounds = rect(x, room.y + 1.0, cell_width(&cell), CELL_HEIGHT);
+        let bounds = rect(x, room.area.y + 1.0, cell_width(&cell), CELL_HEIGHT);
         card::draw_cell(scene, &cell, bounds, 0.0, style);
         x += bounds.w + CELL_GAP;
     }

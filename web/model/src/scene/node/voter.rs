@@ -16,7 +16,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Hue, Principal, Rings, Text};
 
 /// A smaller node is a dot in the colour of its value, without rings.
-const MIN_RINGED_RADIUS: f32 = 4.5;
+pub(in crate::scene) const MIN_RINGED_RADIUS: f32 = 4.5;
 /// How strong the colour of a tentative value is.
 const TINT: f32 = 0.24;
 

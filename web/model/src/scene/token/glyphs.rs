@@ -11,7 +11,7 @@ use crate::run::conflict::Look;
 use crate::run::present::{Present, is_drawn};
 use crate::scene::layout::Layout;
 use crate::scene::measure::{SMALL, width};
-use crate::scene::node::voter::{followed_server, track};
+use crate::scene::node::voter::{MIN_RINGED_RADIUS, followed_server, track};
 use crate::scene::stage_view::StageView;
 use crate::scene::traffic::crowd::Crowd;
 use crate::scene::{Align, Ink, Mark, Scene, Seg, conflict};
@@ -77,7 +77,9 @@ pub(in crate::scene) fn draw(
                 .messages
                 .disc(token.position(), size * 0.26, dot, None);
         }
-        if approach > 0.0 {
+        // On its way around the node, a vote stays behind the texts there.
+        let recipient = layout.nodes[token.flight.transit.to.index()];
+        if approach > 0.0 && token.position().distance(recipient.at) <= recipient.radius {
             layers
                 .front
                 .marks
@@ -223,6 +225,9 @@ impl Token<'_> {
             return 0.0;
         }
         let place = layout.nodes[transit.to.index()];
+        if place.radius < MIN_RINGED_RADIUS {
+            return 0.0;
+        }
         let track = track(place, recipient.client, round, rounds.len());
         let goal = direction(place.at, track.slot(slot, rounds[round].needed));
         let on_link = self.lane.at(self.fraction);

@@ -76,11 +76,15 @@ fn three_faults_and_a_repair_end_on_exactly_the_faults_that_matter() {
         let found = Vec::from_iter(found).join(", ");
         let script = world.scenario().script.iter();
         let mut faults = script.filter(|own| own.is_failure() && own.fault.name != names::RESTART);
+        // A fault that did not cause the outage may still be named for the delay that it costs.
+        let (blame, _) = says
+            .split_once("The slowest request")
+            .unwrap_or((&says, ""));
         let is_worded = faults.all(|fault| {
             let is_of_kind = blamed
                 .iter()
                 .any(|other| other.fault.name == fault.fault.name);
-            says.contains(fault.fault.noun) == is_of_kind
+            blame.contains(fault.fault.noun) == is_of_kind
         });
         if found != expected || !is_worded {
             wrong.push(format!("{buttons}: {found}: {says}"));

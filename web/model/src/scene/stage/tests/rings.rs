@@ -70,9 +70,10 @@ fn lines(layout: &Layout, scene: &Scene, ink: Ink) -> Vec<(u16, u16)> {
         Mark::Path { segs, stroke, .. } if stroke.is_some_and(|(own, _)| own == ink) => Some(segs),
         _ => None,
     });
-    let pairs = paths.flat_map(|segs| segs.chunks(2));
-    Vec::from_iter(pairs.filter_map(|pair| match *pair {
-        [Seg::Move(start), Seg::Line(end)] => node_at(start).zip(node_at(end)),
+    let is_one_line = |_: &Seg, next: &Seg| !matches!(next, Seg::Move(_));
+    let all = paths.flat_map(|segs| segs.chunk_by(is_one_line));
+    Vec::from_iter(all.filter_map(|line| match *line {
+        [Seg::Move(start), .., Seg::Line(end)] => node_at(start).zip(node_at(end)),
         _ => None,
     }))
 }
