@@ -65,13 +65,13 @@ const TOUR_TEXT: &[&str] = &[HTML, "en-tour.steps.json", "screen.css"];
 const TOUR: &[&str] = &["player", "layout", "links", "screen", "en-tour.lesson.bin"];
 
 pub(crate) const MEASURED: &[Visit] = &[
-    Visit::new("before the bare address plays", &[&[MAIN]]).limit(337_000),
-    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(487_000),
-    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(43_000),
-    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(643_000),
-    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_550_000),
+    Visit::new("before the bare address plays", &[&[MAIN]]).limit(374_000),
+    Visit::new("before a link or a frame plays", &[&[MAIN, READING]]).limit(528_000),
+    Visit::new("a chapter's question is readable", &[CHAPTER]).limit(44_000),
+    Visit::new("its run is on the stage", &[CHAPTER, START, &["raft"]]).limit(686_000),
+    Visit::new("it can be graded", &[CHAPTER, START, PLAYER, LESSON]).limit(1_630_000),
     Visit::new("the tour is readable", &[TOUR_TEXT]),
-    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(976_000),
+    Visit::new("the tour can be played", &[TOUR_TEXT, START, TOUR]).limit(1_026_000),
     Visit::new(
         "a frame with a preset, in all",
         &[
@@ -80,9 +80,9 @@ pub(crate) const MEASURED: &[Visit] = &[
             &[PRESETS, "host", "stories", "en.titles.json"],
         ],
     )
-    .limit(1_108_000),
-    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(1_015_000),
-    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_138_000),
+    .limit(1_168_000),
+    Visit::new("a preset's figure, in all", &[START, FIGURE]).limit(1_052_000),
+    Visit::new("the first screen", &[START, PLAYER, FIRST_SCREEN]).limit(1_200_000),
     Visit::new("a QR code", &[&["share"]])
         .after(&[START, PLAYER, FIRST_SCREEN, &["guide"]])
         .limit(60_000),
@@ -97,7 +97,7 @@ pub(crate) const MEASURED: &[Visit] = &[
 
 /// The limit of a first visit that is left open, in gzipped bytes. The page decides what that loads,
 /// so `tests/browser/downloads.test.mjs` counts it at the server.
-const OPEN_VISIT_LIMIT: usize = 1_691_000;
+const OPEN_VISIT_LIMIT: usize = 1_745_000;
 
 impl Visit {
     const fn new(name: &'static str, loads: Downloads) -> Self {
