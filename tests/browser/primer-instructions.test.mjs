@@ -84,7 +84,7 @@ const INSTRUCTIONS = [
   ['Stop the figure in the prepare phase, click a PREPARE, and *Make it a lie*.', '#pbft-phases', async (figure, hand, page) => {
     const result = await sentence(figure);
     await goToStep(figure, hand, 2);
-    await says(figure, /^Prepare/);
+    await says(figure, /^PREPARE/);
     await pressPrepare(figure, hand);
     const menu = figure.getByRole('menu', { name: /^Actions: PREPARE/ });
     await menu.waitFor();

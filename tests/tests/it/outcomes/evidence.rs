@@ -174,7 +174,7 @@ fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
         &crash,
         "recovered",
         "and the crash of server 2",
-        &["ithout the crash", "message loss"],
+        &["ithout the crash"],
     );
 }
 

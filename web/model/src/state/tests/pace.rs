@@ -107,7 +107,8 @@ fn a_main_setting_plays_from_the_start_to_its_deciding_event() {
     assert_eq!(page.told().map(|it| it.0), Some(NoQuorum));
     page.act(edit("traitors", Move::Traitors(0)));
     page.act(edit("mean-latency", Move::Latency(Span::from_ms(400))));
-    assert!(page.now() == Time::ZERO && page.watch() < 20.0);
+    // Playback also holds on three closed rings, for 0.6 s each.
+    assert!(page.now() == Time::ZERO && page.watch() < 20.0 + 1.8);
     assert_eq!(page.told().map(|it| it.0), Some(TimeoutTooShort));
     assert!(!page.state.view.is_over());
 }

@@ -59,7 +59,7 @@ fn the_leader_of_a_first_round_takes_over_from_nobody() {
     }
     assert!(!leaders.is_empty());
     for caption in leaders {
-        assert!(caption.ends_with("of round 1."), "{caption}");
+        assert!(caption.contains("of round 1 of height "), "{caption}");
     }
 }
 

@@ -58,14 +58,13 @@ fn a_word_can_be_followed_from_its_blocks_to_its_sum_on_any_number_of_datanodes(
 #[test]
 fn the_lying_primary_gets_a_quorum_for_m1_alone_and_all_execute_both() {
     let figure = Figure::at_link("pbft", "?preset=lying-primary&figure=n:4..7");
-    for text in [
-        "quorum 3 of 4",
-        "1 traitor + 2 correct",
-        "1 traitor + 1 correct",
-        "m1 (×3)",
-    ] {
-        assert_eq!(count(&figure, STAGES[0], text), 1, "{text}");
-    }
+    let present = &figure.view().present;
+    let rings = &present.board.rings.nodes[1..4];
+    let has_quorum = rings
+        .iter()
+        .map(|own| own.rounds.iter().any(|ring| ring.is_closed));
+    assert_eq!(Vec::from_iter(has_quorum), [true, true, false]);
+    assert_eq!(count(&figure, STAGES[0], "Executed m1"), 3);
     let replicas = figure.view().present.actors[1..4].iter();
     let executed = Vec::from_iter(replicas.map(|replica| replica.summary.done));
     assert_eq!(executed, [2, 2, 2]);
