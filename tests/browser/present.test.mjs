@@ -96,7 +96,7 @@ test('a question from the class is a click, and going back undoes it', async () 
   await frame.getByRole('menuitem', { name: 'PREPARE 1, R1 → R3' }).click();
   await film('1');
   await frame.getByRole('menuitem', { name: /nobody proposed/ }).click();
-  await becomes(async () => /^Replica 1 sends/.test(await sentence(frame)), true);
+  await becomes(async () => /^Replica 1 is Byzantine, and will send/.test(await sentence(frame)), true);
   await film('2');
   const later = await frame.locator('.steps i:not(.past)').count();
   for (let press = 0; press < later; press += 1) await page.keyboard.press('PageDown');

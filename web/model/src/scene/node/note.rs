@@ -95,7 +95,11 @@ impl<'a> SmallNode<'a> {
             .map(|side| t!("side {side}", side = crate::scene::cut::letter(side)));
         let mut faults = status.tags.iter();
         if let Some(fault) = faults.find(|tag| Some(&tag.full) != side.as_ref()) {
-            let line = Text::from(capital(&fault.full)).or(capital(&fault.short));
+            let line = Text {
+                full: capital(&fault.full),
+                short: capital(&fault.short),
+                ..*fault
+            };
             rows.push((7, NoteRow::Line(LINE, line)));
         }
         if status.down {
