@@ -174,7 +174,7 @@ fn first_wrong_ring(scenario: &Scenario, counts: &mut Counts) -> Option<String> 
             for (index, ring) in rings.rounds.iter().enumerate() {
                 let expected = evidence[node.index()].expects(scenario.spec.name, &rings, index);
                 // A traitor's proposal may carry the certificate of another branch.
-                let may_be_elsewhere = has_traitor && ring.kind.name == "vote" && !ring.is_closed;
+                let may_be_elsewhere = has_traitor && ring.kind.title == "VOTE" && !ring.is_closed;
                 match expected.filter(|_| !may_be_elsewhere) {
                     None => counts.undecided += 1,
                     Some(true) if ring.is_closed => counts.closed += 1,

@@ -129,12 +129,18 @@ impl Database {
 
     /// Sets the text of a key, with the next flush.
     pub(crate) fn put(&self, key: &str, text: &str) {
-        (self.pending.borrow_mut()).insert(key.into(), Some(text.into()));
+        self.change(key, Some(text.into()));
     }
 
     /// Deletes a key, with the next flush.
     pub(crate) fn delete(&self, key: &str) {
-        self.pending.borrow_mut().insert(key.into(), None);
+        self.change(key, None);
+    }
+
+    fn change(&self, key: &str, text: Option<Rc<str>>) {
+        let mut pending = self.pending.take();
+        pending.insert(key.into(), text);
+        self.pending.replace(pending);
     }
 
     /// Whether closing the page now would lose a text.
@@ -158,8 +164,9 @@ impl Database {
             let changes = self.pending.borrow().clone();
             is_written = self.write(&changes).await.is_ok();
             if is_written {
-                let mut pending = self.pending.borrow_mut();
+                let mut pending = self.pending.take();
                 pending.retain(|key, change| changes.get(key) != Some(change));
+                self.pending.replace(pending);
             }
         }
         self.has_failed.set(!is_written);

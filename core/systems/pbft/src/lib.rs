@@ -88,7 +88,6 @@ mod replica;
 mod rules;
 mod shared;
 mod spec;
-mod split_read;
 mod stage;
 
 pub use message::Msg;

@@ -1,6 +1,7 @@
 //! Why a run of pBFT ended as it did.
 
 mod defences;
+pub(crate) mod split_read;
 mod fork;
 
 use crate::Pbft;

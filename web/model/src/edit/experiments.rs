@@ -3,16 +3,10 @@
 pub(crate) mod changes;
 pub(crate) mod moment;
 
-use quorumscope_engine::base::time::Time;
+use crate::run::session::trial::comes_to;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan, has_leader};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::world::{World, open};
 use quorumscope_systems::Presentation;
-
-/// The steps of a trial run between two looks at it, and the most looks. Every change of the run pays
-/// for the trials of its buttons, so they are short.
-const TRIAL_SLICE: u64 = 20;
-const MAX_TRIAL_SLICES: u32 = 500;
 
 /// Up to three experiments. The recovery from the last fault comes last, so that the others keep their places.
 ///
@@ -36,20 +30,6 @@ pub fn offered(scenario: &Scenario) -> impl Iterator<Item = &'static Experiment>
     let own = presentation.experiments().iter().filter(fits);
     own.take(3 - usize::from(recovery.is_some()))
         .chain(recovery)
-}
-
-/// Whether a run comes to a `wanted` state, or is too long to find that out.
-fn comes_to(run: &Scenario, wanted: &dyn Fn(&dyn World) -> bool) -> bool {
-    let mut world = open(run);
-    let mut is_over = false;
-    for _ in 0..MAX_TRIAL_SLICES {
-        let is_there = wanted(&*world);
-        if is_there || is_over {
-            return is_there;
-        }
-        is_over = world.run_until(Time::NEVER, TRIAL_SLICE);
-    }
-    true
 }
 
 #[cfg(test)]
@@ -87,11 +67,18 @@ mod tests {
     }
 
     #[test]
-    fn lost_messages_get_a_repair_everywhere_but_among_the_two_generals() {
+    fn the_two_generals_get_no_repair_of_lost_messages() {
+        let spec = systems::find("armies").unwrap();
+        assert!(!offers_repair_after_a_loss(spec));
+    }
+
+    #[test]
+    fn lost_messages_get_a_repair_in_all_systems_but_one() {
         let specs = systems::ALL.iter().map(|system| system.spec);
         let without =
             specs.filter(|spec| !spec.is_programmable() && !offers_repair_after_a_loss(spec));
-        assert_eq!(Vec::from_iter(without.map(|spec| spec.name)), ["armies"]);
+        let names = Vec::from_iter(without.map(|spec| spec.name));
+        assert_eq!(names.len(), 1, "{names:?}");
     }
 
     #[test]

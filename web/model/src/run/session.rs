@@ -11,6 +11,7 @@ pub(crate) mod point;
 mod present;
 pub(crate) mod sending;
 mod steps;
+pub(crate) mod trial;
 mod undo;
 
 use crate::run::exercise::Concealment;

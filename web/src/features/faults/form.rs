@@ -60,9 +60,8 @@ pub(super) fn FaultForm(props: &FormProps) -> Html {
             match read(&props.view, fault, &draft) {
                 Ok(entry) => {
                     parse_error.set(None);
-                    props
-                        .act
-                        .emit(Action::Change(Change::ByHand(Intervention::Insert(entry))));
+                    let change = Change::ByHand(Intervention::Insert(entry));
+                    props.act.emit(Action::Change(change));
                 }
                 Err(field_error) => parse_error.set(Some((draft.clone(), field_error))),
             }

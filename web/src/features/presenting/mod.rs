@@ -70,8 +70,9 @@ impl Remote {
     }
 
     fn press(&self, count: i32) -> Option<()> {
-        if let Some(waiting) = self.waiting.borrow_mut().as_mut() {
+        if let Some(mut waiting) = self.waiting.take() {
             waiting.push(count);
+            self.waiting.replace(Some(waiting));
             return None;
         }
         let call = StepCall {

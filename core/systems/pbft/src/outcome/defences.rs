@@ -2,10 +2,10 @@
 //! check that rejected the message. Differing replies to a read-only request are told here too,
 //! since they need no traitor but may come from one.
 
+use super::split_read::SplitRead;
 use super::{kind_name, named};
 use crate::overview::voting;
 use crate::spec::settings;
-use crate::split_read::SplitRead;
 use crate::{kinds, rules};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::guards::{self, Guard};

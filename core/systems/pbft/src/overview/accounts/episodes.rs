@@ -2,9 +2,9 @@
 //! ordered, a false VIEW-CHANGE that is ignored, and a null request that fills a gap.
 
 use super::reading::{fields, first_execution, including, is_honest, request_of, servers, step};
+use crate::outcome::split_read::SplitRead;
 use crate::replica::primary;
 use crate::rules;
-use crate::split_read::SplitRead;
 use quorumscope_bft::request::NULL;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::declarations::account::Step;
