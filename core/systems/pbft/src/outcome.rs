@@ -1,8 +1,8 @@
 //! Why a run of pBFT ended as it did.
 
 mod defences;
-pub(crate) mod split_read;
 mod fork;
+pub(crate) mod split_read;
 
 use crate::Pbft;
 use crate::replica::{Replica, primary};
