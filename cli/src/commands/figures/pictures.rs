@@ -36,7 +36,7 @@ enum Held {
     Right,
     /// It is missing, or another link's. The flag says whether the line's text was written for it.
     Wrong(bool),
-    /// It is the picture that the page's own site has for the link's preset.
+    /// The picture is the one that the page's own site has for the link's preset.
     Published,
     /// It stays without a comparison, for this reason.
     Unknown(&'static str),
@@ -45,11 +45,11 @@ enum Held {
 /// How far a figure's picture is known to show its link.
 #[derive(Clone, Copy)]
 pub(super) enum Assurance {
-    /// It was compared with the link, and replaced if it differed.
+    /// The picture was compared with the link, and replaced if it differed.
     Compared,
     /// The page's own site draws it anew with each release, so it cannot be outdated.
     Published,
-    /// It could not be compared, and may show any run.
+    /// The picture could not be compared, and may show any run.
     Unknown,
 }
 

@@ -39,7 +39,7 @@ pub(super) struct SmallNode<'a> {
     pub(super) is_client: bool,
     /// Whether its colour is no value, and so gives no shape.
     pub(super) is_round: bool,
-    /// Its votes, if the system draws them as rings.
+    /// The votes of the node, if the system draws them as rings.
     pub(super) voter: Option<Voter<'a>>,
 }
 

@@ -12,7 +12,7 @@ use quorumscope_course::progress::Progress;
 pub struct Visitor {
     /// The keyword of their assignment; may be empty.
     pub keyword: String,
-    /// Their name and ID, as in [`Progress::who`].
+    /// The visitor's name and ID, as in [`Progress::who`].
     pub who: String,
 }
 
@@ -40,7 +40,7 @@ impl Visitor {
         })
     }
 
-    /// Their [student](work::student), which is empty for practice.
+    /// The visitor's [student](work::student), which is empty for practice.
     #[must_use]
     pub fn student(&self) -> String {
         work::student(&Progress {

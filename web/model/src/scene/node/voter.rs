@@ -23,9 +23,9 @@ const TINT: f32 = 0.24;
 /// What a node that counts votes adds to a small node.
 #[derive(Clone, Default)]
 pub(in crate::scene) struct Voter<'a> {
-    /// Its votes, or `None` if the viewer cannot know them.
+    /// The node's votes, or `None` if the viewer cannot know them.
     pub(in crate::scene) rings: Option<&'a Rings>,
-    /// Its side while two values conflict.
+    /// The node's side while two values conflict.
     pub(in crate::scene) look: Option<Look>,
     /// In another node's view: the last message that the other node has received from this one.
     pub(in crate::scene) heard: Text,
