@@ -64,6 +64,10 @@ pub struct Playback {
     /// How often the run has been moved to another instant.
     moves: u32,
     rest: Option<Rest>,
+    /// Whether playback was on its way to a rest in the last frame.
+    was_awaited: bool,
+    /// The wall time that the last frame played, in milliseconds.
+    frame_ms: f64,
 }
 
 impl Default for Playback {
@@ -76,6 +80,8 @@ impl Default for Playback {
             has_stepped: false,
             moves: 0,
             rest: None,
+            was_awaited: false,
+            frame_ms: 0.0,
         }
     }
 }
@@ -162,6 +168,21 @@ impl Playback {
     /// The rest that the last change has asked for.
     pub(crate) const fn rest(&self) -> Option<Rest> {
         self.rest
+    }
+
+    /// Whether playback must reach that rest by a deadline. A speed that the user has chosen has none.
+    pub(crate) fn has_deadline(&self) -> bool {
+        !self.is_speed_chosen() && self.rest.is_some_and(Rest::has_deadline)
+    }
+
+    /// Whether playback skips to the rest, to keep that deadline.
+    pub(crate) fn is_skipping(&self) -> bool {
+        self.rest.is_some_and(Rest::is_skipping)
+    }
+
+    /// The wall time that the last frame played, in milliseconds.
+    pub(crate) const fn frame_ms(&self) -> f64 {
+        self.frame_ms
     }
 
     /// Whether it has stopped on the deciding event, and stands there at `now`.

@@ -15,8 +15,10 @@ pub enum Pace {
 pub const SPEEDS: (f64, f64) = (0.5, 20_000.0);
 /// The slowest and fastest rate, in events for each second.
 pub const RATES: (f64, f64) = (0.5, 60.0);
-/// Caps a frame's wall time, so that playback does not jump after the tab was hidden.
+/// Caps a frame's wall time, so that a slow frame or a hidden tab does not make playback jump.
 const MAX_FRAME_MS: f64 = 60.0;
+/// The cap while the visitor waits for a result. With the other, a slow device would multiply the wait.
+const MAX_PUNCTUAL_FRAME_MS: f64 = 1_000.0;
 /// The most wall time that an idle interval takes at a steady pace.
 const MAX_IDLE_MS: f64 = 800.0;
 
@@ -75,7 +77,8 @@ impl Wait {
         if self.ms * speed <= self.end.since(now).0 as f64 {
             return self.end;
         }
-        Time(now.0 + (self.at.since(now).0 as f64 * frame_ms / EASING_MS) as u64)
+        let share = (frame_ms / EASING_MS).min(1.0);
+        Time(now.0 + (self.at.since(now).0 as f64 * share) as u64)
     }
 }
 
@@ -183,11 +186,17 @@ impl Clock {
         self.is_suspended
     }
 
-    /// The capped wall time since the last frame, in milliseconds.
-    pub(super) fn frame(&mut self, wall_ms: f64) -> f64 {
+    /// The capped wall time since the last frame, in milliseconds. Playback that `is_punctual` would
+    /// rather jump than fall behind.
+    pub(super) fn frame(&mut self, wall_ms: f64, is_punctual: bool) -> f64 {
         let since = self.last_frame.map_or(0.0, |last| wall_ms - last);
         self.last_frame = (!self.is_suspended).then_some(wall_ms);
-        since.clamp(0.0, MAX_FRAME_MS)
+        let max_ms = if is_punctual {
+            MAX_PUNCTUAL_FRAME_MS
+        } else {
+            MAX_FRAME_MS
+        };
+        since.clamp(0.0, max_ms)
     }
 
     /// The current simulated microseconds per millisecond of wall time.

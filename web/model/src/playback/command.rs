@@ -2,6 +2,7 @@
 
 use super::{Pace, Pause, Playback, Rest, Wait};
 use crate::ui::StepDirection;
+use quorumscope_engine::base::time::Time;
 
 /// A change of the playback speed.
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +51,8 @@ pub enum Command {
     WaitFor(Option<Wait>),
     /// Replaces the rest, after the run has changed or was asked for anew.
     ExpectRest(Option<Rest>),
+    /// Skips to the deciding event, which is at this instant, if the caption would miss the deadline.
+    KeepDeadline(Time),
     /// The deciding event is known: no jump is pending, and the rest of a link is confirmed.
     SettleRest,
     /// Forgets all but the user's choices, before another workspace takes the stage.
@@ -68,7 +71,9 @@ impl Playback {
             Command::Moved { is_step } => {
                 self.has_stepped = is_step;
                 self.moves = self.moves.wrapping_add(1);
-                self.rest = self.rest.map(Rest::without_departure);
+                self.rest = self
+                    .rest
+                    .map(|rest| rest.without_departure().without_deadline());
                 self.clock.reset_progress();
             }
             Command::Choose(pacing) => self.choose(pacing),
@@ -83,6 +88,9 @@ impl Playback {
             Command::ExpectRest(rest) => {
                 self.rest = rest;
                 self.clock.reset_progress();
+            }
+            Command::KeepDeadline(event) => {
+                self.keep_deadline(event, self.clock.wait.map_or(0.0, |wait| wait.ms))
             }
             Command::SettleRest => self.rest = self.rest.map(Rest::settled),
             Command::Reset => self.reset(),
@@ -108,6 +116,9 @@ impl Playback {
         }
         if let (Pause::Rest(at), Some(rest)) = (reason, &mut self.rest) {
             rest.reach(at);
+        }
+        if reason == Pause::User {
+            self.rest = self.rest.map(Rest::without_deadline);
         }
     }
 

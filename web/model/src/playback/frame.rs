@@ -1,6 +1,6 @@
 //! Advances a run by one animation frame, within the frame's time budget.
 
-use super::{Pause, Playback, Tempo};
+use super::{Pause, Playback, Rest, Tempo};
 use crate::run::session::Session;
 use quorumscope_engine::base::time::{Span, Time};
 
@@ -61,7 +61,32 @@ impl Limits {
 impl Playback {
     /// Begins a frame at a wall time. Returns the milliseconds that it plays.
     pub fn begin_frame(&mut self, wall_ms: f64) -> f64 {
-        self.clock.frame(wall_ms)
+        let is_awaited = self.is_advancing() && self.rest.is_some_and(Rest::is_awaited);
+        // No frames come while playback stands still, so the first one after that is not a slow one.
+        let is_punctual = is_awaited && self.was_awaited;
+        self.was_awaited = is_awaited;
+        self.frame_ms = self.clock.frame(wall_ms, is_punctual);
+        self.frame_ms
+    }
+
+    /// Begins to skip to the deciding `event`, unless the deadline leaves `reading_ms` for the caption.
+    pub(super) fn keep_deadline(&mut self, event: Time, reading_ms: f64) {
+        let is_last = self.clock.wait.is_some_and(|wait| wait.end >= event);
+        if self.has_deadline()
+            && let Some(rest) = &mut self.rest
+        {
+            rest.keep_deadline(reading_ms, is_last);
+        }
+    }
+
+    /// Where a frame ends that skips to the deciding event; `None` while there is time to play.
+    fn skip(&mut self, now: Time, event: Option<Time>, elapsed: f64) -> Option<Time> {
+        let event = event?;
+        // A caption that has begun may stay for as long as there is any time.
+        self.keep_deadline(event, 0.0);
+        let skipped = self.rest?.skipped(event.since(now), elapsed)?;
+        self.clock.hurry(Some(skipped.0 as f64 / elapsed.max(1.0)));
+        Some(now + skipped)
     }
 
     /// Sets the speed for this frame of the way to a rest, of which `left` remains.
@@ -116,7 +141,10 @@ impl Playback {
             .flatten()
             .min();
         let is_idle = || !limits.others_have_traffic && !session.has_moving_messages();
-        let until = self.clock.advance(elapsed, now, due, &is_idle);
+        let until = match self.skip(now, limits.rest, elapsed) {
+            Some(until) => until,
+            None => self.clock.advance(elapsed, now, due, &is_idle),
+        };
         if limits.should_restart(now, due, self.is_looping) {
             if limits.reading_ms > 0.0 {
                 return None;

@@ -1,12 +1,36 @@
 //! The way to the deciding event, on which playback comes to rest after a change.
+//!
+//! A button asks for a story, so playback waits for each of its captions. A visitor who moves a setting
+//! asks for a result, so that way has a deadline: playback tells the captions that can be read in
+//! time, and skips the rest of the way.
 
 use quorumscope_engine::base::time::{Span, Time};
 
 /// If the event is far, playback shows the start and the end of the way at normal speed, and passes
 /// quickly over the middle. These are the three durations, in milliseconds of wall time.
-const START_MS: f64 = 8_000.0;
-const MIDDLE_MS: f64 = 2_500.0;
-const END_MS: f64 = 8_000.0;
+#[derive(Clone, Copy, Debug)]
+struct Schedule {
+    start_ms: f64,
+    middle_ms: f64,
+    end_ms: f64,
+}
+
+const USUAL: Schedule = Schedule {
+    start_ms: 8_000.0,
+    middle_ms: 2_500.0,
+    end_ms: 8_000.0,
+};
+/// The schedule under a deadline, which leaves some seconds for the waits of captions.
+const BRISK: Schedule = Schedule {
+    start_ms: 5_000.0,
+    middle_ms: 1_500.0,
+    end_ms: 4_000.0,
+};
+
+/// The wall time after a change of a setting by which playback rests, in milliseconds.
+const DEADLINE_MS: f64 = 14_000.0;
+/// The wall time in which playback skips to the event, in milliseconds.
+const SKIP_MS: f64 = 1_200.0;
 /// The wall time in which a remainder of the middle is passed.
 const REMAINDER_MS: f64 = 100.0;
 
@@ -31,6 +55,10 @@ pub struct Rest {
     played_ms: f64,
     /// For how long the end of the way plays at normal speed.
     end_ms: f64,
+    schedule: Schedule,
+    has_deadline: bool,
+    /// Once playback skips to the event, the value of `played_ms` at which it arrives.
+    arrival_ms: Option<f64>,
     reached: Option<Time>,
     /// Whether only a link says where the event is.
     is_unconfirmed: bool,
@@ -48,10 +76,63 @@ impl Rest {
             action,
             departure,
             played_ms: 0.0,
-            end_ms: END_MS,
+            end_ms: USUAL.end_ms,
+            schedule: USUAL,
+            has_deadline: false,
+            arrival_ms: None,
             reached: None,
             is_unconfirmed: false,
         }
+    }
+
+    /// The same rest, reached by the deadline.
+    pub(crate) const fn with_deadline(self) -> Self {
+        Self {
+            end_ms: BRISK.end_ms,
+            schedule: BRISK,
+            has_deadline: true,
+            ..self
+        }
+    }
+
+    /// Lifts the deadline, because the user has taken over.
+    pub(super) const fn without_deadline(self) -> Self {
+        Self {
+            has_deadline: false,
+            arrival_ms: None,
+            ..self
+        }
+    }
+
+    /// Whether playback is on its way, and has a deadline.
+    pub(super) fn has_deadline(self) -> bool {
+        self.has_deadline && self.is_awaited()
+    }
+
+    /// Whether playback skips to the event, to keep the deadline.
+    pub(super) fn is_skipping(self) -> bool {
+        self.has_deadline() && self.arrival_ms.is_some()
+    }
+
+    /// Begins to skip unless there is time for a caption that still needs `reading_ms`. After any
+    /// caption but the last, there must also be time to skip.
+    pub(super) fn keep_deadline(&mut self, reading_ms: f64, is_last: bool) {
+        let needed_ms = reading_ms.max(0.0) + if is_last { 0.0 } else { SKIP_MS };
+        if self.has_deadline() && self.played_ms + needed_ms > DEADLINE_MS {
+            let arrival_ms = DEADLINE_MS.min(self.played_ms + SKIP_MS);
+            self.arrival_ms.get_or_insert(arrival_ms);
+        }
+    }
+
+    /// While playback skips, how much of the way that is `left` a frame passes.
+    pub(super) fn skipped(self, left: Span, frame_ms: f64) -> Option<Span> {
+        let later_ms = self.arrival_ms.filter(|_| self.has_deadline())? - self.played_ms;
+        if later_ms <= 0.0 {
+            return Some(left);
+        }
+        Some(Span(
+            (left.0 as f64 * frame_ms / (frame_ms + later_ms)) as u64,
+        ))
     }
 
     /// The rest at the moment of a link.
@@ -121,8 +202,13 @@ impl Rest {
 
     /// Notes that a story is being told. It is never hurried, so a long one shortens the end instead.
     pub(super) fn note_story(&mut self) {
-        let left_ms = START_MS + MIDDLE_MS + END_MS - self.played_ms;
-        self.end_ms = left_ms.clamp(END_MS / 2.0, END_MS);
+        let Schedule {
+            start_ms,
+            middle_ms,
+            end_ms,
+        } = self.schedule;
+        let left_ms = start_ms + middle_ms + end_ms - self.played_ms;
+        self.end_ms = left_ms.clamp(end_ms / 2.0, end_ms);
     }
 
     /// Counts a frame of the way, of which `left` remains. Returns the speed that passes its middle
@@ -130,7 +216,12 @@ impl Rest {
     pub(super) fn hurried_speed(&mut self, left: Span, speed: f64, frame_ms: f64) -> Option<f64> {
         self.played_ms += frame_ms;
         let middle = left.0 as f64 - speed * self.end_ms;
-        let needed = middle / (START_MS + MIDDLE_MS - self.played_ms).max(REMAINDER_MS);
-        (self.played_ms > START_MS && needed > speed).then_some(needed)
+        let Schedule {
+            start_ms,
+            middle_ms,
+            ..
+        } = self.schedule;
+        let needed = middle / (start_ms + middle_ms - self.played_ms).max(REMAINDER_MS);
+        (self.played_ms > start_ms && needed > speed).then_some(needed)
     }
 }

@@ -3,6 +3,9 @@
 use super::{BEFORE_PAINT_MS, Effect, SLICE_MS, State};
 use std::rc::Rc;
 
+/// The most wall time of a frame's background work while playback has a deadline, in milliseconds.
+const MAX_PUNCTUAL_SLICE_MS: f64 = 100.0;
+
 /// The browser, or a test's substitute.
 pub trait Environment {
     /// The wall time, in milliseconds.
@@ -46,6 +49,10 @@ impl State {
     pub(super) fn background_deadline(&self) -> Deadline {
         let ms = match (self.paints_first, self.playback.is_playing()) {
             (true, _) => BEFORE_PAINT_MS,
+            // A deadline needs the replays, so they keep their share of slow frames.
+            (false, true) if self.playback.has_deadline() => {
+                (self.playback.frame_ms() / 2.0).clamp(SLICE_MS, MAX_PUNCTUAL_SLICE_MS)
+            }
             (false, true) => SLICE_MS,
             (false, false) => 2.0 * SLICE_MS,
         };

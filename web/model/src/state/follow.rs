@@ -91,8 +91,11 @@ pub(crate) fn follow(state: &mut State, cue: Cue) {
     let jumps = is_still && start.is_some() && !matches!(cue, Cue::Passage(..));
     let approach = if jumps { Approach::Jump } else { approach };
     let departure = (jumps || state.playback.is_playing()).then_some(start.unwrap_or(now));
-    let rest = may_rest(state).then_some(Rest::ahead(approach, action, departure));
-    expect_rest(state, rest);
+    let mut rest = Rest::ahead(approach, action, departure);
+    if cue == Cue::Setting && start.is_some() {
+        rest = rest.with_deadline();
+    }
+    expect_rest(state, may_rest(state).then_some(rest));
     prepare_announcement(state, cue, start);
 }
 

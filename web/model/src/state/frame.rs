@@ -53,8 +53,8 @@ impl State {
 
     /// Advances the run by the wall time since the last frame, and pauses where it must.
     fn play(&mut self, wall: f64) {
-        // Nothing is animated during a long seek, so it gets a longer slice.
-        let slice = if self.track.session.busy() {
+        // A long seek or a skip need not be smooth, so it gets a longer slice.
+        let slice = if self.track.session.busy() || self.playback.is_skipping() {
             LOOK_AHEAD_MS
         } else {
             SLICE_MS

@@ -5,6 +5,7 @@ use crate::playback::Tempo;
 use crate::run::present::Present;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::t;
+use quorumscope_engine::trace::EventId;
 use quorumscope_explain::narrator::Topic;
 use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::story::{Beat, Part, Story};
@@ -103,18 +104,7 @@ impl<'a> Position<'a> {
             true => previous.topic == SHORTCUT,
             false => is_late && step.line.beat.is_none() && step.during.end < next,
         };
-        is_due.then(|| Caption {
-            line: Line::summary(
-                (step.line.last.0, self.now),
-                Tone::Step,
-                t!("Skipping ahead.").into(),
-            ),
-            topic: SHORTCUT,
-            during: self.now..next,
-            clearest: self.now,
-            tempo: Tempo::Wait,
-            is_sequel: true,
-        })
+        is_due.then(|| skipping((step.line.last.0, self.now), next))
     }
 
     /// The caption during playback. `ordinary` gives that of the present step.
@@ -160,6 +150,20 @@ impl<'a> Position<'a> {
     }
 }
 
+/// The caption that leads from a `place`, which is the latest event and the present instant, straight
+/// to the instant `end`.
+pub(crate) fn skipping(place: (EventId, Time), end: Time) -> Caption {
+    let (_, now) = place;
+    Caption {
+        line: Line::summary(place, Tone::Step, t!("Skipping ahead.").into()),
+        topic: SHORTCUT,
+        during: now..end,
+        clearest: now,
+        tempo: Tempo::Wait,
+        is_sequel: true,
+    }
+}
+
 /// A beat as a line of narration.
 pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
     let tone = match beat.part {
@@ -173,7 +177,7 @@ pub(crate) fn line(beat: &Beat, present: &Present) -> Line {
     Line {
         nodes: beat.nodes.clone(),
         beat: Some(beat.part),
-        ..Line::summary(place, tone, beat.after_title())
+        ..Line::summary(place, tone, beat.says.clone())
     }
 }
 

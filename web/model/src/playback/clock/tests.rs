@@ -67,9 +67,11 @@ fn speed_is_formatted_with_three_digits() {
 #[test]
 fn frame_time_is_capped() {
     let mut clock = Clock::default();
-    assert_eq!(clock.frame(0.0), 0.0);
-    assert_eq!(clock.frame(3_600_000.0), MAX_FRAME_MS);
-    assert_eq!(clock.frame(3_599_000.0), 0.0);
+    assert_eq!(clock.frame(0.0, false), 0.0);
+    assert_eq!(clock.frame(3_600_000.0, false), MAX_FRAME_MS);
+    assert_eq!(clock.frame(3_599_000.0, false), 0.0);
+    assert_eq!(clock.frame(3_599_400.0, true), 400.0);
+    assert_eq!(clock.frame(7_200_000.0, true), MAX_PUNCTUAL_FRAME_MS);
 }
 
 #[test]

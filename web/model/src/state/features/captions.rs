@@ -18,7 +18,6 @@ use crate::ui::Part;
 use crate::visibility::Fact;
 use quorumscope_course::lesson::Task;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::trace::event_log::EventLog;
 use quorumscope_engine::trace::{Event, event_index};
 use quorumscope_explain::account::passages::Passages;
@@ -26,7 +25,7 @@ use quorumscope_explain::narrator::Level;
 use quorumscope_explain::narrator::caption::{Violation, fallback, most_severe, violations};
 use quorumscope_explain::narrator::story::NarratedLog;
 use quorumscope_explain::narrator::{Line, Narrator, Tone};
-use quorumscope_explain::outcome::Outcome;
+use quorumscope_explain::outcome::{Outcome, story};
 use quorumscope_systems::Presentation;
 use std::rc::Rc;
 use std::task::Poll;
@@ -76,7 +75,7 @@ impl Controller for Captions {
                 state.track.features.captions.answer = answer_line(state);
                 state.track.features.captions.stop = clicker::line(state);
                 state.track.features.captions.closing =
-                    closing::of(state, paused_beat(state).is_some());
+                    closing::closing_caption(state, paused_beat(state).is_some());
             }
             _ => {}
         }
@@ -115,17 +114,14 @@ impl Captioner {
         outcome: Poll<Option<&Outcome>>,
     ) -> Option<Rc<Line>> {
         if let Some(answer) = &self.answer {
-            return Some(Rc::new(names.line(answer)));
+            return Some(Rc::new(names.line_with_exact_times(answer)));
         }
         let closing = self
             .closing
             .as_ref()
             .and_then(|closing| closing.line(outcome));
         let told = self.stop.as_ref().or(closing.as_ref());
-        let mut line = names.line(told.or(self.line())?);
-        line.text = with_rounded_times(&line.text);
-        line.why = line.why.as_deref().map(with_rounded_times);
-        Some(Rc::new(line))
+        Some(Rc::new(names.line(told.or(self.line())?)))
     }
 
     /// Why the action of the present instant has no effect, if it has none.
@@ -194,9 +190,15 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
             captioner.steps.yield_to(stories::told(state));
             let position = Position::of(stories::told(state), present.now);
             let caption = position.caption(present, || {
-                let caption = captioner
-                    .steps
-                    .caption(narrator, (world, present, phases), viewer);
+                let mut caption =
+                    captioner
+                        .steps
+                        .caption(narrator, (world, present, phases), viewer);
+                let has_reason = teaches(state) && caption.add_reason(narrator, phases, present);
+                if has_reason && !is_repeat(state, &caption) {
+                    // The messages travel for as long as the two sentences take to read.
+                    caption.tempo = Tempo::Wait;
+                }
                 if skips(state, &caption, previous.as_ref()) {
                     captioner.steps.skip(present, phases)
                 } else {
@@ -214,7 +216,32 @@ fn update_caption(state: &mut State) -> Vec<Violation> {
     });
     state.track.features.captions = captioner;
     wait_for_caption(state, previous.as_ref(), passage_ms);
+    keep_deadline(state, previous.as_ref());
     violated
+}
+
+/// Skips to the deciding event in place of a new caption that could not be read before playback's
+/// deadline.
+fn keep_deadline(state: &mut State, previous: Option<&Caption>) {
+    let Some(event) = follow::rest_ahead(state) else {
+        return;
+    };
+    let shown = state.track.features.captions.playing.as_ref().zip(previous);
+    if shown.is_none_or(|(caption, previous)| !caption.line.reads_as(&previous.line)) {
+        state.playback.apply(Command::KeepDeadline(event));
+    }
+    if state.playback.is_skipping() && state.playback.is_playing() {
+        let present = &state.track.present;
+        let place = (present.events.saturating_sub(1), present.now);
+        state.track.features.captions.playing = Some(beats::skipping(place, event));
+        state.playback.apply(Command::WaitFor(None));
+    }
+}
+
+/// Whether captions say why each phase is needed. A run with faults is about those, and a visitor who
+/// has moved a setting is waiting for its result.
+fn teaches(state: &State) -> bool {
+    !story::is_possible(&state.track.scenario) && !state.playback.has_deadline()
 }
 
 /// The written caption of a run that plays, and its remaining wall time.

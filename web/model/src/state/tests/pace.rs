@@ -22,6 +22,26 @@ impl Page {
         seconds
     }
 
+    /// Plays on a device that draws a frame every `frame_ms`, until playback stops or for a minute.
+    /// Returns each caption with the seconds for which it stayed.
+    fn watch_slowly(&mut self, frame_ms: f64) -> Vec<(String, f64)> {
+        let mut captions: Vec<(String, f64)> = Vec::new();
+        let start = self.browser.wall.get();
+        let mut wall = start;
+        while self.state.playback.is_playing() && wall < start + 60_000.0 {
+            let caption = self.state.view.caption.as_ref();
+            let text = caption.map(|line| line.titled()).unwrap_or_default();
+            match captions.last_mut().filter(|(last, _)| *last == text) {
+                Some((_, seconds)) => *seconds += frame_ms / 1000.0,
+                None => captions.push((text, frame_ms / 1000.0)),
+            }
+            wall += frame_ms;
+            self.browser.wall.set(wall);
+            self.act(External::Frame(wall));
+        }
+        captions
+    }
+
     fn of_system(name: &str) -> Self {
         let mut page = Self::open("?autoplay=0");
         page.act(Change::System(name.into()));
@@ -103,14 +123,59 @@ fn a_main_setting_plays_from_the_start_to_its_deciding_event() {
     let mut page = Page::open("?n=4");
     page.act(edit("behaviour", Move::Behaviour("silent".into())));
     page.act(edit("traitors", Move::Traitors(2)));
-    assert!(page.watch() < 20.0);
+    assert!(page.watch() < 15.0);
     assert_eq!(page.told().map(|it| it.0), Some(NoQuorum));
     page.act(edit("traitors", Move::Traitors(0)));
     page.act(edit("mean-latency", Move::Latency(Span::from_ms(400))));
-    // Playback also holds on three closed rings, for 0.6 s each.
-    assert!(page.now() == Time::ZERO && page.watch() < 20.0 + 1.8);
+    assert!(page.now() == Time::ZERO && page.watch() < 15.0);
     assert_eq!(page.told().map(|it| it.0), Some(TimeoutTooShort));
     assert!(!page.state.view.is_over());
+}
+
+#[test]
+fn a_main_setting_reaches_its_deciding_event_within_15_seconds_however_slow_the_frames() {
+    let moves = [
+        ("traitors", Move::Traitors(1)),
+        ("traitors", Move::Traitors(2)),
+        ("size", Move::Size(7)),
+        ("mean-latency", Move::Latency(Span::from_ms(400))),
+    ];
+    for (id, change) in moves {
+        let rests = [FRAME_MS, 400.0].map(|frame_ms| {
+            let mut page = Page::open("?n=4");
+            page.act(Action::Edit(Edit::moving(id, change.clone())));
+            let captions = page.watch_slowly(frame_ms);
+            let seconds: f64 = captions.iter().map(|(_, seconds)| seconds).sum();
+            assert!(seconds < 15.0, "{id}, {frame_ms} ms a frame: {seconds} s");
+            page.settle();
+            assert!(page.state.view.is_resting, "{id}, {frame_ms} ms a frame");
+            page.now()
+        });
+        assert_eq!(rests[0], rests[1], "{id}");
+    }
+}
+
+#[test]
+fn a_deadline_drops_whole_captions_and_a_pause_lifts_it() {
+    let with_traitor = || {
+        let mut page = Page::open("?n=4");
+        page.act(Action::Edit(Edit::moving("traitors", Move::Traitors(1))));
+        page
+    };
+    let hurried = with_traitor().watch_slowly(FRAME_MS);
+    let mut page = with_traitor();
+    page.act(Navigation::Toggle);
+    page.act(Navigation::Toggle);
+    let whole = page.watch_slowly(FRAME_MS);
+    let (last, told) = hurried.split_last().unwrap();
+    assert_eq!(last.0, "Skipping ahead.");
+    assert!(told.len() >= 3 && whole.len() > hurried.len(), "{whole:?}");
+    for ((text, seconds), (same, unhurried)) in told.iter().zip(&whole) {
+        assert!(
+            text == same && *seconds > 0.9 * unhurried,
+            "{hurried:?} {whole:?}"
+        );
+    }
 }
 
 #[test]
