@@ -57,6 +57,8 @@ pub struct Progress<'a> {
     pub is_unattacked: bool,
     /// Whether its work is blocked now.
     pub is_stalled: bool,
+    /// Whether a quorum is reachable, and a timeout runs that can replace its leader.
+    pub may_replace_leader: bool,
     /// Whether a client has given up.
     pub has_failed_request: bool,
     /// Whether it is about agreement, and no correct node has decided.
@@ -76,6 +78,8 @@ pub enum Standing<'a> {
     Unattacked,
     /// Its outcome has something to object to.
     Judged(&'a Outcome),
+    /// Its work waits for a leader, which a timeout can bring.
+    AwaitsLeader,
     /// Its work is blocked.
     Stalled,
     /// A client has given up.
@@ -100,6 +104,7 @@ impl<'a> Standing<'a> {
         match progress.outcome {
             _ if progress.is_unattacked && !has_failed => Self::Unattacked,
             Some(outcome) if outcome.grade() != Grade::Good => Self::Judged(outcome),
+            None if progress.is_stalled && progress.may_replace_leader => Self::AwaitsLeader,
             None if progress.is_stalled => Self::Stalled,
             None if progress.has_failed_request => Self::RequestsFailed,
             None if progress.lacks_decision && progress.has_ended => Self::NeverDecided,
@@ -118,7 +123,7 @@ impl<'a> Standing<'a> {
             Self::Judged(outcome) => outcome.grade(),
             Self::Stalled | Self::RequestsFailed | Self::NeverDecided => Grade::Failed,
             Self::Undecided | Self::Unchecked => Grade::Unchecked,
-            Self::Unguaranteed => Grade::Doubtful,
+            Self::AwaitsLeader | Self::Unguaranteed => Grade::Doubtful,
             Self::Holds => Grade::Good,
         }
     }

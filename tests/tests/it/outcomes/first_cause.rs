@@ -73,6 +73,7 @@ fn a_run_that_had_nothing_to_decide_has_not_failed() {
             outcome,
             is_unattacked: false,
             is_stalled: false,
+            may_replace_leader: false,
             has_failed_request: false,
             lacks_decision: true,
             has_ended: true,

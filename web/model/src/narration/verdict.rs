@@ -6,10 +6,13 @@ use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::overview::Topic;
 use quorumscope_engine::model::spec::Focus;
-use quorumscope_engine::t;
 use quorumscope_engine::text::times::rounded;
+use quorumscope_engine::{t, text};
 use quorumscope_explain::outcome::{Grade, Outcome, OutcomeKind, Progress, Standing};
 use quorumscope_systems::declared::explains_outcomes;
+
+/// The verdict while no node has decided. A system can give it another name among its labels.
+const NO_DECISION: &str = text!("No decision");
 
 /// What is known of a run besides its present state, and may be shown.
 #[derive(Clone, Copy, Debug, Default)]
@@ -18,6 +21,8 @@ pub struct Known<'a> {
     pub outcome: Option<&'a Outcome>,
     /// Whether its system's bound fails at present.
     pub is_beyond_bound: bool,
+    /// Whether its work is blocked although the correct nodes that can reach each other are a quorum.
+    pub is_stalled_with_quorum: bool,
     /// Whether it is over, and was meant to show an attack that did not take place.
     pub is_unattacked: bool,
     /// Whether a client has given up, where no outcome tells it.
@@ -100,10 +105,14 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         true => is_checked && present.request_and_response_counts().1 > 0,
         false => has_decided || is_checked && (present.ended || known.outcome.is_some()),
     };
+    let leader = present.spec.words.leads.filter(|_| is_consensus);
     let standing = Standing::of(Progress {
         outcome: known.outcome,
         is_unattacked: known.is_unattacked,
         is_stalled: present.board.headline.alert.is_some(),
+        may_replace_leader: leader.is_some()
+            && known.is_stalled_with_quorum
+            && has_timeout(present),
         has_failed_request: known.has_failed_request,
         lacks_decision: tells_agreement && !has_decided,
         has_ended: present.ended,
@@ -121,10 +130,17 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
             nothing_failed(present)
         }
         Standing::Judged(outcome) => outcome.title(),
+        Standing::AwaitsLeader => {
+            let leader = leader.unwrap_or_default();
+            return (
+                standing.grade(),
+                t!("Waiting for a working {leader}", leader),
+            );
+        }
         Standing::Stalled if is_consensus => t!("No progress"),
         Standing::Stalled => t!("Disrupted"),
         Standing::RequestsFailed => t(OutcomeKind::RequestsFailed.title()),
-        Standing::Undecided | Standing::NeverDecided => t!("No decision"),
+        Standing::Undecided | Standing::NeverDecided => t(present.spec.word(NO_DECISION)),
         Standing::Unchecked => "",
         Standing::Unguaranteed => t!("Holds, but not guaranteed"),
         Standing::Holds if tells_agreement => t!("Agreement holds"),
@@ -132,6 +148,13 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         Standing::Holds => return (standing.grade(), name_kept(present, known.focus)),
     };
     (standing.grade(), text.into())
+}
+
+/// Whether a correct node has a timeout that can still expire in this run.
+fn has_timeout(present: &Present) -> bool {
+    let mut statuses = present.actors.iter().map(|actor| actor.status);
+    !present.ended
+        && statuses.any(|status| status.up && status.honest && status.pending_timeout.is_some())
 }
 
 /// Names a property that was checked and holds: that in focus, or else the gravest.

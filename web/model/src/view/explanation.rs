@@ -115,13 +115,14 @@ impl View {
         let counts = is_wanted(Fact::OtherNodes)
             && (!present.spec.is_programmable() || self.ui.place.study.is_some());
         let requests = counts.then(|| reader.with_world(Requests::of));
+        let is_stalled = present.board.headline.alert.is_some();
+        let bound_holds = || Some(reader.with_world(outcome::bound)?.holds);
         Known {
             outcome,
             is_beyond_bound: has_traitor
                 && is_wanted(Fact::Outcome)
-                && reader
-                    .with_world(outcome::bound)
-                    .is_some_and(|bound| !bound.holds),
+                && bound_holds() == Some(false),
+            is_stalled_with_quorum: is_stalled && bound_holds() == Some(true),
             is_unattacked: false,
             is_demo: Presentation::of(&self.scenario).preset.is_some(),
             focus: reader.with_world(present.spec.focus),

@@ -199,3 +199,38 @@ fn a_job_whose_client_has_crashed_is_not_green() {
     page.settle();
     assert_eq!(page.state.view.verdict().grade, Grade::Failed);
 }
+
+#[test]
+fn a_stall_with_a_quorum_says_what_the_nodes_wait_for() {
+    let cases = [
+        (
+            "pbft",
+            &[0][..],
+            Grade::Doubtful,
+            "Waiting for a working primary",
+        ),
+        (
+            "hotstuff",
+            &[0],
+            Grade::Doubtful,
+            "Waiting for a working leader",
+        ),
+        (
+            "tendermint",
+            &[0],
+            Grade::Doubtful,
+            "Waiting for a working proposer",
+        ),
+        ("pbft", &[0, 1], Grade::Failed, "No progress"),
+    ];
+    for (system, crashed, grade, text) in cases {
+        let crash = |node| json!({ "at_ms": 0, "do": "crash", "node": node });
+        let script = Vec::from_iter(crashed.iter().map(crash));
+        let document = json!({ "protocol": system, "script": script }).to_string();
+        let mut page = Page::open("?autoplay=0");
+        page.finish(Change::Watch(Scenario::parse(&document).unwrap().into()));
+        page.finish(Navigation::PauseAt(Time(200_000)));
+        let verdict = page.state.view.verdict();
+        assert_eq!((verdict.grade, &*verdict.text), (grade, text), "{document}");
+    }
+}
