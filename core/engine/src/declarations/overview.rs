@@ -70,6 +70,9 @@ pub struct Brief {
     /// A template with the fields of the event's narration. That of a phase follows its title.
     /// If it is empty, the step is not told.
     pub says: &'static str,
+    /// For the caption of a phase, a short sentence that says why the phase is needed. The page adds
+    /// it when a run without faults enters the phase for the first time.
+    pub reason: &'static str,
     /// What its messages say about a value.
     pub speech: Speech,
     /// Which of those events it is for, if not for all.
@@ -89,7 +92,8 @@ impl Brief {
     pub const EVENT: &str = "event:";
 
     /// The caption of a client's request, in a system with phases.
-    pub const REQUEST: &str = text!("{who:a client sends a request|clients send requests}.");
+    pub const REQUEST: &str =
+        text!("{who:a client submits an operation|clients submit operations}.");
 
     /// Whether it is for the messages of a kind.
     #[must_use]
@@ -267,9 +271,10 @@ impl Bound {
         Self {
             threshold: Some(most.saturating_sub(others)),
             holds,
-            description: match holds {
-                true => t!("The bound holds: f = {f} ({others} failed).", f, others),
-                false => t!("No guarantee: f = {f} ({others} failed).", f, others),
+            description: if holds {
+                t!("{f:# faulty node is|# faulty nodes are} tolerated.", f)
+            } else {
+                t!("{f:# faulty node is|# faulty nodes are} too many.", f)
             },
             ..self
         }
@@ -355,7 +360,7 @@ impl Bound {
 
 fn enough(left: u32, quorum: u32) -> String {
     t!(
-        "The bound holds: {left} correct, quorum {quorum}.",
+        "{left:# correct node suffices|# correct nodes suffice} for a quorum of {quorum}.",
         left,
         quorum
     )

@@ -101,6 +101,7 @@ impl<T: Copy> Declared<T> {
             class: self.subject.class.expect("only an event has a caption"),
             name: self.subject.name,
             says,
+            reason: "",
             speech,
             condition,
         }))
@@ -129,6 +130,22 @@ impl<T: Copy> Declared<T> {
     /// told together. A kind that several phases list has one for each.
     pub const fn caption(self, says: &'static str) -> Self {
         self.brief(Speech::Other, None, says)
+    }
+
+    /// Adds to the caption before this call why its phase is needed: see [`Brief::reason`].
+    ///
+    /// # Panics
+    /// At compile time, if the call before was not for a caption.
+    pub const fn because(mut self, reason: &'static str) -> Self {
+        let mut last = MAX_NOTES - 1;
+        while last > 0 && self.notes[last].is_none() {
+            last -= 1;
+        }
+        let Some(Note::Brief(brief)) = &mut self.notes[last] else {
+            panic!("a reason follows a caption");
+        };
+        brief.reason = reason;
+        self
     }
 
     /// Leaves it without any caption, since other steps tell it.

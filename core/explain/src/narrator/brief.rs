@@ -256,7 +256,7 @@ impl Narrator<'_> {
             }
             _ if !is_attack => stretch.brief.says,
             (Speech::Proposal, 2..) if correct.is_empty() => {
-                text!("the traitor proposes {first} to some, {second} to others.")
+                text!("the traitor offers {first} to some, {second} to others.")
             }
             (Speech::Vote | Speech::Confirmation, _) if correct.is_empty() => {
                 text!("only {traitors:a traitor votes|traitors vote}.")
@@ -295,6 +295,14 @@ impl Narrator<'_> {
         let fields = with_values(self.with_quorums(fields), &ballots).nodes("traitors", &traitors);
         let text = self.with_counts(say(template, &fields));
         ((spec.name, template, 0), self.in_phase(stretch, &text))
+    }
+
+    /// The sentence that says why a phase is needed. A caption has none if its `topic` is not the
+    /// phase's usual course.
+    pub fn phase_reason(&self, stretch: &Stretch, topic: Topic) -> Option<&'static str> {
+        let brief = stretch.brief;
+        let is_usual = topic == (self.scenario.spec.name, brief.says, 0);
+        (is_usual && !brief.reason.is_empty()).then(|| t(brief.reason))
     }
 
     /// Whether the votes that a phase confirms were for several values.

@@ -19,7 +19,8 @@ declare!(
     .with_article("a prepare message")
     .narration("{Who} asks every participant for its vote.")
     .hue(Hue::SLATE)
-    .caption(text!("the coordinator asks for votes."));
+    .caption(text!("the coordinator asks for votes."))
+    .because(text!("It may commit only if every participant can."));
 
     pub(crate) const VOTE_YES: Kind = Kind::new(
         text!("vote-yes"),
@@ -29,7 +30,10 @@ declare!(
     )
     .with_article("a yes vote")
     .hue(Hue::SKY)
-    .caption(text!("{who:a participant votes|participants vote} yes."))
+    .caption(text!("{who:a participant says|participants say} yes."))
+    .because(text!(
+        "That is a promise to commit if asked, on which the coordinator can rely."
+    ))
     .purpose(|_| {
         t!(
             "A yes vote is a promise: the participant keeps its locks, and may neither commit nor \
@@ -47,7 +51,10 @@ declare!(
     .with_article("a no vote")
     .hue(Hue::RED)
     // Of simultaneous votes, the one that decides is told.
-    .caption(text!("{who} {who:votes|vote} no."));
+    .caption(text!("{who} {who:says|say} no."))
+    .because(text!(
+        "A single no aborts the transaction, since all must do the same."
+    ));
 
     pub(crate) const COMMIT: Kind = Kind::new(
         text!("commit"),
@@ -58,6 +65,9 @@ declare!(
     .with_article("a commit message")
     .hue(Hue::GREEN)
     .caption(text!("{who} {who:says|say} commit."))
+    .because(text!(
+        "A participant that has voted yes may not decide on its own."
+    ))
     .purpose(|_| {
         t!(
             "The coordinator logs its decision before it sends it, so that it repeats the same \
@@ -70,7 +80,10 @@ declare!(
         Kind::new(text!("abort"), 'A', State, "carries the decision to abort")
             .with_article("an abort message")
             .hue(Hue::RED)
-            .caption(text!("{who} {who:says|say} abort."));
+            .caption(text!("{who} {who:says|say} abort."))
+            .because(text!(
+                "A participant that has voted yes may not decide on its own."
+            ));
 
     pub(crate) const ACK: Kind = Kind::new(
         text!("ack"),
@@ -82,7 +95,8 @@ declare!(
     .hue(Hue::SLATE)
     .caption(text!(
         "{who:a participant confirms|participants confirm} the decision."
-    ));
+    ))
+    .because(text!("The coordinator repeats it until all have done so."));
 
     pub(crate) const DECISION_REQUEST: Kind = Kind::new(
         text!("decision-request"),
@@ -92,7 +106,8 @@ declare!(
     )
     .with_article("a decision request")
     .hue(Hue::SLATE)
-    .caption(text!("{who} {who:asks|ask} for the decision."));
+    .caption(text!("{who} {who:asks|ask} for the decision."))
+    .because(text!("A node in doubt cannot finish without it."));
 
     pub(crate) const PRECOMMIT: Kind = Kind::new(
         text!("precommit"),
@@ -102,7 +117,10 @@ declare!(
     )
     .with_article("a precommit message")
     .hue(Hue::YELLOW)
-    .caption(text!("all have voted yes."));
+    .caption(text!("all have voted yes."))
+    .because(text!(
+        "Knowing that, the participants can finish if the coordinator crashes."
+    ));
 
     pub(crate) const PRECOMMIT_ACK: Kind = Kind::new(
         text!("precommit-ack"),
@@ -114,6 +132,9 @@ declare!(
     .hue(Hue::SLATE)
     .caption(text!(
         "{who:a participant confirms|participants confirm} it."
+    ))
+    .because(text!(
+        "The coordinator waits for that, so that no participant is left in doubt."
     ));
 
     pub(crate) const STATE_REQUEST: Kind = Kind::new(
@@ -124,7 +145,10 @@ declare!(
     )
     .with_article("a state request")
     .hue(Hue::SLATE)
-    .caption(text!("{who} {who:asks|ask} how far the others are."));
+    .caption(text!("{who} {who:asks|ask} how far the others are."))
+    .because(text!(
+        "A backup coordinator must not contradict the first one."
+    ));
 
     pub(crate) const STATE_REPORT: Kind = Kind::new(
         text!("state-report"),
@@ -134,5 +158,8 @@ declare!(
     )
     .with_article("a state report")
     .hue(Hue::SLATE)
-    .caption(text!("{who:a participant answers|participants answer}."));
+    .caption(text!(
+        "{who:a participant reports its|participants report their} state."
+    ))
+    .because(text!("The backup coordinator decides from these reports."));
 );

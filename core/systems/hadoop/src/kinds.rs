@@ -117,7 +117,9 @@ declare!(
     )
     .titled(text!("shuffle fetch"))
     .with_article("a shuffle fetch")
-    .caption(text!("Shuffle: reduce tasks fetch the counts."));
+    .caption(text!(
+        "Shuffle: reduce tasks fetch the counts, which are still only partial."
+    ));
 
     pub(crate) const PARTITION: Kind = Kind::new(
         text!("partition"),

@@ -39,7 +39,10 @@ declare!(
     )
     .titled("REQUEST")
     .with_article("a REQUEST")
-    .caption(Brief::REQUEST);
+    .caption(Brief::REQUEST)
+    .because(text!(
+        "The replicas must agree on the order of all operations."
+    ));
 
     pub(crate) const PROPOSAL: Kind = Kind::new(
         "proposal",
@@ -50,13 +53,17 @@ declare!(
     .titled("PROPOSAL")
     .with_article("a PROPOSAL")
     .narration(
-        "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
-         request}, together with the QC of its parent: PROPOSAL.",
+        "{Who} {who:leads|lead} view {round} and {who:proposes|propose} {value|a request} as the next \
+         block, together with the QC of its parent: PROPOSAL.",
     )
     .speech(Speech::Proposal, PREPARE_CAPTION)
+.because(PREPARE_REASON)
     .caption(PRE_COMMIT_CAPTION)
+    .because(PRE_COMMIT_REASON)
     .caption(COMMIT_CAPTION)
+    .because(COMMIT_REASON)
     .caption(DECIDE_CAPTION)
+    .because(DECIDE_REASON)
     .purpose(|_| {
         t!(
             "Each proposal carries the QC of the block before it. So one round of votes is the \
@@ -78,6 +85,7 @@ declare!(
          next leader}: VOTE.",
     )
     .speech(Speech::Vote, VOTE_CAPTION)
+    .because(VOTE_REASON)
     .purpose(|run| {
         t!(
             "Votes go to one collector, not to everybody. It combines {quorum} of them into a \
@@ -94,12 +102,16 @@ declare!(
                 "{Who} {who:sends|send} {to|all others} the QC of view {round}, which commits a \
                  block: DECIDE.",
             )
-            .caption(DECIDE_CAPTION);
+            .caption(DECIDE_CAPTION)
+            .because(DECIDE_REASON);
 
     pub(crate) const REPLY: Kind = Kind::new("reply", 'A', Request, "tells the client the result")
         .titled("REPLY")
         .with_article("a REPLY")
-        .caption(text!("{who:a replica sends|replicas send} the result."));
+        .caption(text!("{who:a replica sends|replicas send} the result."))
+        .because(text!(
+            "The client compares the results, in case one is false."
+        ));
 
     pub(crate) const NEW_VIEW: Kind = Kind::new(
         "new-view",
@@ -127,7 +139,8 @@ declare!(
     )
     .caption(text!(
         "{who:a replica calls|replicas call} for a new leader."
-    ));
+    ))
+    .because(text!("Otherwise a faulty leader could block all progress."));
 
     pub(crate) const PREPARE: Kind = Kind::new(
         "prepare",
@@ -138,10 +151,11 @@ declare!(
     .titled("PREPARE")
     .with_article("a PREPARE")
     .narration(
-        "{Who} {who:leads|lead} view {round} and {who:proposes|propose} a block with {value|a \
-         request}: PREPARE.",
+        "{Who} {who:leads|lead} view {round} and {who:proposes|propose} {value|a request} as the next \
+         block: PREPARE.",
     )
-    .speech(Speech::Proposal, PREPARE_CAPTION);
+    .speech(Speech::Proposal, PREPARE_CAPTION)
+.because(PREPARE_REASON);
 
     pub(crate) const PREPARE_VOTE: Kind = Kind::new(
         "prepare-vote",
@@ -155,7 +169,8 @@ declare!(
         "{Who} {who:finds|find} the block of view {round} safe, and {who:tells|tell} only the \
          leader: PREPARE vote.",
     )
-    .speech(Speech::Vote, VOTE_CAPTION);
+    .speech(Speech::Vote, VOTE_CAPTION)
+    .because(VOTE_REASON);
 
     pub(crate) const PRE_COMMIT: Kind = Kind::new(
         "pre-commit",
@@ -166,7 +181,8 @@ declare!(
     .titled("PRE-COMMIT")
     .with_article("a PRE-COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the first QC of view {round}: PRE-COMMIT.")
-    .caption(PRE_COMMIT_CAPTION);
+    .caption(PRE_COMMIT_CAPTION)
+    .because(PRE_COMMIT_REASON);
 
     pub(crate) const PRE_COMMIT_VOTE: Kind = Kind::new(
         "pre-commit-vote",
@@ -180,7 +196,8 @@ declare!(
         "{Who} {who:holds|hold} the first QC of view {round}, and {who:tells|tell} the leader: \
          PRE-COMMIT vote.",
     )
-    .speech(Speech::Confirmation, VOTE_CAPTION);
+    .speech(Speech::Confirmation, VOTE_CAPTION)
+    .because(VOTE_REASON);
 
     pub(crate) const COMMIT: Kind = Kind::new(
         "commit",
@@ -191,7 +208,8 @@ declare!(
     .titled("COMMIT")
     .with_article("a COMMIT")
     .narration("{Who} {who:sends|send} {to|all others} the QC of view {round} to lock on: COMMIT.")
-    .caption(COMMIT_CAPTION);
+    .caption(COMMIT_CAPTION)
+    .because(COMMIT_REASON);
 
     pub(crate) const COMMIT_VOTE: Kind = Kind::new(
         "commit-vote",
@@ -205,11 +223,17 @@ declare!(
         "{Who} {who:is|are} locked on the block of view {round}, and {who:tells|tell} the leader: \
          COMMIT vote.",
     )
-    .speech(Speech::Confirmation, VOTE_CAPTION);
+    .speech(Speech::Confirmation, VOTE_CAPTION)
+    .because(VOTE_REASON);
 );
 
 const PREPARE_CAPTION: &str = text!("the leader proposes {first}.");
+const PREPARE_REASON: &str = text!("One replica must choose the order of the blocks.");
 const PRE_COMMIT_CAPTION: &str = text!("the leader sends the first quorum certificate.");
+const PRE_COMMIT_REASON: &str = text!("It proves that a quorum has voted for the block.");
 const COMMIT_CAPTION: &str = text!("the leader sends the next certificate.");
+const COMMIT_REASON: &str = text!("It locks the replicas on the block, against rival proposals.");
 const DECIDE_CAPTION: &str = text!("the last certificate commits the block.");
+const DECIDE_REASON: &str = text!("It proves that a quorum is locked, so no rival can win.");
 const VOTE_CAPTION: &str = text!("{who:a vote goes|votes go} to the leader alone.");
+const VOTE_REASON: &str = text!("That takes far fewer messages than telling everyone.");

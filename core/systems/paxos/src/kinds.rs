@@ -17,6 +17,9 @@ declare!(
     )
     .with_article("a prepare message")
     .caption(text!("{who} {who:opens|open} ballot {round}."))
+    .because(text!(
+        "A value may already be chosen, so a proposer must ask first."
+    ))
     .purpose(|_| {
         t!(
             "The first phase shuts out lower ballots, and finds out whether a value may already be \
@@ -33,8 +36,9 @@ declare!(
     )
     .with_article("a promise")
     .caption(text!(
-        "{who:an acceptor promises|acceptors promise} ballot {round}."
-    ));
+        "{who:an acceptor|acceptors} will refuse ballots below {round}."
+    ))
+    .because(text!("That keeps older proposals from interfering."));
 
     pub(crate) const ACCEPT: Kind = Kind::new(
         text!("accept"),
@@ -45,6 +49,9 @@ declare!(
     .with_article("an accept request")
     .narration("{Who} {who:asks|ask} the acceptors to accept {value} in ballot {round}.")
     .caption(text!("{who} {who:proposes|propose} {value}."))
+    .because(text!(
+        "A value is chosen only once a quorum has voted for it."
+    ))
     .purpose(|_| {
         t!(
             "A value is chosen once a quorum has accepted it in one ballot. No node knows that \
@@ -60,7 +67,10 @@ declare!(
         "says that the sender has accepted a value in a ballot",
     )
     .with_article("an acceptance")
-    .caption(text!("{who:an acceptor accepts|acceptors accept} {value}."));
+    .caption(text!("{who:an acceptor votes|acceptors vote} for {value}."))
+    .because(text!(
+        "Only by counting such votes can a node tell that a value is chosen."
+    ));
 
     pub(crate) const NACK: Kind = Kind::new(
         text!("nack"),
@@ -78,5 +88,8 @@ declare!(
         "tells a learner the chosen value",
     )
     .with_article("a decision")
-    .caption(text!("the learners are told {value}."));
+    .caption(text!(
+        "{who} {who:announces|announce} that {value} is chosen."
+    ))
+    .because(text!("The other nodes cannot see that for themselves."));
 );

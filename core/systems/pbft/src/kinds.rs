@@ -27,7 +27,10 @@ declare!(
     )
     .titled("REQUEST")
     .with_article("a REQUEST")
-    .caption(Brief::REQUEST);
+    .caption(Brief::REQUEST)
+    .because(text!(
+        "The replicas must agree on the order of all operations."
+    ));
 
     pub(crate) const PRE_PREPARE: Kind = Kind::new(
         text!("pre-prepare"),
@@ -38,10 +41,11 @@ declare!(
     .titled("PRE-PREPARE")
     .with_article("a PRE-PREPARE")
     .narration(
-        "{Who}, the primary, {who:proposes|propose} {value|a request} as number {slot} and \
+        "{Who}, the primary, {who:proposes|propose} {value|a request} at sequence number {slot} and \
          {who:tells|tell} {to|all others}: PRE-PREPARE.",
     )
-    .speech(Speech::Proposal, text!("the primary proposes {first}."))
+    .speech(Speech::Proposal, text!("the primary proposes sequence number {slot} for {first}."))
+.because(text!("One replica must choose its position in the order."))
     .purpose(|_| {
         t!(
             "The primary assigns the request a sequence number and proposes it to all backups. Why \
@@ -60,13 +64,14 @@ declare!(
     .titled("PREPARE")
     .with_article("a PREPARE")
     .narration(
-        "{Who} {who:accepts|accept} {value|a request} as number {slot} and {who:tells|tell} \
+        "{Who} {who:accepts|accept} {value|a request} at sequence number {slot} and {who:tells|tell} \
          {to|all others}: PREPARE.",
     )
     .speech(
         Speech::Vote,
         text!("{who:a backup votes|backups vote} for {first}."),
     )
+.because(text!("They tell each other, because the primary might be lying."))
     .purpose(|run| {
         let votes = run.votes();
         t!(
@@ -87,13 +92,14 @@ declare!(
     .titled("COMMIT")
     .with_article("a COMMIT")
     .narration(
-        "{Who} {who:tells|tell} {to|all others} that {who:it is|they are} prepared for number \
+        "{Who} {who:tells|tell} {to|all others} that {who:it is|they are} prepared for sequence number \
          {slot}: COMMIT.",
     )
     .speech(
         Speech::Confirmation,
-        text!("replicas confirm that {first|a request} got a quorum."),
+        text!("replicas confirm that {first|a request} got a quorum of {quorum} votes."),
     )
+.because(text!("Then no later primary can move it."))
     .purpose(|run| {
         t!(
             "Why a second round? A prepared replica does not know whether the others are prepared \
@@ -106,7 +112,8 @@ declare!(
         Kind::new(text!("reply"), 'A', Request, "tells the client the result")
             .titled("REPLY")
             .with_article("a REPLY")
-            .caption(text!("{who:a replica sends|replicas send} the result."))
+            .caption(text!("{who:a replica has executed the operation, and sends|replicas have executed the operation, and send} the result."))
+.because(text!("The client compares the results, in case one is false."))
             .purpose(|run| {
                 t!(
                     "Each replica executes the request and replies. The client accepts a result \
@@ -138,6 +145,9 @@ declare!(
     )
     .caption(text!(
         "{who:a replica calls|replicas call} for a new primary."
+    ))
+    .because(text!(
+        "Otherwise a faulty primary could block all progress."
     ));
 
     pub(crate) const NEW_VIEW: Kind = Kind::new(
@@ -152,7 +162,10 @@ declare!(
         "{Who}, the new primary, {who:opens|open} view {round} and {who:proves|prove}[ to {to}] \
          what carries over: NEW-VIEW.",
     )
-    .caption(text!("{who} takes over."));
+    .caption(text!("{who} takes over."))
+    .because(text!(
+        "It shows which requests are prepared, so that none loses its position."
+    ));
 
     pub(crate) const STATE_REQUEST: Kind = Kind::new(
         text!("state-request"),
@@ -163,7 +176,7 @@ declare!(
     .titled("STATE-REQUEST")
     .with_article("a STATE-REQUEST")
     .narration(
-        "{Who} {who:asks|ask} {to|all others} whether {who:it|they} missed anything[ after number \
+        "{Who} {who:asks|ask} {to|all others} whether {who:it|they} missed anything[ after sequence number \
          {slot}]: STATE-REQUEST.",
     );
 
@@ -182,8 +195,8 @@ declare!(
         Request,
         "forwards a client's request to the primary",
     )
-    .titled("RELAY")
-    .with_article("a RELAY");
+    .titled(text!("forwarded REQUEST"))
+    .with_article("a forwarded REQUEST");
 
     pub(crate) const STATUS: Kind =
         Kind::new(text!("status"), 'T', State, "reports the sender's progress")

@@ -20,7 +20,10 @@ declare!(
         "asks the leader to execute a command",
     )
     .with_article("a request")
-    .caption(Brief::REQUEST);
+    .caption(Brief::REQUEST)
+    .because(text!(
+        "The servers must agree on the order of all operations."
+    ));
 
     pub(crate) const APPEND: Kind = Kind::new(
         text!("append"),
@@ -35,6 +38,9 @@ declare!(
          {who:replicates|replicate} it to {to|all followers}.",
     )
     .caption(text!("the leader sends {value|its entries}."))
+    .because(text!(
+        "An entry must be on several servers to survive a crash."
+    ))
     .purpose(|_| {
         t!(
             "Only the leader orders commands, so all logs get the same order. It replicates an \
@@ -53,6 +59,9 @@ declare!(
     .with_article("an AppendEntries reply")
     .caption(text!(
         "{who:a follower answers|followers answer} the leader."
+    ))
+    .because(text!(
+        "An entry is committed only once a majority has stored it."
     ))
     .purpose(|scenario| {
         let votes = scenario.votes();
@@ -73,6 +82,9 @@ declare!(
     )
     .with_article("a reply")
     .caption(text!("the leader sends the result."))
+    .because(text!(
+        "One answer is enough, because servers may crash but never lie."
+    ))
     .purpose(|_| {
         t!(
             "The client trusts a single reply, because Raft assumes that servers fail only by \
@@ -97,12 +109,18 @@ declare!(
     )
     .titled("RequestVote")
     .with_article("a RequestVote")
-    .caption(text!("{who} {who:asks|ask} for votes."));
+    .caption(text!("{who} {who:asks|ask} for votes."))
+    .because(text!(
+        "Only a server with the votes of a majority may lead."
+    ));
 
     pub(crate) const VOTE: Kind = Kind::new(text!("vote"), 'v', View, "grants or denies the vote")
         .titled(text!("RequestVote reply"))
         .with_article("a RequestVote reply")
-        .caption(text!("{who:a server answers|servers answer} {to}."));
+        .caption(text!("{who:a server answers|servers answer} {to}."))
+        .because(text!(
+            "Each has one vote per term, so two candidates cannot both win."
+        ));
 
     pub(crate) const ELSEWHERE: Kind = Kind::new(
         text!("elsewhere"),

@@ -18,7 +18,10 @@ declare!(
     )
     .titled("REQUEST")
     .with_article("a REQUEST")
-    .caption(Brief::REQUEST);
+    .caption(Brief::REQUEST)
+    .because(text!(
+        "The validators must agree on the order of all operations."
+    ));
 
     pub(crate) const PROPOSAL: Kind = Kind::new(
         text!("proposal"),
@@ -34,8 +37,11 @@ declare!(
     )
     .speech(
         Speech::Proposal,
-        text!("the proposer offers {first|a value}."),
+        text!("{who} {who:offers|offer} {first|a value}."),
     )
+    .because(text!(
+        "The validators take turns, so that a faulty one cannot block progress."
+    ))
     .purpose(|_| {
         t!(
             "The validators take turns as proposer: each height and each round has the next one, \
@@ -60,6 +66,9 @@ declare!(
         Speech::Vote,
         text!("{who:a validator votes|validators vote} for {first|nil}."),
     )
+    .because(text!(
+        "They tell each other, because the proposer might be lying."
+    ))
     .purpose(|run| {
         t!(
             "Each validator prevotes for the proposal, or for nil. {quorum} prevotes for one value \
@@ -84,6 +93,9 @@ declare!(
         Speech::Confirmation,
         text!("{who:a validator locks|validators lock} {first|no value}."),
     )
+    .because(text!(
+        "The locks of a quorum keep later rounds from deciding another value."
+    ))
     .purpose(|run| {
         t!(
             "Why does a polka not decide? The others may not have seen it. Only {quorum} \
@@ -97,7 +109,10 @@ declare!(
         Kind::new(text!("reply"), 'A', Request, "tells the client the result")
             .titled("REPLY")
             .with_article("a REPLY")
-            .caption(text!("{who:a validator sends|validators send} the result."));
+            .caption(text!("{who:a validator sends|validators send} the result."))
+            .because(text!(
+                "The client compares the results, in case one is false."
+            ));
 
     pub(crate) const GOSSIP: Kind = Kind::new(
         text!("gossip"),

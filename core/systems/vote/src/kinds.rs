@@ -23,7 +23,8 @@ declare!(
     .titled(text!("REPORT(0)"))
     .with_article("a REPORT(0)")
     .hue(Hue::BLUE)
-    .caption(REPORT_CAPTION);
+    .caption(REPORT_CAPTION)
+    .because(REPORT_REASON);
 
     pub(crate) const REPORT_1: Kind = Kind::new(
         text!("report-1"),
@@ -34,7 +35,8 @@ declare!(
     .titled(text!("REPORT(1)"))
     .with_article("a REPORT(1)")
     .hue(Hue::ORANGE)
-    .caption(REPORT_CAPTION);
+    .caption(REPORT_CAPTION)
+    .because(REPORT_REASON);
 
     pub(crate) const PROPOSE_0: Kind = Kind::new(
         text!("propose-0"),
@@ -45,7 +47,8 @@ declare!(
     .titled(text!("PROPOSE(0)"))
     .with_article("a PROPOSE(0)")
     .hue(Hue::BLUE)
-    .caption(PROPOSE_CAPTION);
+    .caption(PROPOSE_CAPTION)
+    .because(PROPOSE_REASON);
 
     pub(crate) const PROPOSE_1: Kind = Kind::new(
         text!("propose-1"),
@@ -57,6 +60,7 @@ declare!(
     .with_article("a PROPOSE(1)")
     .hue(Hue::ORANGE)
     .caption(PROPOSE_CAPTION)
+    .because(PROPOSE_REASON)
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
         let n = u32::from(scenario.membership.total());
@@ -78,8 +82,12 @@ declare!(
     .titled(text!("PROPOSE(?)"))
     .with_article("a PROPOSE(?)")
     .hue(Hue::SLATE)
-    .caption(PROPOSE_CAPTION);
+    .caption(PROPOSE_CAPTION)
+    .because(PROPOSE_REASON);
 );
 
 const REPORT_CAPTION: &str = text!("the processes exchange their values in round {round}.");
+const REPORT_REASON: &str = text!("Each must find out whether one value has a majority.");
 const PROPOSE_CAPTION: &str = text!("each says whether it saw a majority.");
+const PROPOSE_REASON: &str =
+    text!("They must compare again, because each may have heard different reports.");

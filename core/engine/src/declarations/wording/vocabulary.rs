@@ -44,7 +44,7 @@ tables! {
     /// The textbook's term for a rule, by its name.
     terms: Term((&'static str, &'static str)) = ("", ""),
     /// The captions during playback.
-    briefs: Brief(Brief) = Brief { class: "", name: "", says: "", speech: Speech::Other, condition: None },
+    briefs: Brief(Brief) = Brief { class: "", name: "", says: "", reason: "", speech: Speech::Other, condition: None },
     /// The words for the events in the story of a failure.
     cues: Cue(Cue) = Cue::recovery(""),
     /// The purposes of kinds of message.

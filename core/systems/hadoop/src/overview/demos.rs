@@ -58,7 +58,7 @@ pub(crate) const ALL: &[Demo] = &[Demo {
 const PASSAGES: &[WrittenStep] = &[
     WrittenStep::at(Trigger::Start, |Moment { world, .. }| {
         Some(t!(
-            "Store: the file goes into HDFS as {blocks:one block|# blocks}.",
+            "Store: {blocks:the file goes into HDFS as one block|HDFS splits the file into # blocks, to share the work}.",
             blocks = blocks(world.scenario())
         ))
     })
@@ -68,9 +68,9 @@ const PASSAGES: &[WrittenStep] = &[
         |Moment { world, .. }| {
             let datanodes = u64::from(world.scenario().membership.count(DATANODES));
             Some(match datanodes.min(blocks(world.scenario())) {
-                1 => t!("Map: one DataNode counts the words of every block.").into(),
+                1 => t!("Map: one DataNode counts words block by block, in independent tasks.").into(),
                 n => t!(
-                    "Map: up to {n} DataNodes count their blocks in parallel.",
+                    "Map: up to {n} DataNodes count words in parallel, to save time.",
                     n
                 ),
             })
@@ -78,15 +78,15 @@ const PASSAGES: &[WrittenStep] = &[
     )
     .passage(800),
     WrittenStep::at(Trigger::Rule(rules::REDUCE.name), |_| {
-        Some(t!("Shuffle: reduce tasks fetch the counts.").into())
+        Some(t!("Shuffle: reduce tasks fetch the counts, which are still only partial.").into())
     })
     .passage(20),
     WrittenStep::at(Trigger::Send(kinds::PARTITION.name), |_| {
-        Some(t!("Shuffle: equal words go to the same reduce task.").into())
+        Some(t!("Shuffle: equal words meet at one reduce task, to be summed.").into())
     })
     .passage(6),
     WrittenStep::at(Trigger::Rule(rules::SHUFFLED.name), |_| {
-        Some(t!("Reduce: each word's counts are summed, and stored as output.").into())
+        Some(t!("Reduce: the partial counts are summed, to give each word's total.").into())
     })
     .passage(250),
     WrittenStep::at(Trigger::Rule(rules::FINISH.name), |_| {

@@ -15,7 +15,9 @@ declare!(
 
     pub(crate) const STORED: Stage = Stage::new(text!("stored"))
         .description("{Who} {who:stores|store} block {slot}.")
-        .caption(text!("Store: DataNodes store the copies of each block."));
+        .caption(text!(
+            "Store: DataNodes keep copies of each block, in case one fails."
+        ));
 
     pub(crate) const ACKNOWLEDGED: Stage = Stage::new(text!("acknowledged"))
         .description("{Who} {who:receives|receive} the acknowledgement for block {slot}.")

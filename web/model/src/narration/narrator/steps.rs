@@ -66,6 +66,32 @@ pub(crate) struct Caption {
     pub(crate) is_sequel: bool,
 }
 
+impl Caption {
+    /// Adds why its phase is needed, if this is the caption of the run's first pass through a phase.
+    /// Returns whether it has.
+    pub(crate) fn add_reason(
+        &mut self,
+        narrator: Narrator<'_>,
+        phases: &Phases,
+        present: &Present,
+    ) -> bool {
+        let begun = &phases.stretches[..phases.begun(present.position())];
+        let Some((latest, earlier)) = begun.split_last() else {
+            return false;
+        };
+        let is_first = !earlier
+            .iter()
+            .any(|stretch| stretch.brief.is_like(latest.brief));
+        let reason = narrator
+            .phase_reason(latest, self.topic)
+            .filter(|_| is_first);
+        if let Some(reason) = reason {
+            self.line.text = format!("{} {reason}", self.line.text);
+        }
+        reason.is_some()
+    }
+}
+
 struct Step {
     event: EventId,
     /// The time of its event. Its caption begins later if others of that moment come first.

@@ -16,15 +16,16 @@ use crate::state::features::accounts;
 use crate::visibility::Fact;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
-use quorumscope_explain::narrator::Tone;
-use quorumscope_explain::phases::Progress;
+use quorumscope_explain::narrator::{Line, Tone};
+use quorumscope_explain::phases::{Progress, Stretch};
 use quorumscope_systems as systems;
 
 const FRAME_MS: f64 = 50.0;
 /// A story ends after this many frames, or where playback stops.
 const FRAMES: usize = 800;
 const MAX_WORDS: usize = 12;
-/// A beat has a title, and may have two sentences. So may a step of an account.
+/// A beat has a title, and may have two sentences. So may a step of an account, and a phase with its
+/// reason.
 const MAX_BEAT_WORDS: usize = 22;
 /// The point of an account is read at rest.
 const MAX_POINT_WORDS: usize = 30;
@@ -103,14 +104,22 @@ impl Page {
                     text,
                     at,
                     seconds,
-                    max_words: match line.beat.is_some() || is_written {
-                        true => MAX_BEAT_WORDS,
-                        false => MAX_WORDS,
-                    },
+                    max_words: max_words(line, is_written, current),
                 }),
             }
         }
         story
+    }
+}
+
+/// The most words of a caption during playback, in the stretch of a phase if there is one.
+fn max_words(line: &Line, is_written: bool, stretch: Option<&Stretch>) -> usize {
+    let reason = stretch.map_or("", |stretch| stretch.brief.reason);
+    let has_reason = !reason.is_empty() && line.text.ends_with(reason);
+    if line.beat.is_some() || is_written || has_reason {
+        MAX_BEAT_WORDS
+    } else {
+        MAX_WORDS
     }
 }
 
@@ -208,17 +217,58 @@ fn a_local_view_and_an_exercise_name_no_traitor() {
     }
 }
 
+/// Whether a text has a form of the word that is its title: "accepts" has one of "Accepted".
+fn repeats_title(title: &str, text: &str) -> bool {
+    const ENDINGS: [&str; 9] = ["ies", "ing", "ion", "al", "ed", "es", "e", "s", "y"];
+    let stem = |word: &str| {
+        let word = word.to_lowercase();
+        let stem = ENDINGS.iter().find_map(|ending| word.strip_suffix(ending));
+        stem.unwrap_or(&word).to_owned()
+    };
+    let mut words = text.split(|sign: char| !sign.is_alphabetic() && sign != '-');
+    words.any(|word| stem(word) == stem(title))
+}
+
 #[test]
-fn each_kind_of_a_phase_has_a_caption() {
+fn each_phase_says_what_happens_and_why_without_repeating_its_title() {
+    assert!(repeats_title("Accepted", "acceptors accept A."));
+    assert!(!repeats_title("Reply", "replicas send the result."));
     for system in systems::ALL {
-        for kind in system.phases.iter().flat_map(|phase| phase.kinds) {
-            let mut briefs = system.vocabulary.briefs.iter();
-            assert!(
-                briefs.any(|brief| brief.is_for(kind)),
-                "{}: {kind}",
-                system.spec.name
-            );
+        let briefs = system.vocabulary.briefs;
+        for phase in system.phases {
+            for kind in phase.kinds {
+                let case = format!("{}, {}: {kind}", system.spec.name, t(phase.title));
+                // A kind that several phases list has a caption for each, in their order.
+                let before = system.phases.iter().take_while(|other| *other != phase);
+                let place = before.filter(|other| other.kinds.contains(kind)).count();
+                let mut own = briefs.iter().filter(|brief| brief.is_for(kind));
+                let brief = own.nth(place).expect(&case);
+                assert!(brief.reason.ends_with('.'), "{case}");
+                assert!(!repeats_title(t(phase.title), brief.says), "{case}");
+            }
         }
+        // Other captions begin with a title of their own.
+        for (title, text) in briefs
+            .iter()
+            .filter_map(|brief| brief.says.split_once(": "))
+        {
+            assert!(!repeats_title(title, text), "{title}: {text}");
+        }
+    }
+}
+
+#[test]
+fn the_opening_run_gives_the_reason_for_each_phase_once() {
+    let story = Page::open("?autoplay=1").story();
+    for phase in systems::phases("pbft").iter().take(5) {
+        let title = format!("{}: ", t(phase.title));
+        let own = story.iter().filter(|shown| shown.text.starts_with(&title));
+        let sentences = own.map(|shown| (shown.text.matches('.').count(), shown.seconds > 3.0));
+        assert_eq!(
+            Vec::from_iter(sentences.take(2)),
+            [(2, true), (1, false)],
+            "{title}"
+        );
     }
 }
 
