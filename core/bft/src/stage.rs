@@ -146,10 +146,7 @@ pub fn ranked(world: &dyn World, audit: &Audit<'_>, digest: u64, empty: &str) ->
             (rank, batch_name(world, batch, empty))
         }
         _ if digest == NULL => (NULL_RANK, empty.into()),
-        _ => (
-            NULL_RANK + 1 + (digest >> 2),
-            format!("{:04x}", digest >> 48),
-        ),
+        _ => (NULL_RANK + 1 + (digest >> 2), t!("unknown").into()),
     }
 }
 

@@ -335,7 +335,7 @@ impl Choice {
     pub const RIVAL_VOTE: Self = Self::new("rival-vote", "a vote for the rival proposal");
 
     /// A traitor sends its message, and with it the vote for which it would have to await a quorum.
-    pub const EXTRA_VOTE: Self = Self::new("extra-vote", "its next vote without a quorum");
+    pub const EXTRA_VOTE: Self = Self::new("extra-vote", "an early vote for the next phase");
 
     /// An option with its name in scenarios and its label in menus.
     #[must_use]

@@ -13,7 +13,7 @@ preset:
     control: "views_per_leader:1..4"
     at_ms: 85
     sentence: >
-      Byzantine replica 3 built its no-op on the locked block, not on the newest. The voting rule
+      Byzantine replica 3 built an empty block on the locked one, not on the newest. The voting rule
       allows that, so the blocks of m2 and m3 will be orphaned.
     proof: >
       rule(name = fork, node = 3, sequence = 2, time_ms <= at_ms) and last(reached(name = locked,

@@ -85,6 +85,7 @@ pub(crate) const DEPTH: &str = "depth";
 /// The forking attack (Niu, Gai, Jalalzai & Feng, INFOCOM 2021).
 pub(crate) const FORK: Behaviour = Behaviour::strategy("fork")
     .title("Forking attack")
+    .misdeed("{Who} {who:was a traitor|were traitors} and tried to make the others abandon certified blocks.")
     .description(
         "Proposes an empty block on an ancestor of its high QC, to orphan the blocks after that, \
          and votes whatever its lock. Several such leaders collude: they keep each other's blocks.",
@@ -147,7 +148,7 @@ const SENTENCES: Sentences = Sentences {
     request: "[{op}][request {number}][, digest {digest}]",
     slot: "[{value} at ]height {slot} in view {round}[, digest {digest}]",
     round: "view {round}",
-    null: "a no-op",
+    null: "an empty block",
     ..Sentences::PLAIN
 };
 

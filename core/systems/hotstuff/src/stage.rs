@@ -56,17 +56,30 @@ pub(crate) const OPENING: Opening = Opening {
 
 type Run<'a> = Observer<'a, Node>;
 
-/// The name of a block without requests.
+/// The value of a block without requests in reports.
 pub(crate) const EMPTY: &str = "no-op";
+
+/// What a sentence on the stage calls a block without requests.
+pub(crate) fn empty_name() -> &'static str {
+    t!("an empty block")
+}
 
 /// A block's requests in a few characters: `m3`.
 fn contents(world: &dyn World, block: &Block) -> String {
-    batch_name(world, &block.batch, EMPTY)
+    batch_name(world, &block.batch, empty_name())
 }
 
-/// A block by its requests, or by its view if it has none: `m3`, `v7`.
+/// The same name inside the drawing of a block, where one word says that it has no requests.
+fn inscription(world: &dyn World, block: &Block) -> String {
+    match block.view {
+        0 => t!("genesis").into(),
+        _ => batch_name(world, &block.batch, t!("empty")),
+    }
+}
+
+/// A block by its requests, or by its view if it has none: `m3`, `view 7`.
 fn block_name(world: &dyn World, block: &Block) -> String {
-    batch_name(world, &block.batch, &format!("v{}", block.view))
+    batch_name(world, &block.batch, &t!("view {view}", view = block.view))
 }
 
 /// The block's latest ancestor that holds requests, if one is near.
@@ -78,19 +91,24 @@ fn last_with_requests(block: &Block) -> Option<&Block> {
         .find(|ancestor| !ancestor.batch.is_empty())
 }
 
-/// A name that tells the empty blocks of two branches apart: `m3`, `no-op after m3`.
+/// A name that tells the empty blocks of two branches apart: `m3`, `empty block after m3`.
 fn distinct_name(world: &dyn World, block: &Block) -> String {
     match last_with_requests(block).filter(|_| block.batch.is_empty()) {
-        Some(it) => t!("no-op after {request}", request = contents(world, it)),
-        None => contents(world, block),
+        Some(it) => t!("empty block after {request}", request = contents(world, it)),
+        None => batch_name(world, &block.batch, t!("empty block")),
     }
 }
 
-/// The message's type, what it is about, and the QC that it carries: `PROPOSAL m3 + QC m2`.
-/// It has the colour of its block; a message about a view is grey.
+/// The message's type, what it is about, and the QC that it carries:
+/// `PROPOSAL m3 + certificate for m2`. The label has the colour of its block, or else is grey.
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     let world = run.world;
-    let named = |batch: &[Op]| (batch_name(world, batch, EMPTY), batch_hue(world, batch));
+    let named = |batch: &[Op]| {
+        (
+            batch_name(world, batch, t!("empty block")),
+            batch_hue(world, batch),
+        )
+    };
     let (about, hue) = match msg {
         Msg::Request(op) | Msg::Reply(op, _) => named(&[*op]),
         Msg::Vote(_, block, digest) if *digest != block.digest => {
@@ -98,13 +116,20 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         }
         Msg::Propose(_, block) | Msg::Vote(_, block, _) => named(&block.batch),
         Msg::Advance(_, qc) | Msg::Decide(qc) => named(&qc.block.batch),
-        _ => (format!("v{}", transit.label.view), Hue::SLATE),
+        _ => (t!("view {view}", view = transit.label.view), Hue::SLATE),
     };
     let kind = world.default_label(transit).text.full;
     let carried = msg.qc().filter(|qc| qc.view() > 0);
     let full = match (msg, carried.map(|qc| block_name(world, &qc.block))) {
-        (Msg::Advance(..) | Msg::Decide(_), Some(certified)) => format!("{kind} + QC {certified}"),
-        (_, Some(certified)) => format!("{kind} {about} + QC {certified}"),
+        (Msg::Advance(..) | Msg::Decide(_), Some(certified)) => {
+            t!("{kind} + certificate for {certified}", kind, certified)
+        }
+        (_, Some(certified)) => t!(
+            "{kind} {about} + certificate for {certified}",
+            kind,
+            about,
+            certified
+        ),
         (Msg::Vote(_, block, digest), None) if *digest == block.digest => {
             format!("{kind} {}", distinct_name(world, block))
         }

@@ -14,7 +14,7 @@ preset:
     at_ms: 3440
     sentence: >
       Two quorums of 3 among 6 need not overlap. So each side of the partition commits its own
-      request as number 1: split brain, with no traitor.
+      request at sequence number 1: split brain, with no traitor.
     proof: >
       servers == 6 and byzantine == 0 and lost(reason = partition) and first(reached(name =
       committed)).votes == 3 and count(executed(sequence = 1, time_ms <= at_ms)) == 6 and

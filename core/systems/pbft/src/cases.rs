@@ -15,7 +15,7 @@ pub(super) const CASES: Cases = Cases {
         ),
         text!("The new primary proposes all listed requests again (NEW-VIEW), and then new ones."),
         text!(
-            "m1 and m2 are requests, a no-op only fills a number, and a code such as 94f0 is an unknown one."
+            "m1 and m2 are requests, a no-op only fills a sequence number, and “unknown” is a request that no proposal in the logs contains."
         ),
     ],
     levels: &[

@@ -74,7 +74,7 @@ declare!(
 
     pub(crate) const CONFLICT: &Rule = Rule::new(text!("conflict"), Number)
         .description(
-            "{Who} {who:refuses|refuse} a second proposal for number {slot} in view {round}: \
+            "{Who} {who:refuses|refuse} a second proposal for sequence number {slot} in view {round}: \
              {who:it|they} accepted another.",
         )
         .source("OSDI'99 §4.2")
@@ -83,7 +83,7 @@ declare!(
 
     pub(crate) const UNPROVED: &Rule = Rule::new(text!("unproved"), Number)
         .description(
-            "{Who} {who:refuses|refuse} the proposal for number {slot} in view {round}: \
+            "{Who} {who:refuses|refuse} the proposal for sequence number {slot} in view {round}: \
              {who:it|they} cannot verify that the client signed the request in it.",
         )
         .source("OSDI'99 §4.2")
@@ -227,7 +227,7 @@ declare!(
 
     pub(crate) const REJECT_CHANGE: &Rule = Rule::new(text!("reject-change"), Number)
         .description(
-            "{Who} {who:ignores|ignore} a VIEW-CHANGE: its prepared certificate for number {slot} \
+            "{Who} {who:ignores|ignore} a VIEW-CHANGE: its prepared certificate for sequence number {slot} \
              has too few PREPAREs.",
         )
         .source("OSDI'99 §4.4")
@@ -264,7 +264,7 @@ declare!(
 
     pub(crate) const REFUSE_STATE: &Rule = Rule::new(text!("refuse-state"), State)
         .description(
-            "{Who} {who:refuses|refuse} the state up to number {slot}: its digest is not the one \
+            "{Who} {who:refuses|refuse} the state up to sequence number {slot}: its digest is not the one \
              that {quorum:one replica confirmed|# replicas confirmed}.",
         )
         .source("OSDI'99 §4.4, §6.3")

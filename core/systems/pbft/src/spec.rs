@@ -98,16 +98,16 @@ const DECISION: Decision = Decision {
 
 const SENTENCES: Sentences = Sentences {
     asked: "{Who} submits {op}.",
-    applied: "{Who} {who:executes|execute} {value} as number {slot}.",
-    took_over: "{Who} {who:takes|take} over the state up to number {slot}.",
-    rolled_back: "{Who} {who:has|have} lost everything {who:it|they} executed[ after number {slot}].",
+    applied: "{Who} {who:executes|execute} {value} at sequence number {slot}.",
+    took_over: "{Who} {who:takes|take} over the state up to sequence number {slot}.",
+    rolled_back: "{Who} {who:has|have} lost everything {who:it|they} executed[ after sequence number {slot}].",
     gave_up: "{Who} {who:times|time} out and {who:asks|ask} for view {round}.",
     joined: "{Who} {who:joins|join} the others in asking for view {round}.",
     entered: "{Who} {who:works|work} in view {round} now[, led by {leader}].",
     answered: "{Who} accepts the result of {op}: {by:one replica reports|# replicas agree on} it.",
     request: "[{op}][request {number}][, digest {digest}]",
-    slot: "[{value} as ]number {slot} in view {round}[, digest {digest}]",
-    state: "[up to number {slot}][, digest {digest}]",
+    slot: "[{value} at ]sequence number {slot} in view {round}[, digest {digest}]",
+    state: "[up to sequence number {slot}][, digest {digest}]",
     round: "view {round}",
     null: "a null request (a no-op)",
     ..Sentences::PLAIN

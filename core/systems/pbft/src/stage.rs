@@ -18,6 +18,7 @@ use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::Op;
 use quorumscope_engine::model::stage::{MessageLabel, Observer, Staging, Text};
 use quorumscope_engine::shared::stage::ring;
+use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
 pub(super) use rings::RINGS;
@@ -69,11 +70,15 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         }
         // The number matters only if it is the lie.
         Msg::PrePrepare(_, batch) if is_above_window(run, transit) => {
-            format!("{}: {}", label.sequence, request_name(run, batch))
+            t!(
+                "{request} at sequence number {slot}",
+                request = request_name(run, batch),
+                slot = label.sequence
+            )
         }
         Msg::PrePrepare(_, batch) => request_name(run, batch),
         Msg::Prepare(_) | Msg::Commit(_) => voted_for(run, transit),
-        Msg::ViewChange(_) | Msg::NewView(_) => format!("v{}", label.view),
+        Msg::ViewChange(_) | Msg::NewView(_) => t!("view {view}", view = label.view),
         Msg::Checkpoint { .. } | Msg::StateRequest(_) | Msg::StateReply(_) | Msg::Status(_) => {
             label.sequence.to_string()
         }

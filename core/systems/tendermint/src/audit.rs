@@ -28,6 +28,7 @@ pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
         kind(kinds::index::PRECOMMIT),
     ],
     offences: OFFENCES,
+    unexamined: &["request", "reply", "gossip", "decision"],
     properties: &[&NO_FALSE_ACCUSATION, &ACCOUNTABLE_SAFETY],
     read,
     value_name: |audit, it| Some(name_of(audit, it)),
@@ -146,11 +147,19 @@ fn name_of(audit: &Audit<'_>, statement: &Statement) -> String {
     }
 }
 
+/// A statement's value in a sentence.
+fn phrase_of(audit: &Audit<'_>, statement: &Statement) -> String {
+    match statement.value {
+        NIL | NULL => name_of(audit, statement),
+        digest => quorumscope_bft::audit::phrase_of(audit, digest),
+    }
+}
+
 fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     t!(
         "{kind} for {value} at height {slot} in round {round}",
         kind = audit.kind(statement).title,
-        value = name_of(audit, statement),
+        value = phrase_of(audit, statement),
         slot = statement.sequence,
         round = statement.view
     )
@@ -166,8 +175,8 @@ fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String {
         kind = audit.kind(first).title,
         slot = first.sequence,
         round = first.view,
-        first = name_of(audit, first),
-        second = name_of(audit, second)
+        first = phrase_of(audit, first),
+        second = phrase_of(audit, second)
     )
 }
 
@@ -178,10 +187,10 @@ fn amnesia(audit: &Audit<'_>, statements: &[&Statement]) -> String {
     t!(
         "{Who} locked {first} at height {slot} in round {round}, and prevoted for {second} in round {next}. It could not show a polka for {second} that would allow this.",
         who = audit.scenario().membership.name(prevote.signer),
-        first = name_of(audit, precommit),
+        first = phrase_of(audit, precommit),
         slot = precommit.sequence,
         round = precommit.view,
-        second = name_of(audit, prevote),
+        second = phrase_of(audit, prevote),
         next = prevote.view
     )
 }

@@ -77,9 +77,9 @@ impl<'a> Reader<'a> {
         self.chip_among(&self.ranks(statement), statement, is_cited)
     }
 
-    /// The distinct ranks of the values that compete with a statement's; `None` if the system's
-    /// values always look the same.
-    fn ranks(&self, statement: &Statement) -> Option<Vec<u64>> {
+    /// The distinct ranks of the values that compete with a statement's, each with the value's name;
+    /// `None` if the system's values always look the same.
+    fn ranks(&self, statement: &Statement) -> Option<Vec<(u64, String)>> {
         let values = self.world.scenario().spec.values;
         if values.is_some_and(|value| value.fixed.is_some()) {
             return None;
@@ -93,16 +93,33 @@ impl<'a> Reader<'a> {
         {
             if !seen.contains(&statement.value) {
                 seen.push(statement.value);
-                let rank = (self.format.value)(self.world, &self.audit, statement).0;
-                ranks.extend(Some(rank).filter(|it| !ranks.contains(it)));
+                let (rank, name) = (self.format.value)(self.world, &self.audit, statement);
+                if ranks.iter().all(|(other, _)| *other != rank) {
+                    ranks.push((rank, name.full));
+                }
             }
         }
         Some(ranks)
     }
 
-    fn chip_among(&self, ranks: &Option<Vec<u64>>, statement: &Statement, is_cited: bool) -> Chip {
-        let (rank, text) = (self.format.value)(self.world, &self.audit, statement);
-        let lower = |ranks: &Vec<u64>| ranks.iter().filter(|it| **it < rank).count();
+    fn chip_among(
+        &self,
+        ranks: &Option<Vec<(u64, String)>>,
+        statement: &Statement,
+        is_cited: bool,
+    ) -> Chip {
+        let (rank, mut text) = (self.format.value)(self.world, &self.audit, statement);
+        // Different values may have one name, such as "unknown". A number then tells them apart.
+        let namesakes = ranks
+            .iter()
+            .flatten()
+            .filter(|(_, name)| *name == text.full);
+        if namesakes.clone().count() > 1 {
+            let number = namesakes.filter(|(other, _)| *other <= rank).count();
+            text = format!("{} {number}", text.full).into();
+        }
+        let lower =
+            |ranks: &Vec<(u64, String)>| ranks.iter().filter(|(other, _)| *other < rank).count();
         Chip {
             short: if text.short.is_empty() {
                 text.full.clone()

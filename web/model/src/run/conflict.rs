@@ -116,7 +116,7 @@ pub struct Fact {
     pub node: NodeId,
     /// The colour and shape of its value.
     pub look: Look,
-    /// What the node did, such as `executed 1: m1`; the short form is the value alone.
+    /// What the node did, such as `position 1: m1`; the short form is the value alone.
     pub text: Text,
     /// The gauge of the votes that the node acted on.
     pub votes: Option<Row>,

@@ -29,7 +29,7 @@ fn block_phrase(statement: &Statement) -> String {
     match block_of(statement).map(Block::parent_view) {
         Some(0) => t!("{value} on genesis", value),
         Some(view) => t!("{value} on the block of view {view}", value, view),
-        None => value,
+        None => t!("an unknown block").into(),
     }
 }
 

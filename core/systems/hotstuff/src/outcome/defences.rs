@@ -5,7 +5,7 @@ use crate::overview::voting;
 use crate::rules;
 use crate::spec::settings;
 use crate::spec::stages::index::CERTIFIED;
-use crate::stage::EMPTY;
+use crate::stage::{EMPTY, empty_name};
 use quorumscope_bft::outcome::contest::{self, Contests, Wording};
 use quorumscope_bft::outcome::{Defence, Premise, argue, guards};
 use quorumscope_engine::check::condition::Condition;
@@ -39,14 +39,14 @@ const ORPHANS: Defence = (
 );
 const FAILOVER: Defence = (
     "The replicas gave up on the leader, {who}, and moved on to view {round}.",
-    "They move on once a quorum of {quorum} has timed out, and the next leader needs only the \
-        highest of their QCs.",
+    "They move on once a quorum of {quorum} has timed out, and the next leader continues from \
+        the newest block that they have certified.",
     Premise::Rules,
 );
 
 const WORDING: Wording = Wording {
     shown: |name| match name {
-        EMPTY => t!("an empty block").into(),
+        _ if name == EMPTY || name == empty_name() => empty_name().into(),
         _ => (Wording::REPLICAS.shown)(name),
     },
     ..Wording::REPLICAS

@@ -1,6 +1,6 @@
 //! The status cards of replicas and clients.
 
-use super::{Run, block_name, contents};
+use super::{Run, block_name, contents, inscription};
 use crate::block::Block;
 use crate::node_view::{newest, stage};
 use crate::replica::Replica;
@@ -20,9 +20,9 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let leads = replica.leader() == node;
     let tag = match leads {
         true => Text::from(t!("leads view {view}", view))
-            .or(t!("leads v{view}", view))
+            .or(t!("leader"))
             .toned(Tone::Good),
-        false => Text::from(t!("view {view}", view)).or(format!("v{view}")),
+        false => Text::from(t!("view {view}", view)).or(view.to_string()),
     };
     let level = run.timeout_left(node).filter(|_| up);
     let leader = run.membership().short(replica.leader());
@@ -76,9 +76,9 @@ pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
     }
 }
 
-/// The high QC and the lock, each with the view and the colour of its block.
+/// The high QC and the lock, each with the name and the colour of its block.
 fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
-    let cell = |key, text: Text, description, block: &Block| {
+    let cell = |key, heading: &str, description, block: &Block| {
         let fill = match block.view {
             0 => Fill::Empty,
             _ => Fill::Tentative,
@@ -86,18 +86,20 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
         let hue = batch_hue(run.world, &block.batch);
         Cell {
             key: Some(key),
-            ..Cell::new(text, hue, fill, description)
+            heading: heading.into(),
+            ..Cell::new(inscription(run.world, block), hue, fill, description)
         }
     };
     let (high, lock) = (&replica.high_qc.block, &replica.lock);
     let (view, request) = (high.view, contents(run.world, high));
     let description = t!("high QC: view {view}, {request}", view, request);
-    let first = cell(1, format!("QC v{view}").into(), description, high);
+    let first = cell(1, t!("certified"), description, high);
     let (view, request) = (lock.view, contents(run.world, lock));
     let description = t!("lock: view {view}, {request}", view, request);
-    let second = cell(2, t!("lock v{view}", view).into(), description, lock);
+    let second = cell(2, t!("locked"), description, lock);
     Row::Cells(Cells {
         cells: vec![first, second],
+        headings: true,
         ..Cells::default()
     })
 }
@@ -118,7 +120,7 @@ pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
         let hue = batch_hue(run.world, &block.batch);
         Cell {
             key: Some(block.height),
-            ..Cell::new(block_name(run.world, block), hue, fill, description)
+            ..Cell::new(inscription(run.world, block), hue, fill, description)
         }
     }));
     Row::Cells(Cells {
@@ -161,7 +163,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         (None, None) => return Principal::default(),
     };
     Principal::new(
-        block_name(run.world, block),
+        inscription(run.world, block),
         batch_hue(run.world, &block.batch),
         level,
     )

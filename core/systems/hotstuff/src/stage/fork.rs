@@ -1,6 +1,6 @@
 //! The picture of a fork: what two replicas have committed after their last common block.
 
-use super::contents;
+use super::inscription;
 use crate::Node;
 use crate::block::Block;
 use crate::replica::history::is_in;
@@ -40,11 +40,7 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
         .last()?;
     let shown = |block: &Block, caption: String| {
         let mut shown = ChainBlock::default();
-        let name = if block.view == 0 {
-            t!("genesis").into()
-        } else {
-            contents(world, block)
-        };
+        let name = inscription(world, block);
         shown.value = NamedValue::new(name, batch_hue(world, &block.batch));
         (shown.view, shown.parent_view) =
             (block.view.into(), block.parent().map(|it| it.view.into()));

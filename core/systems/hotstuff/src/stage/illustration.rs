@@ -1,6 +1,6 @@
 //! The block tree of one replica: its QCs, its lock, and the rule that commits.
 
-use super::contents;
+use super::inscription;
 use crate::Node;
 use crate::block::{Block, Phase, Qc};
 use crate::replica::Replica;
@@ -92,10 +92,7 @@ impl Tree<'_> {
         let mut blocks: Vec<ChainBlock> = Vec::new();
         for &(block, certified) in &self.known {
             let mut shown = ChainBlock::default();
-            let name = match block.view {
-                0 => t!("genesis").into(),
-                _ => contents(self.world, block),
-            };
+            let name = inscription(self.world, block);
             shown.value = NamedValue::new(name, batch_hue(self.world, &block.batch));
             (shown.view, shown.is_locked) = (block.view.into(), block.id == self.replica.lock.id);
             shown.parent_view = block.parent().map(|parent| parent.view.into());
@@ -211,13 +208,12 @@ impl Tree<'_> {
                 .toned(Tone::Warn),
             (false, true) => Text::from(t!("gap")).toned(Tone::Warn),
             (true, true) if count == needed => {
-                Text::from(t!("{count} in a row: commit", count)).toned(Tone::Good)
+                Text::from(t!("{count} consecutive views: commit", count))
+                    .or(t!("{count} views: commit", count))
+                    .toned(Tone::Good)
             }
-            (true, _) => Text::from(t!("{count} of {needed} in a row", count, needed)).or(t!(
-                "{held} of {needed}",
-                held = count,
-                needed
-            )),
+            (true, _) => Text::from(t!("{count} of {needed} consecutive views", count, needed))
+                .or(t!("{count} of {needed} views", count, needed)),
         };
         Some(Annotation::Bracket(
             [self.index(oldest)?, self.index(newest)?],
@@ -252,8 +248,12 @@ impl Tree<'_> {
                 held,
                 needed
             )),
-            false => Text::from(t!("{node} has formed a QC of view {view}", node, view))
-                .or(t!("{node} has a QC", node)),
+            false => Text::from(t!(
+                "{node} has formed the certificate of view {view}",
+                node,
+                view
+            ))
+            .or(t!("{node} has a certificate", node)),
         };
         note.observed = collector != replica.id();
         note
@@ -291,7 +291,7 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
             .count();
         if let Some(parent) = block.parent_view {
             sentences.push(t!(
-                "View {view}: {value} extends view {parent}, has {count:one QC|# QCs}, and is {status}.",
+                "The block of view {view} ({value}) extends view {parent}, has {count:one certificate|# certificates}, and is {status}.",
                 view, value, parent, count, status
             ));
         }
@@ -312,7 +312,7 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
         Some(Annotation::Bracket(ends, text)) => {
             let ([first, last], verdict) = (views(ends), &text.full);
             Some(t!(
-                "The QCs of views {first} to {last}: {verdict}.",
+                "The certificates of views {first} to {last}: {verdict}.",
                 first,
                 last,
                 verdict

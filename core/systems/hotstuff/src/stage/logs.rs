@@ -1,6 +1,6 @@
 //! The replicas' transcripts as tables.
 
-use super::{EMPTY, distinct_name, last_with_requests};
+use super::{distinct_name, empty_name, last_with_requests};
 use crate::audit::{COMMIT_VOTE, GAP_VOTE, VOTE, block_of};
 use quorumscope_bft::stage::ranked;
 use quorumscope_engine::audit::{Audit, Statement};
@@ -43,7 +43,7 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
             world,
             audit,
             block.map_or(statement.value, |block| block.digest),
-            EMPTY,
+            empty_name(),
         );
         return (rank, name.into());
     };
@@ -52,7 +52,7 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
         world,
         audit,
         last_with_requests(block).map_or(block.digest, |it| it.digest),
-        EMPTY,
+        empty_name(),
     );
     (rank, distinct_name(world, block).into())
 }

@@ -134,7 +134,7 @@ fn progress(run: &Run<'_>, replica: &Replica, rounds: &[Ring]) -> Text {
         return cards::status(run, replica);
     }
     let text = t!("Certificate {held} of {needed}", held, needed);
-    Text::from(text).or(format!("QC {held}/{needed}"))
+    Text::from(text).or(t!("{held} of {needed}", held, needed))
 }
 
 fn basic_rounds(replica: &Replica, block: &Block) -> Vec<Ring> {

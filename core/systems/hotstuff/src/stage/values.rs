@@ -1,11 +1,11 @@
 //! The requests that proposals, votes and QCs are for, so that the stage can show conflicting ones.
 
-use super::EMPTY;
+use super::empty_name;
 use crate::kinds::KINDS;
 use quorumscope_bft::stage::{batch_name, execution, ranked_name, stated_value};
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::model::protocol::About;
-use quorumscope_engine::model::stage::{NodeDecision, Values};
+use quorumscope_engine::model::stage::{NodeDecision, Text, Values};
 use quorumscope_engine::t;
 use quorumscope_engine::world::World;
 
@@ -15,18 +15,31 @@ pub(crate) const VALUES: Values = Values {
         let is_block = KINDS.get(usize::from(kind))?.about == About::Number;
         is_block.then(|| stated_value(log, label.digest))
     },
-    name: |world, digest| ranked_name(world, digest, EMPTY),
+    name,
     fixed: None,
     decision,
 };
 
+/// The rank and the name of a value. An empty block's short name is the one in its drawing.
+fn name(world: &dyn World, digest: u64) -> (u64, Text) {
+    let (rank, name) = ranked_name(world, digest, empty_name());
+    if name.full == empty_name() {
+        (rank, name.or(t!("empty")))
+    } else {
+        (rank, name)
+    }
+}
+
 /// What one of two replicas executed at the height of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let executed = execution(world.event_log(), witness, index)?;
-    let (slot, request) = (witness.sequence, batch_name(world, &executed.ops, EMPTY));
+    let (slot, request) = (
+        witness.sequence,
+        batch_name(world, &executed.ops, empty_name()),
+    );
     Some(NodeDecision {
         value: executed.digest,
-        text: t!("executed {slot}: {request}", slot, request),
+        text: t!("position {slot}: {request}", slot, request),
         votes: None,
     })
 }

@@ -34,13 +34,19 @@ fn annotation(chain: &Chain) -> Option<([u64; 2], &str)> {
 fn three_qcs_in_a_row_commit_and_a_gap_does_not() {
     let early = chain(&*at("hotstuff-pipeline", 65), &[0]);
     assert_eq!(captions(&early), "1 locked, 2 certified, 3 proposed");
-    assert_eq!(annotation(&early), Some(([1, 2], "2 of 3 in a row")));
+    assert_eq!(
+        annotation(&early),
+        Some(([1, 2], "2 of 3 consecutive views"))
+    );
     let later = chain(&*at("hotstuff-pipeline", 85), &[1]);
     assert_eq!(
         captions(&later),
         "1 committed, 2 locked, 3 certified, 4 proposed"
     );
-    assert_eq!(annotation(&later), Some(([1, 3], "3 in a row: commit")));
+    assert_eq!(
+        annotation(&later),
+        Some(([1, 3], "3 consecutive views: commit"))
+    );
     let stuck = chain(&*at("hotstuff-never-four", 9_000), &[2]);
     assert_eq!(annotation(&stuck).map(|it| it.1), Some("gap: no commit"));
 }

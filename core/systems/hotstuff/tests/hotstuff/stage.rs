@@ -44,7 +44,13 @@ fn a_card_shows_the_high_qc_the_lock_and_the_branch() {
                 .map(|cell| cell.text.full),
         )
     };
-    assert_eq!(texts(1), ["QC v3", "lock v2"]);
+    assert_eq!(texts(1), ["m3", "m2"]);
+    let headings = cells(&*world, 1, 1).cells.into_iter();
+    assert!(
+        headings
+            .map(|cell| cell.heading.full)
+            .eq(["certified", "locked"])
+    );
     assert_eq!(texts(2), ["m1", "m2", "m3", "m4"]);
     assert_eq!(
         [figure(&*world, "view"), figure(&*world, "committed")],
@@ -56,9 +62,9 @@ fn a_card_shows_the_high_qc_the_lock_and_the_branch() {
 fn labels_show_the_qc_that_a_message_carries() {
     for (preset, ms, label) in [
         ("hotstuff-pipeline", 15, "PROPOSAL m1"),
-        ("hotstuff-pipeline", 35, "PROPOSAL m2 + QC m1"),
-        ("hotstuff-basic", 55, "COMMIT + QC m1"),
-        ("hotstuff-basic", 85, "NEW-VIEW v2 + QC m1"),
+        ("hotstuff-pipeline", 35, "PROPOSAL m2 + certificate for m1"),
+        ("hotstuff-basic", 55, "COMMIT + certificate for m1"),
+        ("hotstuff-basic", 85, "NEW-VIEW view 2 + certificate for m1"),
     ] {
         let all = labels(&*at(preset, ms));
         assert!(all.iter().any(|it| it == label), "{all:?}");
@@ -75,13 +81,10 @@ fn a_refusal_names_the_lock() {
 
 #[test]
 fn the_headline_says_why_a_run_stalls() {
-    assert_eq!(
-        alert("hotstuff-dead-leader", 500),
-        "Stalled: leader R0 has crashed"
-    );
+    assert_eq!(alert("hotstuff-dead-leader", 500), "Leader R0 has crashed");
     assert_eq!(alert("hotstuff-dead-leader", 1050), "");
     assert_eq!(
         alert("hotstuff-never-four", 2000),
-        "Stalled: too few working leaders in a row"
+        "There are too few working leaders in a row"
     );
 }

@@ -3,7 +3,7 @@
 use super::{NEW_VIEW, VIEW_CHANGE};
 use crate::certificate::Prepared;
 use crate::message::{NewView, Proposal, ViewChange, hex};
-use quorumscope_bft::audit::name_of;
+use quorumscope_bft::audit::{name_of, phrase_of};
 use quorumscope_engine::audit::{Audit, Statement};
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::t;
@@ -38,7 +38,11 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
     }
     if let Some(new) = statement.body::<NewView>() {
         let proposal = |proposal: &Proposal| {
-            format!("{}: {}", proposal.sequence, name_of(audit, proposal.digest))
+            format!(
+                "{}: {}",
+                proposal.sequence,
+                phrase_of(audit, proposal.digest)
+            )
         };
         let proposals: Vec<_> = new.proposals.iter().map(proposal).collect();
         return match proposals.is_empty() {
@@ -56,9 +60,9 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
         };
     }
     t!(
-        "{kind} for {value} as number {slot} in view {view}",
+        "{kind} for {value} at sequence number {slot} in view {view}",
         kind,
-        value = name_of(audit, statement.value),
+        value = phrase_of(audit, statement.value),
         slot = statement.sequence,
         view
     )
@@ -99,13 +103,13 @@ pub(super) fn two_values(audit: &Audit<'_>, statements: &[&Statement]) -> String
         return String::new();
     };
     t!(
-        "{Who} sent two different {kind}s for number {slot} in view {view}: one for {first}, and one for {second}.",
+        "{Who} sent two different {kind}s for sequence number {slot} in view {view}: one for {first}, and one for {second}.",
         who = signer(audit, first),
         kind = audit.kind(first).title,
         slot = first.sequence,
         view = first.view,
-        first = name_of(audit, first.value),
-        second = name_of(audit, second.value)
+        first = phrase_of(audit, first.value),
+        second = phrase_of(audit, second.value)
     )
 }
 
@@ -114,7 +118,7 @@ pub(super) fn hidden_certificate(audit: &Audit<'_>, statements: &[&Statement]) -
         return String::new();
     };
     t!(
-        "{Who} sent COMMIT for number {slot} in view {view}, so it held a prepared certificate. Its VIEW-CHANGE for view {next} leaves that out.",
+        "{Who} sent COMMIT for sequence number {slot} in view {view}, so it held a prepared certificate. Its VIEW-CHANGE for view {next} leaves that out.",
         who = signer(audit, commit),
         slot = commit.sequence,
         view = commit.view,

@@ -34,7 +34,7 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         return client_principal(run.world, node);
     };
     if !replica.active && !has_caught_up(replica) {
-        let text = Text::from(t!("view change")).or(format!("→ v{}", replica.view));
+        let text = Text::from(t!("view change")).or(t!("view {view}", view = replica.view));
         return Principal::plain(text.toned(Tone::Warn));
     }
     let of_slot = |sequence| {
@@ -51,27 +51,37 @@ pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
         ))
     };
     let last = replica.last_executed;
-    let checkpoint = || (last > 0).then(|| Principal::new(format!("≤{last}"), Hue::SLATE, 1.0));
+    let checkpoint = || (last > 0).then(|| Principal::new(checkpoint_name(last), Hue::SLATE, 1.0));
     of_slot(last + 1)
         .or_else(|| of_slot(last))
         .or_else(checkpoint)
         .unwrap_or_default()
 }
 
+/// The name of a stable checkpoint. Its short form is the range of sequence numbers that it covers.
+fn checkpoint_name(sequence: u64) -> Text {
+    Text::from(t!("checkpoint {sequence}", sequence)).or(format!("1–{sequence}"))
+}
+
+/// A replica's role, and its view once that has changed.
+fn role(replica: &Replica) -> Text {
+    let view = replica.view;
+    let in_view = t!("view {view}", view);
+    match (replica.active, replica.is_primary(), view) {
+        (false, ..) => Text::from(t!("wants view {view}", view))
+            .or(in_view)
+            .toned(Tone::Warn),
+        (true, true, 0) => Text::from(t!("primary")).toned(Tone::Good),
+        (true, true, _) => Text::from(t!("primary, view {view}", view))
+            .or(t!("primary"))
+            .toned(Tone::Good),
+        (true, false, 0) => Text::from(t!("backup")),
+        (true, false, _) => Text::from(t!("backup, view {view}", view)).or(in_view),
+    }
+}
+
 fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
-    let (up, view) = (run.world.node_status(node).up, replica.view);
-    let (role, tone) = match (replica.active, replica.is_primary()) {
-        (false, _) => ("→", Tone::Warn),
-        (true, true) => (t!("primary"), Tone::Good),
-        (true, false) => (t!("backup"), Tone::Plain),
-    };
-    let short = format!("{role} v{view}");
-    let tag = match view {
-        0 => Text::from(role),
-        // In a wide font, a role and the word "view" together run into the replica's name.
-        _ if replica.active => Text::from(short),
-        _ => Text::from(format!("{role} {}", t!("view {view}", view))).or(short),
-    };
+    let up = run.world.node_status(node).up;
     let phase = match run.world.summary(node).phase {
         _ if !up => "",
         "view-change" => t!("view change"),
@@ -95,7 +105,7 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
         None => last_executed(run, replica),
     };
     Card {
-        tag: tag.toned(tone),
+        tag: role(replica),
         central: up && replica.active && replica.is_primary(),
         rows: vec![
             completed_prepares(run, node, replica)
@@ -149,7 +159,7 @@ fn last_executed(run: &Run<'_>, replica: &Replica) -> Text {
     }
 }
 
-/// The recent slots: each has its sequence number and its request, and is solid once committed.
+/// The recent slots: each shows its request, and is solid once committed.
 /// The row ends at most `ahead` slots after the last executed one.
 pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
     let low = replica.log.low_watermark();
@@ -159,20 +169,19 @@ pub(super) fn log(run: &Run<'_>, replica: &Replica, ahead: u64) -> Row {
         let description = t!("stable checkpoint at {sequence}", sequence = low);
         cells.push(Cell {
             key: Some(low),
-            ..Cell::new(format!("≤{low}"), Hue::SLATE, Fill::Solid, description)
+            ..Cell::new(checkpoint_name(low), Hue::SLATE, Fill::Solid, description)
         });
     }
     let last = replica.last_executed.max(low) + ahead;
     for (sequence, slot) in (hidden + 1..=last).zip(replica.log.after(hidden)) {
         let mut cell = slot_cell(run, replica, sequence, slot);
         cell.key = Some(sequence);
-        cell.text = Text::from(format!("{sequence}: {}", cell.text.full)).or(cell.text.full);
         cells.push(cell);
     }
     let note = match replica.log.after(last).len() {
         0 if cells.is_empty() => t!("empty log").into(),
         0 => String::new(),
-        later => format!("+{later}"),
+        more => t!("{more} more", more),
     };
     Row::Cells(Cells {
         cells,
@@ -197,12 +206,17 @@ fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Ce
         // A prepared certificate outlives its view.
         (_, _, Some(proof)) => (proof.label().digest, proof.batch(), t!("prepared")),
         _ => {
-            let description = format!("{sequence}: {}", t!("no PRE-PREPARE"));
+            let description = t!("sequence number {sequence}: no PRE-PREPARE", sequence);
             return Cell::new("?", Hue::SLATE, Fill::Empty, description);
         }
     };
     let request = Operations::of(run.world).resolve(&value_name(batch));
-    let description = format!("{sequence}: {request}, {phase}");
+    let description = t!(
+        "sequence number {sequence}: {request}, {phase}",
+        sequence,
+        request,
+        phase
+    );
     Cell {
         flag: conflict(run, replica.context.id(), sequence, digest).map(|(node, batch)| {
             let (name, request) = (run.membership().short(node), request_name(run, batch));

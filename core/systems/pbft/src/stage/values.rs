@@ -57,13 +57,13 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
         let request = batch_name(world, &it.ops);
         return Some(NodeDecision {
             value: it.digest,
-            text: t!("executed {slot}: {request}", slot, request),
+            text: t!("position {slot}: {request}", slot, request),
             votes: commits(world, node, it),
         });
     }
     let value = prepared(world.event_log(), witness, index)?;
     let request = name(world, value).1.full;
-    let text = t!("prepared {slot}: {request}", slot, request);
+    let text = t!("prepared {request}", request);
     Some(NodeDecision {
         value,
         text,

@@ -71,7 +71,7 @@ fn a_card_shows_the_votes_slots_and_view() {
                     assert_eq!(cell.fill == Fill::Solid, slot.stage >= Some(2));
                     if let Some(value) = &slot.value {
                         let name = value.replace("c4#", "m").replace("null", "no-op");
-                        assert_eq!(cell.text.full, format!("{}: {name}", slot.slot));
+                        assert_eq!(cell.text.full, name);
                         compared += 1;
                     }
                 }
@@ -93,7 +93,7 @@ fn equivocation_shows_as_different_requests_in_one_slot() {
     let (one, two, three) = (first(1), first(2), first(3));
     assert_eq!(
         [&one.text.full, &two.text.full, &three.text.full],
-        ["1: m1", "1: m1", "1: no-op"]
+        ["m1", "m1", "no-op"]
     );
     assert!(one.hue == two.hue && one.hue != three.hue);
     let mut seen = Vec::new();
@@ -105,17 +105,14 @@ fn equivocation_shows_as_different_requests_in_one_slot() {
 
 #[test]
 fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
-    let no_quorum = "Stalled: only 2 of 4 replicas answer, 3 needed";
+    let no_quorum = "Only 2 of 4 replicas answer, but a quorum needs 3";
     assert_eq!(alert("too-many-crashes", 3000), no_quorum);
-    assert_eq!(
-        alert("crashed-primary", 1200),
-        "Stalled: primary R0 has crashed"
-    );
+    assert_eq!(alert("crashed-primary", 1200), "Primary R0 has crashed");
     assert_eq!(alert("crashed-primary", 7000), "");
     assert_eq!(alert("even-split", 3000), no_quorum);
     // Links that drop only some message types still count as connected.
     assert_eq!(alert("without-commit", 50), "");
-    let byzantine = "Stalled: primary R0 is Byzantine";
+    let byzantine = "Primary R0 is Byzantine";
     assert_eq!(alert("skipped-numbers", 1200), byzantine);
     for preset in ["normal-case", "crashed-backup", "many-clients"] {
         watch(preset, |world| {
@@ -147,7 +144,10 @@ fn a_disagreement_marks_both_correct_replicas_and_no_byzantine_one() {
 #[test]
 fn a_proposal_above_the_high_watermark_shows_its_number() {
     let proposals = |preset: &str| labels(at(preset, 60).as_ref());
-    assert_eq!(proposals("skipped-numbers"), ["PRE-PREPARE 1000001: m1"; 3]);
+    assert_eq!(
+        proposals("skipped-numbers"),
+        ["PRE-PREPARE m1 at sequence number 1000001"; 3]
+    );
     assert_eq!(proposals("three-phases"), ["PRE-PREPARE m1"; 3]);
 }
 

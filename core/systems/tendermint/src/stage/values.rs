@@ -33,7 +33,7 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     let (slot, request) = (executed.sequence, batch_name(world, &executed.ops));
     Some(NodeDecision {
         value: executed.digest,
-        text: t!("decided {slot}: {request}", slot, request),
+        text: t!("position {slot}: {request}", slot, request),
         votes: quorum_behind(world, witness.nodes[index], executed),
     })
 }

@@ -42,12 +42,12 @@ fn request_has_one_line_per_phase() {
             texts,
             [
                 "Client 4 submits request m1.",
-                "Replica 0, the primary, proposes request m1 as number 1 and tells all others: PRE-PREPARE.",
-                "Replicas 1, 2 and 3 accept request m1 as number 1 and tell all others: PREPARE.",
-                "Replicas 0, 1, 2 and 3 are prepared for number 1: 3 replicas have accepted the same request.",
-                "Replicas 0, 1, 2 and 3 tell all others that they are prepared for number 1: COMMIT.",
-                "Replicas 0, 1, 2 and 3 have committed number 1: 3 replicas are prepared.",
-                "Replicas 0, 1, 2 and 3 execute request m1 as number 1.",
+                "Replica 0, the primary, proposes request m1 at sequence number 1 and tells all others: PRE-PREPARE.",
+                "Replicas 1, 2 and 3 accept request m1 at sequence number 1 and tell all others: PREPARE.",
+                "Replicas 0, 1, 2 and 3 are prepared for sequence number 1: 3 replicas have accepted the same request.",
+                "Replicas 0, 1, 2 and 3 tell all others that they are prepared for sequence number 1: COMMIT.",
+                "Replicas 0, 1, 2 and 3 have committed sequence number 1: 3 replicas are prepared.",
+                "Replicas 0, 1, 2 and 3 execute request m1 at sequence number 1.",
                 "Client 4 accepts the result of request m1: 2 replicas agree on it.",
             ]
         );

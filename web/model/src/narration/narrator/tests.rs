@@ -44,7 +44,7 @@ fn label_text_depends_on_message_kind() {
         "Replica 1 sends a VIEW-CHANGE to all replicas: view 1."
     ));
     assert!(starts(
-        "Replica 1 sends a PREPARE to all replicas: request m1 as number 1 in view 0, digest "
+        "Replica 1 sends a PREPARE to all replicas: request m1 at sequence number 1 in view 0, digest "
     ));
     assert!(starts(
         "Replica 0 sends a REPLY to client 4: request m1, digest "
@@ -57,9 +57,9 @@ fn label_text_depends_on_message_kind() {
 fn summary_level_explains_each_message() {
     let lines = narrate_run(&Scenario::default(), Level::Summary);
     for expected in [
-        "Replica 0, the primary, proposes request m1 as number 1 and tells all others: PRE-PREPARE. ",
-        "Replica 1 accepts request m1 as number 1 and tells all others: PREPARE. ",
-        "Replica 2 tells all others that it is prepared for number 1: COMMIT. ",
+        "Replica 0, the primary, proposes request m1 at sequence number 1 and tells all others: PRE-PREPARE. ",
+        "Replica 1 accepts request m1 at sequence number 1 and tells all others: PREPARE. ",
+        "Replica 2 tells all others that it is prepared for sequence number 1: COMMIT. ",
     ] {
         assert!(lines.iter().any(|line| line == expected), "{expected}");
     }
@@ -77,8 +77,8 @@ fn equivocation_names_both_values() {
     assert!(proposals.clone().all(|line| line.starts_with(sent)));
     let named = |value: &str| proposals.clone().any(|line| line.contains(value));
     assert!(
-        named(": request m1 as number 1 in view 0.")
-            && named(": a null request (a no-op) as number 1")
+        named(": request m1 at sequence number 1 in view 0.")
+            && named(": a null request (a no-op) at sequence number 1")
     );
     assert!(proposals.next().is_some());
 }
@@ -123,8 +123,9 @@ fn tampering_names_message_kind_and_sender() {
         "message": number, "to": 0, "how": "drop" }] });
     let scenario = Scenario::parse(&script.to_string()).expect("a scenario");
     let lines = narrate_run(&scenario, Level::Summary);
-    let expected =
-        format!("A PREPARE (number 1 in view 0) from replica {from} to replica 0 is dropped. ");
+    let expected = format!(
+        "A PREPARE (sequence number 1 in view 0) from replica {from} to replica 0 is dropped. "
+    );
     assert!(lines.contains(&expected), "{lines:?}");
 }
 

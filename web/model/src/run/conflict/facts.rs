@@ -71,13 +71,17 @@ impl Conflict {
         let nodes = [violation.node(0)?, violation.node(1)?];
         let values = [violation.value(0)?, violation.value(1)?];
         let spec = violation.world.scenario().spec;
-        let done = t(spec.words.done);
         let slot = violation.witness.sequence;
         for index in [0, 1] {
             let value = match values[index] {
                 // Each system has its own term for an empty value, such as a no-op.
                 "null" => t(spec.sentences.null).into(),
                 name => violation.operations().compact(t(name)),
+            };
+            let short = if values[index] == "null" {
+                t!("empty").into()
+            } else {
+                String::clone(&value)
             };
             let is_first = (values[index], index) < (values[1 - index], 1 - index);
             self.facts.push(Fact {
@@ -91,9 +95,9 @@ impl Conflict {
                         Text::from(t!("another entry with {value}", value)).or(t!("another"))
                     }
                     () if is_logged && slot > 0 => {
-                        Text::from(format!("{done} {slot}: {value}")).or(value)
+                        Text::from(t!("position {slot}: {value}", slot, value)).or(short)
                     }
-                    () => value.into(),
+                    () => Text::from(value).or(short),
                 },
             });
         }

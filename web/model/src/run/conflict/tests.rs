@@ -172,10 +172,10 @@ fn each_fact_has_the_value_that_its_replica_voted_for() {
     seen.sort();
     seen.dedup();
     let expected = [
-        "2: executed 1: m1",
-        "2: prepared 1: m1",
-        "3: executed 1: no-op",
-        "3: prepared 1: no-op",
+        "2: position 1: m1",
+        "2: prepared m1",
+        "3: position 1: no-op",
+        "3: prepared no-op",
     ];
     assert_eq!(seen, expected);
 }
@@ -189,7 +189,7 @@ fn screen_readers_get_the_conflict_except_in_exercises_and_local_views() {
         text.contains("R1: tells R2: m1; tells R3: no-op."),
         "{text}"
     );
-    assert!(text.contains("R2: executed 1: m1") && text.contains("R3: executed 1: no-op"));
+    assert!(text.contains("R2: position 1: m1") && text.contains("R3: position 1: no-op"));
     assert!(!describe(&present, Some(NodeId(2))).contains("no-op"));
     session.conceal(Concealment::Secret);
     assert_eq!(session.present(Span::ZERO).board.conflict, None);

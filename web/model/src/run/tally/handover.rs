@@ -109,7 +109,11 @@ impl Source<'_> {
         let kind = kinds.find(|kind| kind.name == declared.opening)?;
         let rows = Rows {
             key: (step, (view, 0)),
-            title: t!("View change to view {view} · number {slot}", view, slot),
+            title: t!(
+                "View change to view {view} · sequence number {slot}",
+                view,
+                slot
+            ),
             prepared: self.prepared_line(&prepared),
             reports: self.reports_line(&prepared, &reports),
             witnesses: self.witnesses(&prepared, &reports),
@@ -225,8 +229,7 @@ impl Source<'_> {
     fn opening(&self, reports: &Reports, (view, slot): (u32, u64)) -> Entry {
         let worded = |value: u64, words: &dyn Fn(&str) -> String| {
             let Entry { text, fill } = self.value(value);
-            let short = format!("{slot}: {}", text.full);
-            Entry::new(Text::from(words(&text.full)).or(short), fill)
+            Entry::new(Text::from(words(&text.full)).or(text.full), fill)
         };
         match reports.opening {
             None if reports.is_opened => Entry::new(t!("sent"), Fill::Plain),
@@ -267,7 +270,7 @@ impl Source<'_> {
         let is_for_values = |voting: &Voting| matches!(voting.subject, Subject::Value);
         let step = self.votings.iter().position(is_for_values)?;
         let voting = &self.votings[step];
-        let votes = count(self.world, voting, (step, slot), self.slots, None);
+        let votes = count(self.world, voting, (step, slot), self.slots);
         Some(votes.0.first()?.0)
     }
 }

@@ -120,7 +120,7 @@ impl<'a> Status<'a> {
             add(true, t!("{down} crashed", down).into(), Tone::Bad);
         }
         add(self.paused, t!("paused").into(), Tone::Warn);
-        let byzantine = Text::from(t!("Byzantine")).or(t!("Byz.")).observed();
+        let byzantine = Text::from(t!("Byzantine")).or(t!("traitor")).observed();
         add(has_byzantine, byzantine, Tone::Bad);
         // The line of the partition shows the sides, and no text of a figure uses their letters.
         if let Some(side) = self.side.filter(|_| !view.is_figure) {

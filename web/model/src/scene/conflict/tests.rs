@@ -7,7 +7,7 @@ use crate::scene::signs::Sign;
 use crate::scene::stage::draw_stage;
 use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
 use crate::scene::token::glyphs;
-use crate::scene::{Mark, Seg, picture};
+use crate::scene::{Mark, Seg};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 
@@ -38,20 +38,20 @@ fn spokes_show_who_is_told_what_and_notes_show_the_two_facts() {
         assert!(is_on_spoke("m1", traitor, 2) && is_on_spoke("no-op", traitor, 3));
     }
     let beside = |node: u16| texts_in(&scene, layout.note(NodeId(node)).unwrap().area);
-    assert!(beside(2).contains(&"executed 1: m1") && beside(3).contains(&"executed 1: no-op"));
+    assert!(beside(2).contains(&"position 1: m1") && beside(3).contains(&"position 1: no-op"));
     assert_eq!(count(&scene, Ink::Traitor), 2);
     let is_red_frame = |mark: &&Mark| matches!(mark, Mark::Path { segs, stroke: Some((Ink::Bad, _)), .. } if segs.len() == 5);
     assert_eq!(scene.marks.iter().find(is_red_frame), None);
 }
 
 #[test]
-fn no_sign_lies_on_the_arrow_of_an_honest_order() {
+fn a_disobeyed_order_and_the_decision_are_joined_by_a_sign() {
     let is_unequal = |(_, sign): (Rect, Sign)| sign == Sign::Symbol(Symbol::Unequal);
     let generals = at_end(&mut preset("three-generals-liar"));
     let (layout, scene) = render(&generals, STAGES[0]);
-    let on = |node: usize| texts_in(&scene, layout.nodes[node].bounds());
+    let on = |node: u16| texts_in(&scene, layout.note(NodeId(node)).unwrap().area);
     assert!(on(0).contains(&"orders ATTACK") && on(1).contains(&"decides RETREAT"));
-    assert!(!scene.signs().any(is_unequal));
+    assert!(scene.signs().any(is_unequal));
     let replicas = at(&mut attacked(4, 2, "two-faced"), 300);
     assert!(render(&replicas, STAGES[0]).1.signs().any(is_unequal));
 }
@@ -230,9 +230,8 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
             }
         )
     };
-    let are_lanes_taken = !layout.cards.is_empty() && picture::has_underlay(present);
     let is_joined = scene.marks.iter().any(is_join) || share_a_label(&conflict, &scene);
-    if conflict.is_pair && !are_lanes_taken && !is_joined {
+    if conflict.is_pair && !is_joined {
         flaws.push("the facts are not joined".into());
     }
     if !conflict.facts.is_empty() {

@@ -11,7 +11,7 @@ use crate::t;
 
 pub(crate) const TAMPER: Fault = Fault {
     name: names::TAMPER,
-    title: "One message",
+    title: "Drop, delay or duplicate a message",
     noun: "the loss of one message",
     description: "One message in flight is dropped, delayed or duplicated.",
     start_template: |args| match args.name("how") {

@@ -92,7 +92,7 @@ fn split(world: &dyn World) -> Option<Step> {
         .text("first", described(world, &first.ops))
         .text("second", described(world, &second.ops));
     let template = text!(
-        "The honest replicas are split: as number {slot}, {who} executes {first}, but {peer} executes {second}."
+        "The honest replicas are split: at sequence number {slot}, {who} executes {first}, but {peer} executes {second}."
     );
     (!is_within(world)).then(|| point(world, witness.at, &[template], fields))
 }

@@ -79,7 +79,7 @@ fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
         .map(|kind| sent(world, kind, &|label| label == own));
     let template = text!(
-        "The primary proposes request {first} as number {slot}, but the network loses some of the votes."
+        "The primary proposes request {first} at sequence number {slot}, but the network loses some of the votes."
     );
     let is_lost = |event: &Event| {
         matches!(event.kind, EventKind::Dropped(lost, _)
@@ -118,8 +118,9 @@ fn reused(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let slot = (opening(world)?.label.view, lone(world)?.1.sequence);
     let messages = [kinds::PRE_PREPARE.name, kinds::PREPARE.name]
         .map(|kind| sent(world, kind, &|label| (label.view, label.sequence) == slot));
-    let template =
-        text!("No report says that number {slot} is taken, so {primary} gives it to {second}.");
+    let template = text!(
+        "No report says that sequence number {slot} is taken, so {primary} gives it to {second}."
+    );
     let at = at.max(messages[0].first()?.at);
     Some(step(
         world,
@@ -141,10 +142,10 @@ pub(super) fn lost_number(world: &dyn World) -> Option<Step> {
     }
     let template = match has_commit(world) {
         true => text!(
-            "All execute {second} as number {slot}. That is safe, since {who} had not executed {first}. Had {quorum} replicas sent COMMIT, the new primary would have heard of {first}."
+            "All execute {second} at sequence number {slot}. That is safe, since {who} had not executed {first}. Had {quorum} replicas sent COMMIT, the new primary would have heard of {first}."
         ),
         false => text!(
-            "As number {slot}, {who} has executed {first}, but the others execute {second}. With COMMIT it would wait until {quorum} have prepared {first}, and any {quorum} reports include one of those."
+            "At sequence number {slot}, {who} has executed {first}, but the others execute {second}. With COMMIT it would wait until {quorum} have prepared {first}, and any {quorum} reports include one of those."
         ),
     };
     let point = step(world, settled(world), (template, &about(world)?), &[]);

@@ -66,7 +66,7 @@ pub(super) fn false_report(world: &dyn World) -> Option<Step> {
         .node("traitor", report.from)
         .number("slot", label.sequence);
     let template = text!(
-        "{Who} ignores the VIEW-CHANGE of {traitor}: it reports number {slot} as prepared, but has too few PREPAREs to prove that."
+        "{Who} ignores the VIEW-CHANGE of {traitor}: it reports sequence number {slot} as prepared, but has too few PREPAREs to prove that."
     );
     let mut told = step(world, event.at, (template, &fields), &[]);
     told.messages.push(report.message);
@@ -92,7 +92,7 @@ pub(super) fn gap(world: &dyn World) -> Option<Vec<Step>> {
         .number("kept", kept.sequence)
         .text("request", names.name(request_of(world, kept)?));
     let template = text!(
-        "No VIEW-CHANGE reports number {slot} as prepared, so it gets a null request. Number {kept} keeps the prepared {request}."
+        "No VIEW-CHANGE reports sequence number {slot} as prepared, so it gets a null request. Number {kept} keeps the prepared {request}."
     );
     let mut steps = vec![step(world, event.at, (template, &fields), &[])];
     steps.extend(ordered_again(world, null));
@@ -111,7 +111,7 @@ fn ordered_again(world: &dyn World, null: Label) -> Option<Step> {
         .number("slot", null.sequence)
         .number("later", entry.sequence);
     let template = text!(
-        "The old primary had proposed {op} as number {slot}. It is now executed as number {later}."
+        "The old primary had proposed {op} at sequence number {slot}. It is now executed at sequence number {later}."
     );
     Some(step(world, entry.at, (template, &fields), &[]))
 }

@@ -135,7 +135,7 @@ fn about(world: &dyn World) -> Option<Fields<'_>> {
 fn prepared(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     let stake = Stake::of(world)?;
     let template = text!(
-        "{count} replicas prepare {request} as number {slot}. That is a quorum, so no later primary may give that number to another request."
+        "{count} replicas prepare {request} at sequence number {slot}. That is a quorum, so no later primary may give that number to another request."
     );
     let step = step(world, stake.at, (template, &about(world)?), &[]);
     Some(including(step, &stake.holders))

@@ -24,7 +24,7 @@ pub(super) const STEPS: &[WrittenStep] = &[
     WrittenStep::showing(Trigger::Where(is_complaint), others).optional(),
 ];
 
-/// One of the two requests that are proposed as number 1 in the first view.
+/// One of the two requests that are proposed at sequence number 1 in the first view.
 struct Rival {
     op: Op,
     proposals: Vec<Sent>,
@@ -92,7 +92,7 @@ fn lie(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         .nodes("who", &who)
         .nodes("peer", &peer);
     let template = text!(
-        "The primary lies: as number 1, it proposes request {first} to {who}, but {second} to {peer}."
+        "The primary lies: for sequence number 1, it proposes {first} to {who}, but {second} to {peer}."
     );
     let proposals = [first.proposals, second.proposals].concat();
     (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, (template, &fields), &proposals))
@@ -107,7 +107,7 @@ fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         .number("one", first.voters.len() as u64)
         .number("other", second.voters.len() as u64);
     let template = text!(
-        "Honest replicas vote for what they heard, and {f:the traitor|the # traitors} for both: {one} votes for {first}, {other} for {second}."
+        "Honest replicas vote for what they heard, and {f:the traitor's proposals count too|the # traitors for both}: {one} votes for {first}, {other} for {second}."
     );
     let is_true = traitors.iter().all(backs_both);
     let prepares = [first.prepares, second.prepares].concat();
@@ -215,7 +215,7 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
         .number("slot", entry.sequence)
         .text("request", name(world, rival.op));
     let template = text!(
-        "Request {request} gets another turn: {who} proposes it as number {slot}, and the replicas vote again."
+        "Request {request} gets another turn: {who} proposes it at sequence number {slot}, for a new vote."
     );
     let messages = messages.concat();
     Some(step(world, proposal.at, (template, &fields), &messages))

@@ -21,7 +21,7 @@ pub(super) const PHASES: &[WrittenStep] = &[
     }),
     WrittenStep::showing(Trigger::Send(kinds::PRE_PREPARE.name), |moment| {
         let template = text!(
-            "PRE-PREPARE: the primary proposes {request} as number 1. But a traitor could tell each backup something else."
+            "PRE-PREPARE: the primary proposes sequence number 1 for {request}. But a traitor could tell each backup something else."
         );
         phase(moment, kinds::PRE_PREPARE.name, template)
     }),

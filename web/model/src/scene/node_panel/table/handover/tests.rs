@@ -42,7 +42,7 @@ fn point(scenario: &Scenario) -> Time {
 }
 
 fn description(present: &Present) -> &str {
-    &present.tally(None).unwrap().description
+    &present.tally().unwrap().description
 }
 
 fn has_rows(present: &Present) -> bool {
@@ -58,7 +58,7 @@ fn the_point_of_each_preset_is_in_the_table() {
     for (name, expected) in [
         (
             "hidden-certificate",
-            "View change to view 1, number 1, quorum 3 of 4; \
+            "View change to view 1, sequence number 1, quorum 3 of 4; \
              Prepared in view 0: m1 (R0, R2, R3), nothing (R1); \
              Reports to R1: nothing (R1), m1 (R2), hides m1 (R3); \
              Honest and in both rows: R2; NEW-VIEW: number 1 stays m1.",
