@@ -59,7 +59,7 @@ test('the evidence has the main area, and picking messages accuses their sender'
   assert.equal(await box(page, 'R0').isChecked(), true);
   await accessible(page);
   assert.match(await accuse(page, 'R2', 'R5'), /^Correct\./);
-  await page.locator('.actor[aria-label*="executed 1: no-op"][data-node="6"]').waitFor();
+  await page.locator('.actor[aria-label*="position 1: no-op"][data-node="6"]').waitFor();
 });
 
 test('the settings do not count the hidden traitors', async () => {

@@ -33,7 +33,7 @@ const openers = (names, open) => names.map((name) => [name, (page) => open(page,
 const VIEWS = [
   ...openers(['Table of replica logs', 'Consistency', 'Message complexity', 'Where the time goes', 'Failure models'], showBelow),
   ...openers(['Settings', 'Faults', 'Event log', 'Inspect'], openPanel),
-  ...openers(['Edit scenario', 'Files: save, open', 'Side by side', 'Audit this run', 'Present'], command),
+  ...openers(['Edit scenario', 'Files: save, open', 'Side by side', 'Audit this run', 'Present as slides'], command),
   ...openers(['Share'], (page, name) => page.getByRole('button', { name, exact: true }).click()),
 ];
 

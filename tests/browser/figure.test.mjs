@@ -47,8 +47,8 @@ test('Play tells the steps, a node can be broken, and Reset restores the figure'
   assert.equal(await page.getByRole('list', { name: 'Phases' }).getByRole('listitem').count(), 5);
   assert.equal(await page.getByRole('list', { name: 'Phases' }).getByRole('button').count(), 0);
   await page.getByRole('button', { name: 'Play' }).click();
-  await becomes(() => sentence(page), 'Request: a client sends a request.');
-  await becomes(() => sentence(page), 'Pre-prepare: the primary proposes m1.');
+  await becomes(() => sentence(page), 'Request: a client submits an operation.');
+  await becomes(() => sentence(page), 'Pre-prepare: the primary proposes sequence number 1 for m1.');
   await page.keyboard.press('End');
   await becomes(() => sentence(page), first);
   assert.equal(await page.locator('main').getAttribute('data-events'), events);

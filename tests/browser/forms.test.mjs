@@ -108,7 +108,7 @@ test('what makes no sense is refused beside its field, in words', async () => {
 
 test('a message is chosen by its name, and the order knows what it looks like', async () => {
   const page = await openPage({ path: '?autoplay=0&t=0.124' });
-  await form(page, 'One message');
+  await form(page, 'Drop, delay or duplicate a message');
   const message = page.locator('#knob-message');
   const names = await message.locator('option').allInnerTexts();
   assert.match(names[1], /^[A-Z][A-Z-]+ \d+, [RC]\d → [RC]\d, arrives [\d.]+ ms$/);

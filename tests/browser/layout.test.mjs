@@ -175,10 +175,9 @@ test('the phase bar names what is in flight, and lists all message types on dema
     await whole(page, '.phase-bar [aria-current] > span');
     const named = await page.locator('.phase-bar ol svg, .phase .name').count();
     const more = page.locator('.phases .more');
-    const all = named + Number((await more.innerText()).replace('?', '0'));
-    assert.ok(all >= 8, `${all}`);
+    assert.equal(await more.innerText(), 'Legend');
     await more.click();
-    await becomes(() => page.locator('.phases .all li:has(svg)').count(), all);
+    await becomes(async () => await page.locator('.phases .all li:has(svg)').count() >= Math.max(named, 8), true);
     await accessible(page, '.phase-bar, .phases');
     await page.keyboard.press('Escape');
     await becomes(() => page.locator('.phases .all').count(), 0);
@@ -253,7 +252,7 @@ test('the link to the settings is whole, however little room the overview has', 
 test('each system opens with its own diagram, and a link brings back the one that was open', async () => {
   const page = await openPage({ path: '?protocol=raft&autoplay=0' });
   const open = () => page.locator('#bottom-panel option:checked').innerText();
-  await becomes(open, 'Logs');
+  await becomes(open, 'Terms');
   const usual = page.url();
   await showBelow(page, 'Space-time diagram');
   await page.waitForURL((url) => url.href !== usual);

@@ -47,7 +47,7 @@ test('a node that is selected in the ledger is lit on the stage, and a right cli
 test('a message that has landed keeps its contents, and names the rule that it fed', async () => {
   const page = await openPage({ path: '?preset=crashed-primary&autoplay=0&t=3.9' });
   await openPanel(page, 'Event log');
-  await page.getByRole('button', { name: 'Paper', exact: true }).click();
+  await page.getByRole('button', { name: 'Full detail', exact: true }).click();
   await page.getByRole('searchbox').fill('receives view-change');
   await page.locator('.log .entry').first().click();
   await openPanel(page, 'Inspect');

@@ -28,7 +28,7 @@ test('on a phone, the verdict leads to the reason, which fits for a hundred repl
   const page = await openPage({ ...PHONE, path: '?n=100&f=34&autoplay=0', calm: true });
   await page.locator('.phase-bar .verdict').tap();
   await page.locator('.explanation:focus').waitFor();
-  assert.match(await page.locator('#why-says').innerText(), /^66 of 100 replicas answer, and a quorum is 67\./);
+  assert.match(await page.locator('#why-says').innerText(), /^Only 66 of 100 replicas answer, but a quorum needs 67\./);
   assert.deepEqual(await overflow(page), [0, 0]);
   await fitsSideways(page);
   await accessible(page);
@@ -90,9 +90,9 @@ test('the timeline marks a cause, and the run without it plays beside this one, 
   const page = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0', calm: true });
   await page.locator('.phase-bar .verdict').click();
   assert.equal(await kind(page), 'requests-failed');
-  assert.match(await page.locator('#why-says').innerText(), /Because of the crash of replica 2 at 1 s, 8 of 36 requests failed/);
+  assert.match(await page.locator('#why-says').innerText(), /^8 of 36 requests failed.*Replica 2 crashed at 1 s\./s);
   assert.equal(await page.locator('.scrub .tick.cause').count(), 1);
-  await button(page, 'Without it').click();
+  await button(page, 'Compare without the cause').click();
   const linked = await openPage({ path: '?preset=every-copy-must-have-it&autoplay=0&beside=without:1,settings.w', calm: true });
   for (const it of [page, linked]) {
     await it.keyboard.press('End');

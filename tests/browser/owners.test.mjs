@@ -219,7 +219,7 @@ test('the editor withholds the key of an assignment, remembers that, and its dra
   await button(page, 'Back to the editor').click();
   await source.fill(LESSON.replace('[x] All', '[ ] All').replace('[ ] None', '[x] None'));
   await button(page.getByRole('dialog'), 'Close').click();
-  await command(page, 'Check result codes');
+  await command(page, 'Mark student work');
   await page.getByLabel('Or paste result codes').fill(answered);
   await button(page, 'Check codes').click();
   await page.locator('.checker-steps').getByText('Wrong answer').waitFor();

@@ -61,7 +61,7 @@ test('play executes and answers the requests, as the metrics and the log show', 
   assert.match(await row(/^Mean latency/).innerText(), /^[\d.]+\s?ms$/);
 
   const told = await story(page);
-  assert.match(told, /Replicas 0, 1, 2 and 3 execute request m1 as number 1/);
+  assert.match(told, /Replicas 0, 1, 2 and 3 execute request m1 at sequence number 1/);
   assert.match(told, /Client 4 accepts the result of request m1/);
 });
 
@@ -203,13 +203,13 @@ test('a preset from the gallery runs, and a broken promise is shouted', async ()
   await page.locator('.pane').getByText('violated').filter({ visible: true }).first().waitFor();
 });
 
-test('which message made replica 2 prepared for number 3: a search, a click, and why', async () => {
+test('which message made replica 2 prepared for sequence number 3: a search, a click, and why', async () => {
   const page = await openPage(still);
   await openPanel(page, 'Event log');
   await page.getByLabel('Search the log').fill('R2 prepared 3');
-  await page.locator('.log .entry').first().getByText('are prepared for number 3').click();
+  await page.locator('.log .entry').first().getByText('are prepared for sequence number 3').click();
   await page.getByRole('button', { name: 'Why?' }).click();
-  await page.locator('.chain').getByText(/^Replica 2 receives a PREPARE from replica \d: request m3 as number 3/).first().waitFor();
+  await page.locator('.chain').getByText(/^Replica 2 receives a PREPARE from replica \d: request m3 at sequence number 3/).first().waitFor();
   await page.waitForFunction(() => document.activeElement?.textContent === 'Inspect');
 });
 

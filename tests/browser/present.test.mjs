@@ -30,7 +30,7 @@ const sentence = async (frame) => (await frame.locator('.sentence:not(.pending) 
 async function present(body, options = PROJECTOR) {
   const page = await openWithStills(`${SCRIPT}<main>${body}</main>`, options);
   await page.locator('quorumscope-run').first().waitFor();
-  await page.getByRole('link', { name: 'Present', exact: true }).click();
+  await page.getByRole('link', { name: 'Present as slides', exact: true }).click();
   await slide(page).locator('main[data-drawn="true"]').waitFor();
   return page;
 }
@@ -145,7 +145,7 @@ for (const [part, pattern] of [['program', /\.wasm$/], ['page', /preset=parallel
       const isOfSecond = /parallelism/.test(request.url() + request.frame().url());
       return isDown && isOfSecond ? route.abort() : route.continue();
     });
-    await page.getByRole('link', { name: 'Present', exact: true }).click();
+    await page.getByRole('link', { name: 'Present as slides', exact: true }).click();
     await slide(page).locator('main[data-drawn="true"]').waitFor();
     const steps = await stepCount(page);
     const still = page.locator('dialog .still:not([hidden])');
@@ -189,6 +189,46 @@ test('after a question, the address keeps the step at which it was asked', async
   await becomes(() => sentence(slide(page)), before);
 });
 
+const withPositions = `<h2>Scaling</h2>${linked('{page}?preset=scaling&figure=n:1..5&then=n:2,n:3&motion=0')}${twoFigures}`;
+const servers = (page) => slide(page).getByRole('slider', { name: 'Servers' }).inputValue();
+
+test('Page Down moves the control of a figure, and the address keeps that position', async () => {
+  const page = await present(START + withPositions);
+  const last = await stepCount(page);
+  assert.equal(await slide(page).locator('.steps .position').count(), 2);
+  await hammer(page, Array(last - 1).fill('PageDown'));
+  await becomes(() => place(page), `1.${last}`);
+  assert.equal(await servers(page), '3');
+  await slide(page).locator('.moved').getByRole('slider', { name: 'Servers' }).waitFor();
+  await slide(page).locator('.was').getByText(/\d/).waitFor();
+  const result = await sentence(slide(page));
+  await page.reload();
+  await becomes(() => sentence(slide(page)), result);
+  assert.equal(place(page), `1.${last}`);
+  await turn(page, 'PageDown', '2.1');
+  await turn(page, 'PageUp', `1.${last}`);
+  await turn(page, 'PageUp', `1.${last - 1}`);
+  assert.equal(await servers(page), '2');
+  await turn(page, 'PageUp', `1.${last - 2}`);
+  assert.equal(await servers(page), '1');
+});
+
+test('a figure that cannot load at a further position returns to it with the network', async () => {
+  const page = await openWithStills(SCRIPT + withPositions, { ...PROJECTOR, serviceWorkers: 'block' });
+  let isDown = true;
+  await page.route(/\.wasm$/, (route) => (isDown ? route.abort() : route.continue()));
+  await page.goto(`${page.url()}?quorumscope-present=1.5`);
+  await page.locator('dialog .still:not([hidden])').first().waitFor();
+  assert.equal(place(page), '1.5');
+  isDown = false;
+  await page.context().setOffline(true);
+  await page.context().setOffline(false);
+  await slide(page).locator('main[data-drawn="true"]').waitFor();
+  assert.deepEqual([await servers(page), place(page)], ['3', '1.5']);
+  // The browser logs the downloads that have failed.
+  page.problems.length = 0;
+});
+
 test('the sentence grows with the window, and a finger turns the steps on a phone', async () => {
   const page = await present(`<a href="?quorumscope-present">Present</a>${twoFigures}`, { width: 390, height: 844, touch: true });
   await page.getByRole('button', { name: 'Next step' }).tap();
@@ -226,7 +266,7 @@ test('the page presents its run, and Escape returns to the moment on show', asyn
   const clock = () => page.locator('.clock b').innerText();
   const start = await clock();
   for (const presses of [0, 2]) {
-    await command(page, 'Present');
+    await command(page, 'Present as slides');
     await frame.locator('main[data-drawn="true"]').waitFor();
     await accessible(page, 'dialog.presentation');
     for (let press = 1; press <= presses; press += 1) {
@@ -245,7 +285,7 @@ test('the page passes on the presses that come before its figure has loaded', as
   const { promise: released, resolve: release } = Promise.withResolvers();
   await page.route(/present=/, (route) => released.then(() => route.continue()));
   await withoutWaiting(page, async () => {
-    await command(page, 'Present');
+    await command(page, 'Present as slides');
     await page.locator('dialog.presentation iframe').waitFor();
     for (const key of ['PageDown', 'ArrowRight']) await page.keyboard.press(key);
   });

@@ -9,6 +9,7 @@ import { button, linkTo } from './scenarios.mjs';
 
 const TRUNCATES = { protocol: 'raft', settings: { broken: 'beat-truncates' } };
 const TITLE = 'Truncate the log on every AppendEntries';
+const RULE = 'Truncation only on conflict';
 
 const LESSON = `---
 lesson: 1
@@ -57,7 +58,7 @@ test('the form removes a rule by its title, describes it, and one click restores
   const field = page.getByLabel('Removed rule', { exact: true });
   assert.equal(await field.locator(':checked').innerText(), 'None');
   assert.equal(await banner(page).count(), 0);
-  await field.selectOption({ label: TITLE });
+  await field.selectOption({ label: RULE });
   await scenarioOf(page, ({ settings }) => settings?.broken === 'beat-truncates');
   await banner(page).getByText(TITLE).waitFor();
   assert.match(await page.locator('.removed-rule .warning').innerText(), /The removed rule: .+Source: .+Public bug: /s);

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { openMenu } from './controls.mjs';
 import { accessible, becomes, fitsSideways, openPage, scenarioOf } from './harness.mjs';
 
 const PHONE = { width: 390, height: 844, touch: true };
@@ -50,7 +51,7 @@ test('what is not covered is said plainly, and everyday words find the commands 
   await dialogOf(page).waitFor({ state: 'hidden' });
 
   await page.getByRole('button', { name: 'Search', exact: true }).click();
-  for (const [word, name] of [['quiz', 'Write a lesson'], ['present', 'Projector mode'], ['grading', 'Check result codes'], ['pdf', 'Files'], ['qr', 'Share']]) {
+  for (const [word, name] of [['quiz', 'Write a lesson'], ['present', 'Projector mode: large text'], ['grading', 'Mark student work'], ['pdf', 'Files'], ['qr', 'Share']]) {
     await page.locator('dialog[open] input').fill(word);
     await page.locator('.result').getByRole('button', { name }).waitFor();
   }
@@ -195,6 +196,44 @@ for (const [language, query, folder] of [['en', 'why do routers discard packets'
     await primer.close();
   });
 }
+
+test('the menu and the search link the gallery and the manual only where the site has them', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  const announce = (html) => page.evaluate((links) => {
+    for (const link of document.querySelectorAll('link[rel=help], link[rel=figures]')) link.remove();
+    document.head.insertAdjacentHTML('beforeend', links);
+  }, html);
+  const addresses = (links) => links.evaluateAll((all) => all.map((link) => link.getAttribute('href')).join());
+  /** Checks the addresses in the menu, and those that a search for both pages finds. */
+  async function offers(expected) {
+    const menu = await openMenu(page);
+    await becomes(() => addresses(menu.getByRole('link')), expected);
+    await page.keyboard.press('Escape');
+    await search(page, 'gallery of figures or manual');
+    await dialogOf(page).getByRole('status').waitFor();
+    await becomes(() => addresses(page.locator('.result a:not([href^="primer/"])')), expected);
+    await page.keyboard.press('Escape');
+  }
+
+  await announce('');
+  await offers('');
+  await page.route(/\/(figures|manual)\/index\.html$/, (route) => route.fulfill({ body: 'A page' }));
+  await announce('<link rel="figures" href="figures/"><link rel="help" href="manual/">');
+  await offers('figures/,manual/');
+  // A host with a limit on its number of files removes the folder from a finished site.
+  await page.route(/\/figures\/index\.html$/, (route) => route.fulfill({ status: 404 }));
+  await offers('manual/');
+  assert.deepEqual(page.problems.splice(0).filter((problem) => !/404/.test(problem)), []);
+});
+
+test('the search prefers the system on the screen', async () => {
+  for (const [system, title] of [['raft', 'Raft'], ['hadoop', 'Hadoop']]) {
+    const page = await openPage({ path: `?protocol=${system}&autoplay=0` });
+    await search(page, 'partition');
+    const kind = page.locator('.result .kind', { hasText: 'Scenario:' }).first();
+    await becomes(async () => (await kind.innerText()).includes(title), true);
+  }
+});
 
 test('a page in a SCORM package, which has no primer, lists none of its sections', async () => {
   const page = await openPage({ path: '?autoplay=0' });

@@ -29,7 +29,7 @@ test('a link brings back the moment, what is open and what is selected', async (
   const page = await openPage({ path: '?autoplay=0&t=0.124' });
   await showBelow(page, 'Table of replica logs');
   await openPanel(page, 'Event log');
-  await page.getByRole('button', { name: 'Paper', exact: true }).click();
+  await page.getByRole('button', { name: 'Full detail', exact: true }).click();
   await page.getByRole('button', { name: /^Replica 2/ }).first().click();
   const there = [await attribute(page, 'data-trace-hash'), await attribute(page, 'data-events')];
   assert.match(await (await openMenu(page)).locator('.run').innerText(), /^run [0-9a-f]{8}$/);
@@ -47,7 +47,7 @@ test('a link brings back the moment, what is open and what is selected', async (
   assert.equal(await chosen('Inspect'), 'true');
   await again.getByRole('heading', { name: 'Replica 2', exact: true }).waitFor();
   await openPanel(again, 'Event log');
-  await becomes(() => again.getByRole('button', { name: 'Paper', exact: true }).getAttribute('aria-pressed'), 'true');
+  await becomes(() => again.getByRole('button', { name: 'Full detail', exact: true }).getAttribute('aria-pressed'), 'true');
 
   for (const box of ['This moment', 'Open tabs', 'Current selection']) await dialog.getByLabel(box).uncheck();
   const bare = await handed(dialog, 'Link');

@@ -227,7 +227,7 @@ test('for a wall everything is large, and clicks still meet the nodes', async ()
   const button = await page.getByRole('button', { name: /^Replica 1/ }).boundingBox();
   await page.mouse.click(button.x + button.width / 2, button.y + button.height / 2);
   await page.getByRole('menu', { name: 'Actions: Replica 1' }).waitFor();
-  await command(page, 'Projector mode');
+  await command(page, 'Projector mode: large text');
   assert.equal(await size(), 16);
 });
 
@@ -253,7 +253,7 @@ test('a lie and the facts that it causes are read out, except in an exercise', a
   const path = '?n=4&f=2&behaviour=two-faced&autoplay=0&t=0.3';
   const page = await openPage({ path });
   await page.getByRole('button', { name: /^Replica 0, Byzantine, .*tells R2: m1; tells R3: no-op/ }).waitFor();
-  await page.getByRole('img', { name: /These facts conflict: R3: executed 1: no-op; R2: executed 1: m1\./ }).waitFor();
+  await page.getByRole('img', { name: /These facts conflict: R3: position 1: no-op; R2: position 1: m1\./ }).waitFor();
   await accessible(page);
   const exercise = await openPage({ path: `${path}&reveal=0` });
   await exercise.getByRole('button', { name: /^Replica 0/ }).waitFor();

@@ -160,7 +160,7 @@ for (const [name, row] of Object.entries(VISITORS)) {
     await raiseF(visitor, 'page');
     await askWhy(visitor);
     await share(visitor);
-    await visitor.press(visitor.button('Without it'));
+    await visitor.press(visitor.button('Compare without the cause'));
     await visitor.open('');
     assert.deepEqual(await visitor.spoken(), [], 'no caption is announced unasked');
     await takeTourScreen(visitor);

@@ -45,7 +45,7 @@ test('the counted files make a preset\'s figure live, and play its steps', SHIPP
   const page = await openOnly('a preset\'s figure, in all', '?preset=normal-case&figure');
   await page.locator('main[data-drawn="true"]').waitFor();
   await button(page, 'Play').click();
-  await page.getByText('Request: a client sends a request.').waitFor();
+  await page.getByText('Request: a client submits an operation.').waitFor();
 });
 
 test('a figure of the primer that is no preset is live without a replay', SHIPPED, async () => {

@@ -10,15 +10,16 @@ pub(crate) mod dialog;
 pub(crate) mod dropdown;
 pub(crate) mod encoding;
 pub(crate) mod fields;
-pub(crate) mod figures_folder;
 pub(crate) mod glossed;
 pub(crate) mod lesson;
 pub(crate) mod node_label;
 pub(crate) mod preset;
+pub(crate) mod published;
 pub(crate) mod qr;
 pub(crate) mod rules;
 pub(crate) mod second_run;
 pub(crate) mod stepper;
+pub(crate) mod table_figure;
 pub(crate) mod tabs;
 pub(crate) mod tell;
 pub(crate) mod timeline;
@@ -76,10 +77,10 @@ pub(crate) struct NumberProps {
     /// A line of help.
     #[prop_or_default]
     pub(crate) hint: AttrValue,
-    /// The value beyond which the algorithm's requirement, such as n ≥ 3f + 1, starts or stops
-    /// holding; a [`stepper::Stepper`] marks it.
+    /// Where the algorithm's requirement, such as n ≥ 3f + 1, starts or stops holding; a
+    /// [`stepper::Stepper`] marks that.
     #[prop_or_default]
-    pub(crate) threshold: Option<u32>,
+    pub(crate) threshold: Option<stepper::Threshold>,
     /// What a main setting shows beside its label.
     #[prop_or_default]
     pub(crate) note: Option<AttrValue>,

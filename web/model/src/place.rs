@@ -19,7 +19,7 @@ pub(crate) const TOOLS: [(Dialog, &str, &str); 4] = [
         "lesson-editor",
         text!("Write a lesson"),
     ),
-    (Dialog::Checker, "checker", text!("Check result codes")),
+    (Dialog::Checker, "checker", text!("Mark student work")),
 ];
 
 /// Where the visitor is.

@@ -71,7 +71,7 @@ pub fn message_icon(spec: &Spec, kind: u8, letter: char) -> Html {
     }
 }
 
-/// Returns the icon of a kind of message on a stage with rings, where a glyph has no letter. A vote
+/// Returns the icon of a kind of message beside its name, where it needs no letter. A vote
 /// stands in a ring like those around the nodes; `ring` says whether that is closed.
 pub fn glyph_icon(spec: &Spec, kind: u8, ring: Option<bool>) -> Html {
     let (hue, kind) = style(spec, kind);

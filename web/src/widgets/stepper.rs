@@ -10,6 +10,17 @@ use quorumscope_engine::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+/// The red mark on a slider.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Threshold {
+    /// The last value before the mark.
+    pub(crate) value: u32,
+    /// Whether the trouble lies above the mark, and not below it.
+    pub(crate) fails_above: bool,
+    /// What happens on that side, in a few words.
+    pub(crate) trouble: &'static str,
+}
+
 /// A number field with a slider, or with minus and plus buttons if the layout has no room for a
 /// slider.
 #[component]
@@ -25,9 +36,6 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
         });
         html! { <button type="button" class="button icon bare" aria-label={label} aria-disabled={next.is_none().to_string()} {onclick} onblur={props.leave.reform(drop)}>{ icon(sign) }</button> }
     };
-    let mark = props
-        .threshold
-        .map(|threshold| between(props, &typing, f64::from(threshold)));
     html! {
         <div class="field stepper">
             <span class="named">
@@ -41,12 +49,30 @@ pub(crate) fn Stepper(props: &NumberProps) -> Html {
             </span>
             <span class="slider">
                 { slider(props, &typing) }
-                if let Some(at) = mark.filter(|it| (0.0..1.0).contains(it)) { <i class="threshold" style={format!("--at:{at:.3}")}></i> }
+                { props.threshold.and_then(|threshold| mark(props, &typing, threshold)) }
             </span>
             { error_line(props, &typing) }
             <span id={format!("{}-hint", props.id)} hidden=true>{ &props.hint }{ props.note.as_ref().map(|it| format!(" ({it})")) }</span>
         </div>
     }
+}
+
+/// The mark and the words that explain it, unless the mark lies outside the slider.
+fn mark(props: &NumberProps, typing: &Typing, threshold: Threshold) -> Option<Html> {
+    let at = between(props, typing, f64::from(threshold.value));
+    let (side, words) = if threshold.fails_above {
+        ("above", format!("{} →", threshold.trouble))
+    } else {
+        ("below", format!("← {}", threshold.trouble))
+    };
+    let style = format!("--at:{at:.3}");
+    // Screen readers get the same fact from the field's hint, or from the sentence below the field.
+    (0.0..1.0).contains(&at).then(|| {
+        html! { <>
+            <i class="threshold" style={style.clone()}></i>
+            <span class={classes!("trouble", side)} {style} aria-hidden="true">{ words }</span>
+        </> }
+    })
 }
 
 /// The place between a value and the next one, as a fraction of the slider's length.

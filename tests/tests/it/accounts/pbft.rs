@@ -135,9 +135,9 @@ fn a_gap_gets_a_null_request_and_its_request_a_later_number() {
         &told(&run),
         &[
             "takes over",
-            "reports number 1 as prepared, so it gets a null request",
+            "reports sequence number 1 as prepared, so it gets a null request",
             "Number 2 keeps the prepared put x = B",
-            "proposed put x = A as number 1. It is now executed as number 3",
+            "proposed put x = A at sequence number 1. It is now executed at sequence number 3",
         ],
     );
     let plain = told(&linked("?preset=silent-primary"));

@@ -62,7 +62,7 @@ fn the_line_names_what_decides() {
     let line = |system, n, faults: &[&str]| bound(&document(system, n, faults)).description;
     assert_eq!(
         line("pbft", 6, &["two-faced", "crash"]),
-        "The bound holds: 4 correct, quorum 4."
+        "4 correct nodes suffice for a quorum of 4."
     );
     assert_eq!(
         line("pbft", 4, &["two-faced", "crash"]),
@@ -70,7 +70,7 @@ fn the_line_names_what_decides() {
     );
     assert_eq!(
         line("generals", 6, &["flip", "crash"]),
-        "No guarantee: f = 2 (1 failed)."
+        "2 faulty nodes are too many."
     );
     assert_eq!(
         bound(&json!({ "quorum": 2 })).description,

@@ -36,7 +36,7 @@ fn each_action_has_the_expected_sentence() {
         (
             json!({ "do": "tamper", "message": 4, "to": 0, "how": "delay", "extra_ms": 20,
                 "from": 1, "kinds": ["prepare"], "view": 0, "sequence": 3 }),
-            "A PREPARE (number 3 in view 0) from replica 1 to replica 0 is delayed by 20 ms.",
+            "A PREPARE (sequence number 3 in view 0) from replica 1 to replica 0 is delayed by 20 ms.",
         ),
         (
             json!({ "do": "corrupt", "node": 3, "behaviour": "two-faced" }),
@@ -98,7 +98,7 @@ fn a_known_message_is_described_by_sender_and_label() {
     let says = sentence(&action, &Scenario::default(), Some(sending), false);
     assert_eq!(
         says.text,
-        "A PREPARE (number 2 in view 1) from replica 3 to replica 0 is dropped."
+        "A PREPARE (sequence number 2 in view 1) from replica 3 to replica 0 is dropped."
     );
 }
 

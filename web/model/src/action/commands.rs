@@ -12,10 +12,12 @@ use crate::visibility::Fact;
 use quorumscope_course::library;
 use quorumscope_engine::audit::is_offered;
 use quorumscope_engine::text;
-use quorumscope_systems::bound_map::traitor_bound;
 use quorumscope_systems::declared::has_cases;
 use serde_json::json;
 use std::rc::Rc;
+
+/// The name of the collapsed section of the dialog *Files* that has the less common formats.
+pub const MORE_FORMATS: &str = "more-formats";
 
 /// A named command in a menu or in search.
 #[derive(Clone, Debug)]
@@ -223,10 +225,14 @@ pub fn failure_table(view: &View) -> Command {
 }
 
 /// The command that opens the map of n against f, for a system with a bound on traitors.
-fn bound_map(view: &View) -> Command {
-    Command::dialog(view, text!("Map of the bound"), Dialog::BoundMap)
-        .keywords(text!("3f + 1, fault threshold, traitors, experiment"))
-        .enabled(traitor_bound(&view.scenario).is_some())
+pub fn bound_map(view: &View) -> Command {
+    let show = UiAction::ShowBottomPanel(BottomPanel::Bound);
+    Command::new(text!("Which n and f work?"), show)
+        .then(UiAction::ScrollTo(PageRegion::Bottom))
+        .keywords(text!(
+            "3f + 1, map of the bound, fault threshold, how many replicas, traitors, experiment, cost"
+        ))
+        .enabled(view.offers_bound_map())
 }
 
 /// The command that reopens this scenario's last parameter sweep, or else sweeps over cluster size.
@@ -264,7 +270,7 @@ fn sweep(view: &View) -> Command {
 /// Tools for instructors.
 pub fn teaching(view: &View) -> Vec<Command> {
     available(vec![
-        Command::dialog(view, text!("Present"), Dialog::Presentation)
+        Command::dialog(view, text!("Present as slides"), Dialog::Presentation)
             .keywords(text!("presentation, lecture, slides"))
             .enabled(view.ui.place.study.is_none()),
         Command::new(
@@ -275,8 +281,8 @@ pub fn teaching(view: &View) -> Vec<Command> {
             "instructor, teacher, assignment, homework, quiz, SCORM, Moodle"
         ))
         .enabled(view.ui.may_open(Dialog::LessonEditor)),
-        Command::dialog(view, text!("Check result codes"), Dialog::Checker).keywords(text!(
-            "instructor, teacher, assignment, marking, grades, grading"
+        Command::dialog(view, text!("Mark student work"), Dialog::Checker).keywords(text!(
+            "instructor, teacher, assignment, marking, grades, grading, check result codes"
         )),
     ])
 }
@@ -289,9 +295,12 @@ pub fn page(view: &View) -> Vec<Command> {
             Theme::Light => Command::new(text!("Dark theme"), UiAction::SetTheme(Theme::Dark)),
             Theme::Dark => Command::new(text!("Light theme"), UiAction::SetTheme(Theme::Light)),
         },
-        Command::new(text!("Projector mode"), UiAction::Projector(!projector))
-            .keywords(text!("presentation, lecture, slides"))
-            .checked(projector),
+        Command::new(
+            text!("Projector mode: large text"),
+            UiAction::Projector(!projector),
+        )
+        .keywords(text!("presentation, lecture, contrast"))
+        .checked(projector),
         Command::dialog(view, text!("Help and keys"), Dialog::Help)
             .keywords(text!("keyboard, shortcuts, legend")),
     ]
@@ -335,7 +344,7 @@ pub fn playback(view: &View) -> Vec<Command> {
         .checked(is_set)
     };
     available(vec![
-        Command::new(text!("Pace by events"), Pacing::TogglePace)
+        Command::new(text!("Give each event equal time"), Pacing::TogglePace)
             .checked(view.clock.pace == Pace::Events)
             .enabled(!view.ui.mode.hidden.contains(&Part::Speed)),
         mark(text!("Loop from here"), from.is_some(), LoopMark::In),
@@ -358,6 +367,15 @@ pub fn diagram(view: &View) -> Vec<Command> {
     ]
 }
 
+/// The command that opens the dialog *Files* with all its formats shown.
+fn more_formats(view: &View) -> Command {
+    Command::dialog(view, text!("More formats"), Dialog::Files)
+        .then(UiAction::Expand(MORE_FORMATS, true))
+        .keywords(text!(
+            "export, GIF, CSV, JSON, LaTeX, TikZ, Mermaid, ShiViz, recorded trace, exam sheet, spreadsheet"
+        ))
+}
+
 /// The commands that have a button or a key of their own, and are in no menu.
 fn unlisted(view: &View) -> Vec<Command> {
     let editor = |title, start| Command::dialog(view, title, Dialog::Editor(start));
@@ -368,6 +386,7 @@ fn unlisted(view: &View) -> Vec<Command> {
             .keywords(text!("description, captions, annotate, rename, node names")),
         Command::dialog(view, text!("Share"), Dialog::Share)
             .keywords(text!("link, embed, QR code")),
+        more_formats(view),
         Command::dialog(view, text!("Choose a system"), Dialog::Systems)
             .enabled(!view.ui.mode.locked),
         Command::new(
@@ -427,7 +446,8 @@ pub fn all(view: &View) -> Vec<Command> {
         }
     }
     for (panel, title) in view.bottom_panels() {
-        if panel != BottomPanel::Failures {
+        // A panel with runs of its own has its command already.
+        if !panel.has_own_runs() {
             all.push(Command::new(title, UiAction::ShowBottomPanel(panel)));
         }
         if panel == BottomPanel::SpaceTime {

@@ -23,11 +23,11 @@ pub fn removed(scenario: &Scenario) -> Option<&'static RemovableRule> {
     find(scenario.spec, removable::removed(&scenario.settings)?)
 }
 
-/// The translated title of the removable rule `name`, or of the choice to remove none.
+/// The translated name that all menus give the removable rule `name`, or the choice to remove none.
 #[must_use]
 pub fn title(spec: &Spec, name: &str) -> String {
     match find(spec, name) {
-        Some(rule) => t(rule.title).into(),
+        Some(rule) => t(rule.term).into(),
         None if name == removable::NONE => t!("None").into(),
         None => name.into(),
     }

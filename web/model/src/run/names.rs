@@ -9,9 +9,9 @@
 //! | the only one of its role | Load balancer | the load balancer |
 //! | a cache or its reader, alone in a region | Tokyo cache, Tokyo | the Tokyo cache, the client in Tokyo |
 //! | a client in a box of several | Clients | a client |
+//! | one of several clients of pBFT and its relatives | Client (node 4) | client 4 |
 //! | any other | Replica 2 | replica 2 |
 
-mod grammar;
 mod mentions;
 
 use crate::run::present::Present;
@@ -93,6 +93,10 @@ impl<'a> Names<'a> {
                 Text::from(&*region).or(region)
             }
             Identity::Region(region) => Text::from(t!("{region} cache", region)).or(noun),
+            // Beside replicas 0 to 3, "Client 4" would seem to be the fourth client.
+            Identity::Number if self.spec.numbers_requests && self.membership.is_client(node) => {
+                Text::from(t!("{noun} (node {id})", noun, id = node.0)).or(self.short(node))
+            }
             Identity::Shared(_) | Identity::Number => {
                 Text::from(format!("{noun} {node}")).or(self.short(node))
             }
@@ -141,7 +145,7 @@ impl<'a> Names<'a> {
                     for cell in &mut row.cells {
                         self.rename(&mut cell.text);
                         self.rename(&mut cell.heading);
-                        cell.description = self.sentence(&cell.description);
+                        cell.description = self.sentence_with_exact_times(&cell.description);
                     }
                     (&mut row.label, &mut row.note)
                 }

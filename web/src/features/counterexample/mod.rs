@@ -111,8 +111,8 @@ fn Contents(context: &PageContext) -> Html {
 
 fn rule_field(spec: &'static Spec, chosen: Chosen, choose: UseStateSetter<Option<Chosen>>) -> Html {
     let each = removable_rules(spec.name).iter();
-    let each = each.map(|rule| (rule.name, t(rule.term)));
-    let all = each.chain([(NONE, t!("None: search with all rules in place"))]);
+    let each = each.map(|rule| (rule.name, rules::title(spec, rule.name)));
+    let all = each.chain([(NONE, t!("None: search with all rules in place").into())]);
     let options: Rc<[(AttrValue, AttrValue)]> = all
         .map(|(name, title)| (name.into(), title.into()))
         .collect();

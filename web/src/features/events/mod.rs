@@ -134,7 +134,7 @@ fn levels(context: &PageContext) -> Html {
         <div class="tools" role="group" aria-label={t!("Level of detail")}>
             { choose(Level::Summary, t!("Summary"), t!("Main events only")) }
             { choose(Level::Steps, t!("Steps"), t!("With all messages and rules")) }
-            { choose(Level::Paper, t!("Paper"), t!("Everything, with references to the paper")) }
+            { choose(Level::Paper, t!("Full detail"), t!("Everything, with references to the paper")) }
         </div>
     }
 }

@@ -15,13 +15,14 @@ use crate::browser::theme::Theme;
 use crate::browser::{film, gzip, print, transfer};
 use crate::features::{Feature, Inset, Slot};
 use crate::widgets::dialog::{copy_callback, dismissed, if_valid, use_dialog};
-use crate::widgets::{Choice, NumberField, PageContext};
+use crate::widgets::{Choice, NumberField, PageContext, collapsible};
 use formats::{EXPORT_FORMATS, ExportFormat};
 use load::Importer;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::{t, text};
 use quorumscope_export::{Size, Stretch, exercise, supports};
 use quorumscope_model::action::UiAction;
+use quorumscope_model::action::commands::MORE_FORMATS;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::Dialog;
 use quorumscope_model::visibility::Fact;
@@ -127,10 +128,6 @@ fn Files(context: &PageContext) -> Html {
             <button key={format.name} type="button" class="card" aria-disabled={busy.to_string()} {onclick}><b>{ t(format.title) }</b><span>{ t(format.description) }</span></button>
         }
     };
-    let group = |title: &'static str, formats: &'static [ExportFormat]| {
-        let fits = |format: &&ExportFormat| is_offered(format, context, saved);
-        html! { <section key={title} hidden={!formats.iter().any(|it| fits(&it))}><h3>{ t(title) }</h3><div class="cards">{ for formats.iter().filter(fits).map(card) }</div></section> }
-    };
     html! {
         <dialog ref={dialog.clone()} class="files" aria-labelledby="files-title" oncancel={dismissed(context)} onclose={dismissed(context)}>
             <h2 id="files-title" tabindex="-1">{ t!("Files") }</h2>
@@ -142,10 +139,43 @@ fn Files(context: &PageContext) -> Html {
             { range_fields(saved, (from, to), whole, &chosen) }
             { size_selector(&size) }
             <label class="box" hidden={!gzip::is_supported()}><input type="checkbox" checked={*compress} onchange={tick} />{ t!("Compress text files with gzip (this page can open them)") }</label>
-            <div class="offers">{ for EXPORT_FORMATS.iter().filter(|(_, formats)| open && supports(saved.view.scenario.spec, formats[0].name)).map(|(title, formats)| group(title, formats)) }</div>
+            if open { { offers(context, saved, &card) } }
             { outcome(&job, &stop) }
             <p class="end"><button type="button" class="button" onclick={context.on(UiAction::ShowDialog(None))}>{ t!("Close") }</button></p>
         </dialog>
+    }
+}
+
+/// The cards of the most useful formats, and those of the others by group, behind *More formats*.
+fn offers(
+    context: &PageContext,
+    saved: &PageContext,
+    card: &dyn Fn(&'static ExportFormat) -> Html,
+) -> Html {
+    let mut featured = Vec::new();
+    let mut groups = Vec::new();
+    for (title, formats) in EXPORT_FORMATS {
+        if !supports(saved.view.scenario.spec, formats[0].name) {
+            continue;
+        }
+        let offered = formats
+            .iter()
+            .filter(|format| is_offered(format, context, saved));
+        let (first, rest): (Vec<_>, Vec<_>) = offered.partition(|format| format.is_featured());
+        featured.extend(first);
+        if !rest.is_empty() {
+            groups.push(html! {
+                <section key={title}><h3>{ t(title) }</h3><div class="cards">{ for rest.into_iter().map(card) }</div></section>
+            });
+        }
+    }
+    let more = html! { <div class="offers">{ for groups }</div> };
+    html! {
+        <>
+            <h3>{ t!("Save as") }</h3>
+            <div class="cards featured">{ for featured.into_iter().map(card) }</div>
+            { collapsible(context, MORE_FORMATS, t!("More formats"), more) }
+        </>
     }
 }
 
@@ -236,7 +266,8 @@ fn this_request(context: &PageContext, end: f64) -> Option<(String, (f64, f64))>
     let answered = request.response.map(|(at, _)| at);
     let done = answered.or(request.failed.map(|(at, _)| at));
     let to = done.map_or(end, Time::ms);
-    Some((request.op.to_string(), (request.at.ms(), to)))
+    let name = context.view.with_operations(&request.op.to_string());
+    Some((name, (request.at.ms(), to)))
 }
 
 /// The time range fields and their three shortcut buttons.
@@ -256,8 +287,8 @@ fn range_fields(
     let request = this_request(context, full_range.1);
     let (name, served) = request.unzip();
     let this = match name {
-        Some(name) => t!("This request: {name}", name),
-        None => t!("This request").into(),
+        Some(name) => t!("Only {name}", name),
+        None => t!("Only one request").into(),
     };
     let max = context.view.scenario.until.ms();
     let change = |edit: fn((f64, f64), f64) -> (f64, f64)| {

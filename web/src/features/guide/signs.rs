@@ -16,7 +16,7 @@ fn terms(text: &str, spec: &Spec) -> Vec<&'static Term> {
     let has_primary = spec.words.leads == Some("primary");
     let short = [
         (t!("Byzantine"), "byzantine-failure", true),
-        (t!("Byz."), "byzantine-failure", true),
+        (t!("traitor"), "byzantine-failure", true),
         (t!("primary"), "primary", has_primary),
         (t!("backup"), "primary", has_primary),
         (t!("view"), "view", spec.words.round == Some("view")),

@@ -19,7 +19,7 @@ pub(super) fn CheckerDialog(context: &PageContext) -> Html {
     html! {
         <dialog ref={dialog} class="editor checker" aria-labelledby="checker-heading" oncancel={dismissed(context)} onclose={dismissed(context)} {ondragover}>
             <div class="checker-top">
-                <h2 id="checker-heading" tabindex="-1">{ t!("Check result codes") }</h2>
+                <h2 id="checker-heading" tabindex="-1">{ t!("Mark student work") }</h2>
                 { icon_button("cross", t!("Close"), false, context.on(UiAction::ShowDialog(None))) }
             </div>
             { super::checker(context) }

@@ -39,9 +39,10 @@ impl Feature for Entry {
 
 fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> Html {
     let view = &context.view;
-    let [fact, cause] = &outcome
-        .sentences()
-        .map(|text| view.present.names().sentence(text));
+    let paragraphs = outcome.paragraphs().into_iter().map(|text| {
+        let text = view.present.names().sentence(&text);
+        html! { <span>{ annotated(view, &text) }{ " " }</span> }
+    });
     let figure = outcome.figure().map(|figure| match figure {
         Figure::Votes(table) => votes::table(view, table),
         Figure::Roll(roll) => roll::roll(view, roll, outcome.kind()),
@@ -66,7 +67,7 @@ fn panel(context: &PageContext, Explanation { outcome, next }: &Explanation) -> 
             <h2 id="why-title">{ outcome.heading(view.present.spec) }</h2>
             { figure }
             <div class="words">
-                <p id="why-says"><span>{ annotated(view, fact) }{ " " }</span>if !cause.is_empty() { <span>{ annotated(view, cause) }</span> }</p>
+                <p id="why-says">{ for paragraphs }</p>
                 <div class="steps">
                     if can_change && !outcome.remedy().is_empty() { { without_button(context, outcome) } }
                     if offers_audit { <button type="button" class="button" onclick={context.on(Change::Audit(true))}>{ t!("Who can prove it?") }</button> }
@@ -93,7 +94,7 @@ fn without_button(context: &PageContext, outcome: &Outcome) -> Html {
         UiAction::ScrollTo(PageRegion::Playback).into(),
         UiAction::ScrollTo(PageRegion::Stage).into(),
     ];
-    html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Without it") }</button> }
+    html! { <button type="button" class="button" title={t!("Play the run without the cause beside this one")} onclick={context.on_all(actions)}>{ t!("Compare without the cause") }</button> }
 }
 
 fn next_button(context: &PageContext, next: &NextStep) -> Html {

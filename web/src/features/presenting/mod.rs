@@ -140,7 +140,9 @@ fn Slide(context: &PageContext) -> Html {
         }
     });
     match &*link {
-        Ok(link) => html! { <iframe ref={frame} src={link.clone()} title={t!("Present")} /> },
+        Ok(link) => {
+            html! { <iframe ref={frame} src={link.clone()} title={t!("Present as slides")} /> }
+        }
         Err(problem) => html! { <p class="warning">{ problem.to_string() }</p> },
     }
 }

@@ -17,7 +17,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The width of the button that lists all types, in pixels at the default text size.
-const MORE_WIDTH: f32 = 44.0;
+const MORE_WIDTH: f32 = 68.0;
 
 /// The legend of the run on stage.
 pub(crate) fn legend(context: &PageContext) -> Html {
@@ -199,7 +199,6 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
     let others = Vec::from_iter(entries.iter().filter(|entry| entry.in_row));
     let sizes: Vec<_> = others.iter().map(|one| (one.rank(), one.width())).collect();
     let shown = fitting(&sizes, width);
-    let more = shown.iter().filter(|shown| !**shown).count();
     let items = others.iter().zip(shown).filter(|(_, shown)| *shown);
     let label = t!("Message types, in protocol order");
     let label = other.map_or(label.into(), |other| format!("{}: {label}", other.title));
@@ -217,7 +216,7 @@ fn Legend(LegendProps { context, compared }: &LegendProps) -> Html {
             <div class="row" ref={row}>
                 <ul>{ for items.map(|(entry, _)| item(entry)) }</ul>
                 <button type="button" class="button bare more"  aria-expanded={is_open.to_string()}
-                    aria-label={if more > 0 { t!("+{more}: all message types and symbols", more) } else { t!("All message types and symbols").into() }} title={t!("All message types and symbols")} onclick={set.reform(move |_| !is_open)}>{ if more > 0 { format!("+{more}") } else { "?".into() } }</button>
+                    aria-label={t!("Legend: all message types and symbols")} title={t!("All message types and symbols")} onclick={set.reform(move |_| !is_open)}>{ t!("Legend") }</button>
             </div>
             if is_open {
                 <ul class="all" tabindex="0" aria-label={t!("All message types and symbols")}>

@@ -1,12 +1,11 @@
 //! The bar above the stage: the protocol's phases, the legend of other messages, and the verdict.
 
 use super::legend;
-use crate::browser::icons::{glyph_icon, message_icon};
+use crate::browser::icons::glyph_icon;
 use crate::widgets::PageContext;
 use crate::widgets::verdict::verdict;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::overview::Occurs;
-use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::t;
 use quorumscope_explain::phases::{PhaseState, Progress};
 use quorumscope_model::action::Navigation;
@@ -72,19 +71,16 @@ fn phase(context: &PageContext, state: &PhaseState) -> Html {
     );
     let title = stories.join("\n");
     let current = (state.progress == Progress::Current).then_some("step");
-    let icon = |index: u8, kind: &Kind| {
+    let icon = |index: u8| {
         let board = &view.present.board;
-        if !board.has_rings() {
-            return message_icon(view.present.spec, index, kind.letter);
-        }
         let first = state.kinds(view.present.kinds).next();
         let is_first = first.is_some_and(|(first, _)| first == index);
-        let is_vote = is_first && board.rings.has_ring(phase);
+        let is_vote = is_first && board.has_rings() && board.rings.has_ring(phase);
         let is_closed = state.progress == Progress::Done;
         glyph_icon(view.present.spec, index, is_vote.then_some(is_closed))
     };
     let content = html! {
-        <><i>{ for kinds.map(|(index, kind)| icon(index, kind)) }</i><span>{ t(phase.title) }</span></>
+        <><i>{ for kinds.map(|(index, _)| icon(index)) }</i><span>{ t(phase.title) }</span></>
     };
     html! {
         <li key={phase.title} {class}>

@@ -2,7 +2,7 @@
 
 use super::parameters::{Control, ParameterGroup, control};
 use super::{byzantine, count, links, loss_field, moving, ms};
-use crate::widgets::stepper::{Stepper, list};
+use crate::widgets::stepper::{Stepper, Threshold, list};
 use crate::widgets::{NumberProps, PageContext};
 use quorumscope_engine::base::json;
 use quorumscope_engine::base::time::Span;
@@ -56,11 +56,32 @@ pub(crate) fn fitted(
                 props.min = props.min.max(first.into()).min(props.value);
                 props.reach = props.max.min(last.into()).max(props.value);
             }
-            props.threshold = bound.map_or(props.threshold, |bound| bound.threshold);
+            if let Some(bound) = bound {
+                props.threshold = threshold(&context.view.scenario, field, bound, props.value);
+            }
             props.note = note(context, field).or(props.note);
             Control::Number(props)
         }
         choice @ Control::Choice(_) => choice,
+    })
+}
+
+/// The mark of a bound on the slider of a field, whose present value is `current`.
+fn threshold(scenario: &Scenario, field: Field, bound: &Bound, current: f64) -> Option<Threshold> {
+    let value = bound.threshold?;
+    let is_below = current <= f64::from(value);
+    let trouble = if field == Field::Byzantine {
+        t!("too many")
+    } else if systems::Presentation::of(scenario).plays_whole() {
+        t!("overloaded")
+    } else {
+        t!("no guarantee")
+    };
+    Some(Threshold {
+        value,
+        // Other settings can break the bound on traitors too, but more traitors never restore it.
+        fails_above: field == Field::Byzantine || bound.holds == is_below,
+        trouble,
     })
 }
 
@@ -151,7 +172,11 @@ fn mean_latency(context: &PageContext) -> NumberProps {
             "{hint} {}",
             timeout_warning(mark)
         )),
-        threshold: mark.map(|mark| (mark.0 / 1000) as u32),
+        threshold: mark.map(|mark| Threshold {
+            value: (mark.0 / 1000) as u32,
+            fails_above: true,
+            trouble: t!("timeouts"),
+        }),
         value: latency::mean(&context.view.scenario.latency).ms(),
         min: 0.001,
         max: MAX_LATENCY_MS,
