@@ -136,6 +136,10 @@ pub(crate) trait Recorder: Any {
 
     fn delivered(&mut self, body: u32, from: NodeId, to: NodeId, when: Instant);
 
+    /// A Byzantine node's false message of this kind has been delivered. No finding depends on
+    /// this: it only lets the audit say which lies it has not examined.
+    fn forged(&mut self, kind: u8);
+
     /// A node has reported a fact, perhaps whom it [`Suspects`] or a [`Statement`] of its own.
     fn informed(&mut self, scenario: &Scenario, node: NodeId, fact: &dyn Any, when: Instant);
 

@@ -27,6 +27,13 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
         (true, false) => "none: without signatures, nothing can be proved to others".into(),
     };
     sheet.row((PLAIN, "  culprits     "), (STRONG, &found), LINES);
+    for kind in audit.unexamined_lies() {
+        let lie = format!(
+            "a false {}: the audit does not check such messages",
+            kind.title
+        );
+        sheet.row((CAUTION, "  not examined "), (STRONG, &lie), LINES);
+    }
     let proofs = audit.proofs(audit.correct());
     for proof in proofs.iter().take(MOST) {
         add_proof(sheet, &audit, proof, Operations::of(world));

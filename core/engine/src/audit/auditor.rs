@@ -3,7 +3,7 @@
 use super::transcripts::{Case, Entry, Holding, Transcripts};
 use super::{Offence, Servers, Statement, StatementKind};
 use crate::base::time::Time;
-use crate::model::protocol::{NodeId, Op};
+use crate::model::protocol::{Kind, NodeId, Op};
 use crate::scenario::Scenario;
 use crate::trace::EventId;
 use serde_json::Value;
@@ -202,6 +202,18 @@ impl<'a> Audit<'a> {
         self.offences(Servers::of(node), |case| {
             !self.offence(case).needs_all_transcripts()
         })
+    }
+
+    /// The kinds of message that this audit does not examine, and of which a false one has been
+    /// delivered. The simulator knows this, and the auditor does not: no finding depends on it.
+    #[must_use]
+    pub fn unexamined_lies(&self) -> Vec<&'static Kind> {
+        let kinds = self.scenario.spec.kinds;
+        let forged = self.transcripts.forged_kinds.iter();
+        forged
+            .filter_map(|kind| kinds.get(usize::from(*kind)))
+            .filter(|kind| self.transcripts.declared.unexamined.contains(&kind.name))
+            .collect()
     }
 
     /// The kind of a statement.

@@ -18,6 +18,9 @@ pub struct Accountability {
     pub kinds: &'static [StatementKind],
     /// The offences, in the order of reports.
     pub offences: &'static [Offence],
+    /// The names of the kinds of message whose own claims are no statements, so that the audit
+    /// cannot find a lie in them.
+    pub unexamined: &'static [&'static str],
     /// The properties that a run has only with the audit.
     pub properties: &'static [&'static Property],
     /// Whether statements are signed with these settings. If not, they convince only the node that
@@ -44,6 +47,7 @@ impl Accountability {
     pub const NONE: Self = Self {
         kinds: &[],
         offences: &[],
+        unexamined: &[],
         properties: &[],
         is_signed: |_| true,
         read: |_, _| {},

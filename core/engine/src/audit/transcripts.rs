@@ -107,6 +107,8 @@ pub(super) struct Transcripts {
     latest: Vec<u32>,
     /// By the number of a message's body.
     carried: Vec<Carried>,
+    /// The kinds of message of which a false one has been delivered, in the order of arrival.
+    pub(super) forged_kinds: Vec<u8>,
 }
 
 impl Transcripts {
@@ -123,6 +125,7 @@ impl Transcripts {
             slots: PersistentMap::default(),
             latest: vec![END; usize::from(scenario.servers()) * declared.kinds.len()],
             carried: Vec::new(),
+            forged_kinds: Vec::new(),
         }
     }
 
@@ -383,6 +386,12 @@ impl Recorder for Transcripts {
                 }
             }
             Some(Carried::Nothing) | None => {}
+        }
+    }
+
+    fn forged(&mut self, kind: u8) {
+        if !self.forged_kinds.contains(&kind) {
+            self.forged_kinds.push(kind);
         }
     }
 

@@ -19,7 +19,7 @@ pub enum Meaning {
     Timeout,
     /// The plural of the role whose bound compares its capacity with the load.
     Capacity,
-    /// A setting that moves the bound on traitors. The map of the bound offers it.
+    /// A setting that moves the bound on traitors. The map of n and f offers it.
     MovesBound,
     /// The setting that tells the algorithm how many traitors to tolerate, if n does not decide that.
     Tolerance,

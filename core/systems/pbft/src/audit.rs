@@ -32,6 +32,15 @@ pub(crate) const ACCOUNTABILITY: Accountability = Accountability {
         kind("new-view", "NEW-VIEW", false),
     ],
     offences: OFFENCES,
+    unexamined: &[
+        "request",
+        "reply",
+        "checkpoint",
+        "state-request",
+        "state-reply",
+        "relay",
+        "status",
+    ],
     properties: &[
         &NO_FALSE_ACCUSATION,
         &ACCOUNTABLE_SAFETY.guarantee(with_signatures),

@@ -65,7 +65,7 @@ impl Run {
                     self.event_log.append(envelope.delivery(id, at, to));
                 }
                 if let Some(audit) = &mut state.audit {
-                    audit.delivered(body, envelope.from, to, Instant { at, event: id });
+                    envelope.audit_delivery(&mut **audit, body, to, Instant { at, event: id });
                 }
             }
             if state.envelopes.release_copies(body, 1) {

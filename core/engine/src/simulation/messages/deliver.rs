@@ -166,7 +166,7 @@ impl Run {
             self.event_log.append(envelope.delivery(id, at, to));
         }
         if let Some(audit) = &mut self.state.audit {
-            audit.delivered(body, envelope.from, to, Instant { at, event: id });
+            envelope.audit_delivery(&mut **audit, body, to, Instant { at, event: id });
         }
     }
 

@@ -2,6 +2,7 @@
 //!
 //! An envelope has the same index as its body, and is freed when no delivery of it is pending.
 
+use crate::audit::{Instant, Recorder};
 use crate::base::time::Time;
 use crate::model::protocol::{Label, NodeId};
 use crate::simulation::item::Multicast;
@@ -35,6 +36,20 @@ impl Envelope {
             node: to,
             cause: self.cause,
             kind: EventKind::Delivered(self.transit(to)),
+        }
+    }
+
+    /// Tells the audit that this message, whose body has this number, has reached `to`.
+    pub(crate) fn audit_delivery(
+        &self,
+        audit: &mut dyn Recorder,
+        body: u32,
+        to: NodeId,
+        when: Instant,
+    ) {
+        audit.delivered(body, self.from, to, when);
+        if self.forged {
+            audit.forged(self.kind);
         }
     }
 
