@@ -1,12 +1,15 @@
 //! The evidence in some nodes' logs, as plain values: tables of statements, proofs and a fork.
 //!
-//! Nothing here depends on who is Byzantine, except that such a node hands in no log.
+//! No finding depends on who is Byzantine, except that such a node hands in no log. Only the remark
+//! on lies that the audit has not examined comes from the simulator, and it names no node.
 
 pub mod case;
 mod fork;
+mod picture;
 mod tables;
 #[cfg(test)]
 mod tests;
+mod words;
 
 pub use fork::{Fork, Quorum};
 pub use tables::{Chip, Table, Tables};
@@ -103,6 +106,8 @@ pub struct Evidence {
     pub findings: Vec<Finding>,
     /// Two quorums for different values, if the logs hold them.
     pub fork: Option<Fork>,
+    /// The titles of the kinds of message in which the run has a lie that the audit does not examine.
+    pub unexamined: Vec<&'static str>,
 }
 
 impl Evidence {
@@ -146,6 +151,7 @@ impl Evidence {
                 .collect(),
             fork: fork::find(&reader, &receipts, log_format(scenario.spec.name).settles)
                 .filter(|_| audit.is_signed()),
+            unexamined: Vec::from_iter(audit.unexamined_lies().iter().map(|kind| kind.title)),
         })
     }
 }

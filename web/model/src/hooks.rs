@@ -17,7 +17,8 @@ use crate::run::conflict::{Conflict, Finder, false_messages};
 use crate::run::{node_panel as panel_data, tally};
 use crate::scene::picture::Picture;
 use crate::scene::{atlas, conflict, illustration, node_panel, quiet, schematic};
-use crate::view::table_figure::{FailureModels, TableFigure};
+use crate::ui::TableKind;
+use crate::view::table_figure::{AuditProof, BoundFigure, FailureModels, TableFigure};
 use quorumscope_engine::model::schematic::Schematic;
 use std::cell::Cell;
 
@@ -31,17 +32,18 @@ pub(crate) struct Hooks {
     pub(crate) find_false_messages: Option<false_messages::Finder>,
     pub(crate) conflict_painter: Option<&'static dyn conflict::Painter>,
     pub(crate) build_tally: Option<tally::Builder>,
-    pub(crate) draw_tally: Option<node_panel::TallyPainter>,
     pub(crate) draw_handover: Option<node_panel::HandoverPainter>,
     pub(crate) build_votes: Option<panel_data::Builder>,
     pub(crate) read_votes: Option<node_panel::Reader>,
     pub(crate) build_chain: Option<panel_data::Builder>,
     pub(crate) read_chain: Option<node_panel::Reader>,
+    pub(crate) build_logs: Option<panel_data::Builder>,
+    pub(crate) read_logs: Option<node_panel::Reader>,
     pub(crate) vote_table: Option<&'static dyn node_panel::TablePainter>,
     pub(crate) quiet_nodes: Option<quiet::Painter>,
     pub(crate) map: Option<&'static dyn Picture>,
     pub(crate) illustration: Option<&'static dyn Picture>,
-    pub(crate) table_figure: Option<&'static dyn TableFigure>,
+    table_figures: [Option<&'static dyn TableFigure>; TableKind::ALL.len()],
     schematics: [Option<&'static schematic::Kind>; schematic::KINDS.len()],
 }
 
@@ -51,17 +53,18 @@ impl Hooks {
         find_false_messages: None,
         conflict_painter: None,
         build_tally: None,
-        draw_tally: None,
         draw_handover: None,
         build_votes: None,
         read_votes: None,
         build_chain: None,
         read_chain: None,
+        build_logs: None,
+        read_logs: None,
         vote_table: None,
         quiet_nodes: None,
         map: None,
         illustration: None,
-        table_figure: None,
+        table_figures: [None; TableKind::ALL.len()],
         schematics: [None; schematic::KINDS.len()],
     };
 
@@ -74,8 +77,9 @@ impl Hooks {
             .with_tally()
             .with_votes()
             .with_chain()
+            .with_logs()
             .with_figures()
-            .with_table_figure()
+            .with_table_figures()
             .with_atlas()
             .with_illustrations()
     };
@@ -89,7 +93,6 @@ impl Hooks {
 
     const fn with_tally(mut self) -> Self {
         self.build_tally = Some(tally::build);
-        self.draw_tally = Some(node_panel::DRAW_TALLY);
         self.draw_handover = Some(node_panel::DRAW_HANDOVER);
         self
     }
@@ -106,14 +109,22 @@ impl Hooks {
         self
     }
 
+    const fn with_logs(mut self) -> Self {
+        self.build_logs = Some(panel_data::logs);
+        self.read_logs = Some(node_panel::READ_LOGS);
+        self
+    }
+
     const fn with_figures(mut self) -> Self {
         self.vote_table = Some(node_panel::VOTE_TABLE);
         self.quiet_nodes = Some(quiet::unnamed_nodes);
         self
     }
 
-    const fn with_table_figure(mut self) -> Self {
-        self.table_figure = Some(&FailureModels);
+    const fn with_table_figures(mut self) -> Self {
+        self.table_figures[TableKind::Failures as usize] = Some(&FailureModels);
+        self.table_figures[TableKind::Bound as usize] = Some(&BoundFigure);
+        self.table_figures[TableKind::Audit as usize] = Some(&AuditProof);
         self
     }
 
@@ -157,14 +168,26 @@ pub fn install_chain() {
     HOOKS.set(installed().with_chain());
 }
 
+/// Enables the grid of logs, for a system that has one.
+pub fn install_logs() {
+    HOOKS.set(installed().with_logs());
+}
+
 /// Lets the stage draw what only figures have: quiet nodes, and the table of votes.
 pub(crate) fn install_figures() {
     HOOKS.set(installed().with_figures());
 }
 
-/// Lets a figure and its still show the table of failure models.
-pub(crate) fn install_table_figure() {
-    HOOKS.set(installed().with_table_figure());
+/// Lets a figure and its still show a table.
+pub(crate) fn install_table_figure(table: &'static dyn TableFigure) {
+    let mut hooks = installed();
+    hooks.table_figures[table.kind() as usize] = Some(table);
+    HOOKS.set(hooks);
+}
+
+/// The code of a figure's table, once it has loaded and can make its runs.
+pub(crate) fn table_figure(kind: TableKind) -> Option<&'static dyn TableFigure> {
+    installed().table_figures[kind as usize].filter(|table| table.is_ready())
 }
 
 /// Lets the stage show regions.

@@ -41,6 +41,8 @@ pub mod evidence;
 
 pub mod failure_table;
 
+pub mod bound_map;
+
 pub mod view;
 
 pub mod address;

@@ -62,6 +62,8 @@ mod headline;
 
 mod lane;
 
+mod lettering;
+
 mod links;
 
 mod node;

@@ -3,8 +3,10 @@
 //! Depends only on the core, so every module may use it.
 
 mod part;
+mod table_kind;
 
 pub use part::Part;
+pub use table_kind::TableKind;
 
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
@@ -116,6 +118,10 @@ pub enum BottomPanel {
     Path,
     /// The table of failure models.
     Failures,
+    /// The map "Which n and f work?".
+    Bound,
+    /// The audit's proof, which only a figure shows here. The page has it in [`Panel::Audit`].
+    Audit,
 }
 
 impl BottomPanel {
@@ -137,6 +143,7 @@ impl BottomPanel {
             "spacetime" => Some(Self::SpaceTime),
             "path" => Some(Self::Path),
             "failures" => Some(Self::Failures),
+            "bound" => Some(Self::Bound),
             "table" | "ledger" => Some(Self::Table),
             _ => (0..)
                 .zip(charts_of(system))
@@ -157,6 +164,12 @@ impl BottomPanel {
             _ if shown(Part::Table) => Self::Table,
             _ => Self::Hidden,
         }
+    }
+
+    /// Whether it shows runs of its own, and not the run on the stage.
+    #[must_use]
+    pub const fn has_own_runs(self) -> bool {
+        matches!(self, Self::Failures | Self::Bound | Self::Audit)
     }
 
     /// Whether `part` is shown, alone or beside another.
@@ -207,8 +220,6 @@ pub enum Dialog {
     Sweep,
     /// The run as a figure that fills the window.
     Presentation,
-    /// The map of the bound on traitors, which is loaded on demand.
-    BoundMap,
     /// The game "Find the traitor", which is loaded on demand.
     Game,
     /// The scenario editor.

@@ -14,9 +14,9 @@ use quorumscope_engine::t;
 
 /// The query parameters that control the page's display. They win over settings with the same
 /// label.
-const OF_PAGE: &str = "autoplay,autoresize,beside,caption,case,chapter,chart,checker,controls,course,tour,editable,editor,\
+const OF_PAGE: &str = "autoplay,autoresize,beside,caption,case,chapter,chart,checker,controls,cost,course,tour,editable,editor,\
     embed,event,figure,hide,instance,keyboard,keyword,lang,lesson,lesson-editor,loop,metric,motion,origin,pace,\
-    present,projector,rest,reveal,route,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,twin,vary,view";
+    present,projector,rest,reveal,route,runonclick,s,seeds,speed,step,student,student_id,t,term,theme,then,twin,vary,view";
 
 /// What trackers, caches and learning management systems append; `*` stands for any text.
 const APPENDED: &str = "_*,*clid,*_id,*braid,utm_*,mc_*,mkt_*,mtm_*,pk_*,gad_*,hsa_*,igsh*,si,ref,source,usp,\

@@ -9,11 +9,13 @@ use crate::declared::{Meaning, named, timeouts};
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::declarations::metric::Metric;
 use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::parameter;
 use quorumscope_engine::outcome::slices::finish;
 use quorumscope_engine::outcome::timeouts::headroom;
 use quorumscope_engine::outcome::trials::Trials;
+use quorumscope_engine::registry::metrics_of;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::outcome::{OutcomeKind, kind_of, kind_within};
 use quorumscope_exploration::sweep::Execution;
@@ -24,10 +26,8 @@ use std::ops::{Range, RangeInclusive};
 
 /// The kind of task that measures a map.
 pub const KIND: &str = "bound-map";
-/// The largest n of a map.
-pub const MAX_SERVERS: u16 = 16;
-/// The largest f of a map.
-pub const MAX_TRAITORS: u16 = 5;
+/// The largest n and the largest f of a whole map.
+pub const WHOLE: Cell = Cell { n: 16, f: 5 };
 
 /// The scenario's bound, if it limits the number of traitors; only then is there a map.
 #[must_use]
@@ -42,6 +42,52 @@ pub struct Cell {
     pub n: u16,
     /// How many of them are traitors.
     pub f: u16,
+}
+
+/// A cost that a map can show in its tolerated cells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cost {
+    /// The number of messages, per request if the system has requests.
+    Messages,
+    /// The mean time that a request takes.
+    Latency,
+}
+
+impl Cost {
+    /// All costs.
+    pub const ALL: [Self; 2] = [Self::Messages, Self::Latency];
+
+    /// Its name in links.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Messages => "messages",
+            Self::Latency => "latency",
+        }
+    }
+
+    /// The cost with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|cost| cost.name() == name)
+    }
+
+    /// The metric by which a sweep measures it in a system, if the system has one.
+    #[must_use]
+    pub fn metric(self, system: &str) -> Option<&'static Metric> {
+        let names: &[&str] = match self {
+            Self::Messages => &["messages_per_answer", "messages_per_op", "messages"],
+            Self::Latency => &["latency_mean_ms"],
+        };
+        let mut metrics = metrics_of(system).iter().copied();
+        metrics.find(|metric| names.contains(&metric.name))
+    }
+
+    /// Its value in the result of a job; `None` if that run had nothing to measure.
+    #[must_use]
+    pub fn in_result(self, result: &Value) -> Option<f64> {
+        result[self.name()].as_f64()
+    }
 }
 
 /// One run of a map.
@@ -102,13 +148,21 @@ pub fn worst(measurements: &[Measurement]) -> Option<usize> {
 pub struct BoundMap {
     /// The scenario without all that the map varies, so that every cell has the same map.
     base: Scenario,
+    /// The largest n and the largest f.
+    corner: Cell,
     attempts: Vec<Attempt>,
 }
 
 impl BoundMap {
-    /// The map for a scenario's settings and other faults.
+    /// The whole map for a scenario's settings and other faults.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
+        Self::up_to(scenario, WHOLE)
+    }
+
+    /// The part of that map up to the n and the f of a corner.
+    #[must_use]
+    pub fn up_to(scenario: &Scenario, corner: Cell) -> Self {
         let spec = scenario.spec;
         let mut base = with_traitors(&scenario.unannotated(), 0, "");
         if let Some(name) = named(spec.name, Meaning::Tolerance).next() {
@@ -116,9 +170,13 @@ impl BoundMap {
         }
         let mut map = Self {
             base,
+            corner: Cell {
+                n: corner.n.min(WHOLE.n),
+                f: corner.f.min(WHOLE.f),
+            },
             attempts: Vec::new(),
         };
-        for f in 0..=MAX_TRAITORS {
+        for f in map.traitors() {
             for n in map.sizes().filter(|n| *n > f) {
                 let cell = Cell { n, f };
                 let attempt = |behaviour| Attempt { cell, behaviour };
@@ -137,20 +195,29 @@ impl BoundMap {
     /// # Errors
     /// Rejects an invalid scenario.
     pub fn from_value(document: &Value) -> Result<Self, Problem> {
-        Scenario::from_value(&document["scenario"]).map(|scenario| Self::new(&scenario))
+        let scenario = Scenario::from_value(&document["scenario"])?;
+        let largest = |name: &str| {
+            let given = document[name].as_u64();
+            given.map_or(u16::MAX, |number| number.try_into().unwrap_or(u16::MAX))
+        };
+        let corner = Cell {
+            n: largest("n"),
+            f: largest("f"),
+        };
+        Ok(Self::up_to(&scenario, corner))
     }
 
     /// The map as a JSON document.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        json!({ "scenario": self.base.to_value() })
+        json!({ "scenario": self.base.to_value(), "n": self.corner.n, "f": self.corner.f })
     }
 
     /// Whether both maps consist of the same runs, whatever cell each was opened from.
     #[must_use]
     pub fn has_same_runs(&self, other: &Self) -> bool {
         let is_same = |n| with_servers(&self.base, n) == with_servers(&other.base, n);
-        self.sizes().all(is_same)
+        self.corner == other.corner && self.sizes().all(is_same)
     }
 
     /// The scenario that is varied, without its traitors.
@@ -163,7 +230,13 @@ impl BoundMap {
     #[must_use]
     pub fn sizes(&self) -> RangeInclusive<u16> {
         let (least, most) = self.base.spec.roles[0].bounds;
-        least.max(2)..=most.min(MAX_SERVERS)
+        least.max(2)..=most.min(self.corner.n)
+    }
+
+    /// The values of f.
+    #[must_use]
+    pub const fn traitors(&self) -> RangeInclusive<u16> {
+        0..=self.corner.f
     }
 
     /// All runs, in the order of their numbers.
@@ -214,7 +287,8 @@ impl BoundMap {
         Scenario::from_value(&scenario.to_value()).map(|_| scenario)
     }
 
-    /// The task whose jobs are the runs. [`Self::measurement`] reads their results.
+    /// The task whose jobs are the runs. [`Self::measurement`] and [`Cost::in_result`] read their
+    /// results.
     pub fn into_task(self) -> Task {
         Box::new(move |number| {
             let attempt = self.attempts.get(number as usize);
@@ -244,6 +318,20 @@ impl BoundMap {
 
 /// The result of a run that is over, as data without translated text.
 fn result_of(execution: &Execution) -> Value {
+    let world = execution.world();
+    let mut result = outcome_of(execution);
+    for cost in Cost::ALL {
+        let metric = cost.metric(world.scenario().spec.name);
+        if let Some(value) = metric.and_then(|metric| (metric.measure)(world)) {
+            // Three decimals survive the way through JSON text unchanged.
+            result[cost.name()] = json!((value * 1000.0).round() / 1000.0);
+        }
+    }
+    result
+}
+
+/// The outcome of a run that is over, as a JSON object.
+fn outcome_of(execution: &Execution) -> Value {
     let world = execution.world();
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();

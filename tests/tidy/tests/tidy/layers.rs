@@ -47,7 +47,7 @@ const MODEL: &[&[&str]] = &[
     &["playback"],
     &["visibility"],
     &["scene", "edit"],
-    &["narration", "evidence", "failure_table"],
+    &["narration", "evidence", "failure_table", "bound_map"],
     &["view"],
     &["address", "embed"],
     &["action"],

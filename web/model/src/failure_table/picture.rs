@@ -3,8 +3,8 @@
 
 use super::{Line, Row, Table};
 use crate::geometry::{Rect, at, rect};
-use crate::scene::measure::{SMALL, abridged, width, wrap};
-use crate::scene::{Align, Ink, Mark, Scene};
+use crate::scene::measure::{SMALL, width, wrap};
+use crate::scene::{Align, Ink, Scene};
 use quorumscope_engine::base::time::{Span, Time};
 
 /// The heights of the head, of a group's heading and of the time axis, in rows.
@@ -70,23 +70,8 @@ impl Grid {
         (self.size * 0.85).max(SMALL)
     }
 
-    /// Writes one line. One that is too long gets smaller type, and then loses its middle.
-    fn write(&mut self, text: &str, cell: Rect, (size, bold): (f32, bool), ink: Ink) {
-        let fitting = (size * cell.w / width(text, size, bold)).floor();
-        let fits = width(text, size, bold) <= cell.w;
-        let size = if fits { size } else { fitting.max(SMALL) };
-        let Some(text) = abridged(text, (size, bold), cell.w) else {
-            return;
-        };
-        self.scene.marks.push(Mark::Text {
-            at: at(cell.x, cell.center().y),
-            text,
-            size,
-            ink,
-            bold,
-            align: Align::Start,
-            halo: false,
-        });
+    fn write(&mut self, text: &str, cell: Rect, font: (f32, bool), ink: Ink) {
+        self.scene.write(text, cell, font, ink, Align::Start);
     }
 
     /// The part of a line that is in a column.

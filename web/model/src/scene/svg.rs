@@ -193,7 +193,7 @@ fn element(segs: &[Seg]) -> String {
     format!("rect x=\"{x}\" y=\"{y}\" width=\"{w}\" height=\"{h}\" rx=\"{r}\"")
 }
 
-fn path(segs: &[Seg]) -> String {
+pub(crate) fn path(segs: &[Seg]) -> String {
     let mut d = String::new();
     for seg in segs {
         let _ = match seg {

@@ -41,11 +41,13 @@ pub enum Part {
     Path,
     /// The table of failure models.
     Failures,
+    /// The map "Which n and f work?".
+    Bound,
 }
 
 impl Part {
     /// Every part.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 20] = [
         Self::Header,
         Self::Phases,
         Self::Stage,
@@ -65,6 +67,7 @@ impl Part {
         Self::Charts,
         Self::Path,
         Self::Failures,
+        Self::Bound,
     ];
 
     /// Its name in addresses and in the style sheet.
@@ -90,6 +93,7 @@ impl Part {
             Self::Charts => "charts",
             Self::Path => "path",
             Self::Failures => "failures",
+            Self::Bound => "bound",
         }
     }
 }

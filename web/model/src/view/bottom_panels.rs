@@ -5,6 +5,7 @@ use crate::ui::{BottomPanel, Part};
 use crate::visibility::Fact;
 use quorumscope_engine::declarations::chart::Chart;
 use quorumscope_engine::text;
+use quorumscope_systems::bound_map::traitor_bound;
 
 const PANELS: [(BottomPanel, &str); 4] = [
     (BottomPanel::SpaceTime, text!("Space-time diagram")),
@@ -14,6 +15,15 @@ const PANELS: [(BottomPanel, &str); 4] = [
 ];
 
 impl View {
+    /// Whether the visitor may open the map "Which n and f work?".
+    #[must_use]
+    pub fn offers_bound_map(&self) -> bool {
+        let mode = &self.ui.mode;
+        let is_hidden = |part| mode.hidden.contains(&part);
+        let has_room = !mode.hides_bottom && !is_hidden(Part::Bottom) && !is_hidden(Part::Bound);
+        has_room && self.ui.allows_other_runs() && traitor_bound(&self.scenario).is_some()
+    }
+
     /// The panels to choose from, with their titles in English.
     pub fn bottom_panels(&self) -> Vec<(BottomPanel, &'static str)> {
         let (ui, spec) = (&self.ui, self.present.spec);
@@ -43,6 +53,12 @@ impl View {
             all.insert(
                 all.len() - 1,
                 (BottomPanel::Failures, text!("Failure models")),
+            );
+        }
+        if self.offers_bound_map() || chosen == BottomPanel::Bound {
+            all.insert(
+                all.len() - 1,
+                (BottomPanel::Bound, text!("Which n and f work?")),
             );
         }
         // Omit "No diagram" in an embed, whose parts the host chooses, and if the stage is hidden

@@ -1,10 +1,9 @@
 //! What a figure shows below its picture.
 
+use super::table_figure::TableData;
 use crate::edit::by_hand::{Intervention, Offer};
 use crate::edit::setup::Field;
-use crate::failure_table::Table;
 use crate::run::spotlight::Spotlight;
-use crate::study::Shared;
 use crate::ui::StepDirection;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::account::Callouts;
@@ -50,8 +49,8 @@ pub struct TellingInstant {
     pub lead: Vec<LeadStep>,
     /// What it says of each run, if the figure has two.
     pub sides: Option<Box<[TwinSide; 2]>>,
-    /// The table whose rows are its steps, if the figure shows [the failure models](super::table_figure).
-    pub(crate) table: Option<Shared<Table>>,
+    /// What its picture is drawn from, if the figure shows [a table](super::table_figure).
+    pub(crate) table: Option<TableData>,
 }
 
 /// One run of a figure with twins.
@@ -99,6 +98,55 @@ impl PartialEq for Button {
     }
 }
 
+/// A further position of a figure's controls: what changes from the position before.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Position {
+    /// A setting gets this value.
+    Setting(Field, String),
+    /// The button with this title is pressed.
+    Button(&'static str),
+}
+
+/// A figure's further positions, and where it stands among them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FurtherPositions {
+    /// All of them, in the author's order.
+    pub(crate) all: Vec<Position>,
+    /// The number of steps of the author's run, with its point.
+    pub(crate) authors_steps: usize,
+    /// How many of them have led to the run on the stage.
+    pub(crate) reached: usize,
+    /// Whether the reader has changed the run since the last of those.
+    pub(crate) is_left: bool,
+    /// The dot to which the figure is on its way, while it finds the runs and their steps.
+    pub(crate) goal: Option<usize>,
+}
+
+impl FurtherPositions {
+    /// The position of a dot, from 1; 0 for a step of the author's run.
+    pub(crate) const fn position_of(&self, dot: usize) -> usize {
+        (dot + 1).saturating_sub(self.authors_steps)
+    }
+
+    /// The position whose run is on the stage, unless that is the author's or the reader's run.
+    #[must_use]
+    pub fn shown(&self) -> Option<&Position> {
+        let last = self.all.get(self.reached.checked_sub(1)?);
+        last.filter(|_| !self.is_left)
+    }
+}
+
+/// The row of dots of a figure: one for each step, and then one for each further position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Dots {
+    /// The index of the dot on show.
+    pub now: usize,
+    /// How many of the dots are steps.
+    pub steps: usize,
+    /// How many dots there are.
+    pub count: usize,
+}
+
 /// The sentence and the controls of a figure.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
@@ -109,6 +157,8 @@ pub struct FigureView {
     pub ranges: Vec<(Field, [u32; 2])>,
     /// Its buttons.
     pub buttons: Vec<Button>,
+    /// The further positions of its settings and buttons.
+    pub further: FurtherPositions,
     /// The index of the step on show.
     pub step: usize,
     /// Whether it is on its way from one step to another.
@@ -151,6 +201,39 @@ impl FigureView {
     #[must_use]
     pub fn current(&self) -> Option<&TellingInstant> {
         self.instant.as_ref().filter(|_| self.is_current)
+    }
+
+    /// Whether a further position is on show, or the figure is on its way between positions. The dots
+    /// then stand for the author's steps, and not for those of the run on the stage.
+    pub(crate) fn is_among_positions(&self) -> bool {
+        self.further.goal.is_some() || self.further.shown().is_some()
+    }
+
+    /// Its dots. After a change of the reader's, the positions that were still to come follow the
+    /// steps of the changed run.
+    #[must_use]
+    pub fn dots(&self) -> Dots {
+        let further = &self.further;
+        if self.is_among_positions() {
+            let steps = further.authors_steps;
+            return Dots {
+                now: (further.goal).unwrap_or((steps + further.reached).saturating_sub(1)),
+                steps,
+                count: steps + further.all.len(),
+            };
+        }
+        let steps = self.instant.as_ref().map_or(0, |own| own.lead.len()) + 1;
+        Dots {
+            now: self.step,
+            steps,
+            count: steps + further.all.len().saturating_sub(further.reached),
+        }
+    }
+
+    /// Whether the run on the stage is neither the author's nor that of a further position.
+    #[must_use]
+    pub fn is_changed_by_reader(&self) -> bool {
+        self.original.is_some() && self.further.shown().is_none()
     }
 
     /// The instant of the step on show, if the reader has gone there.

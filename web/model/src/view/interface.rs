@@ -27,6 +27,7 @@ use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
 use quorumscope_explain::narrator::Level;
+use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
 
 /// The state of the user interface; `address::link_view` says what of it a link restores.
@@ -235,6 +236,16 @@ impl Ui {
         has_room && is_free && !hidden.contains(&Part::Failures) && self.allows_failure_table()
     }
 
+    /// Whether the page may make and show runs other than the one on the stage. They could give away
+    /// the answer to a lesson's question or an assignment.
+    #[must_use]
+    pub fn allows_other_runs(&self) -> bool {
+        !self.mode.locked
+            && self.allows(Fact::Script)
+            && self.allows(Fact::Future)
+            && !self.place.study.as_ref().is_some_and(Study::is_assigned)
+    }
+
     /// Whether a dialog is available. Most would reveal the script of an exercise.
     #[must_use]
     pub fn may_open(&self, dialog: Dialog) -> bool {
@@ -249,13 +260,9 @@ impl Ui {
         }
         if matches!(
             dialog,
-            Dialog::Counterexample { .. } | Dialog::BoundMap | Dialog::Game | Dialog::Presentation
+            Dialog::Counterexample { .. } | Dialog::Game | Dialog::Presentation
         ) {
-            // Their runs could give away the answer to a lesson's question or an assignment.
-            return !self.mode.locked
-                && self.allows(Fact::Script)
-                && self.allows(Fact::Future)
-                && !self.place.study.as_ref().is_some_and(Study::is_assigned);
+            return self.allows_other_runs();
         }
         let in_course = self.place.study.is_some();
         match dialog {
@@ -436,6 +443,8 @@ pub struct BottomState {
     pub request: Option<(NodeId, u32)>,
     /// The node that fails in the table of failure models; `None` for the leader.
     pub failing: Option<NodeId>,
+    /// The cost that the map of n and f shows in its tolerated cells; `None` for their outcome.
+    pub cost: Option<Cost>,
 }
 
 impl BottomState {
@@ -454,6 +463,7 @@ impl BottomState {
             cursor: None,
             request: None,
             failing: None,
+            cost: None,
         }
     }
 

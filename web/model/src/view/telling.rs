@@ -16,6 +16,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_explain::account::{self, Focus};
 use quorumscope_systems::Presentation;
+use quorumscope_systems::bound_map::Cost;
 use quorumscope_systems::comparison::title_alone;
 use std::rc::Rc;
 
@@ -47,6 +48,8 @@ pub struct Request {
     pub caption: Option<String>,
     /// The second run, if the figure has one.
     pub twin: Option<Rc<TwinRun>>,
+    /// The cost that a map of n and f shows.
+    pub cost: Option<Cost>,
 }
 
 impl Request {
@@ -59,6 +62,7 @@ impl Request {
             moment: None,
             caption: None,
             twin: None,
+            cost: None,
         }
     }
 

@@ -1,0 +1,226 @@
+//! The map as a picture, for a figure and for a file. All cells have their place from the start,
+//! and each step of a figure fills one row.
+
+use super::{Mark, Survey, short_number};
+use crate::geometry::{Point, Rect, at, rect};
+use crate::scene::measure::{SMALL, width, wrap};
+use crate::scene::{Align, Ink, Scene};
+use quorumscope_systems::bound_map::{Cell, Cost};
+
+/// The height of a line of text, in sizes of its type.
+const LINE: f32 = 1.4;
+/// The opacity of a cell's colour.
+const TINT: f32 = 0.18;
+
+/// What a picture of the map shows.
+#[derive(Clone, Copy)]
+pub(crate) struct Contents {
+    /// The highest f whose row is filled.
+    pub(crate) last_row: u16,
+    /// The cell that gets a frame.
+    pub(crate) current: Option<Cell>,
+    /// The cost that the tolerated cells show in place of their sign.
+    pub(crate) cost: Option<Cost>,
+}
+
+/// An entry of the legend.
+struct Key {
+    /// The mark that it explains; `None` for the line of the bound.
+    mark: Option<Mark>,
+    text: String,
+    /// Its left edge, and the number of its line.
+    x: f32,
+    line: u16,
+}
+
+/// The places of the cells.
+struct Grid {
+    area: Rect,
+    first_n: u16,
+    cell_width: f32,
+    cell_height: f32,
+}
+
+impl Grid {
+    fn bounds(&self, cell: Cell) -> Rect {
+        rect(
+            self.area.x + self.cell_width * f32::from(cell.n - self.first_n),
+            self.area.bottom() - self.cell_height * f32::from(cell.f + 1),
+            self.cell_width,
+            self.cell_height,
+        )
+    }
+}
+
+impl Survey {
+    /// The picture, in an area of this width and height.
+    pub(crate) fn picture(&self, contents: Contents, w: f32, h: f32) -> Scene {
+        let mut scene = Scene::default();
+        let size = (w / 50.0).min(h / 23.0).max(SMALL);
+        let line = size * LINE;
+        let margin = size * 0.6;
+        let room = w - 2.0 * margin;
+
+        // The legend explains the signs, but numbers need a heading.
+        let heading = contents.cost.map(|cost| self.subject(Some(cost)));
+        let heading = heading.map_or_default(|text| wrap(&text, (size, false), room));
+        let mut top = margin / 2.0;
+        for text in &heading {
+            let place = rect(margin, top, room, line);
+            scene.write(text, place, (size, false), Ink::Ink, Align::Middle);
+            top += line;
+        }
+
+        let keys = self.keys(size, room);
+        let key_lines = keys.last().map_or(0, |key| key.line + 1);
+        let legend_top = h - margin / 2.0 - line * f32::from(key_lines);
+        for key in &keys {
+            let y = legend_top + line * (f32::from(key.line) + 0.5);
+            draw_key(&mut scene, key, at(margin + key.x, y), size);
+        }
+
+        let left = margin + 1.4 * size;
+        let bottom = legend_top - 2.2 * line;
+        let area = rect(left, top + line, w - margin - left, bottom - top - line);
+        let grid = Grid {
+            area,
+            first_n: *self.map.sizes().start(),
+            cell_width: area.w / self.map.sizes().count().max(1) as f32,
+            cell_height: area.h / self.map.traitors().count() as f32,
+        };
+        self.draw_axes(&mut scene, &grid, size);
+        self.draw_cells(&mut scene, &grid, contents, size);
+        scene
+    }
+
+    /// The entries of the legend, in as many lines as they need.
+    fn keys(&self, size: f32, room: f32) -> Vec<Key> {
+        let marks = self.marks().into_iter();
+        let mut entries = vec![(None, self.line_meaning())];
+        entries.extend(marks.map(|mark| (Some(mark), mark.meaning().into())));
+        let mut keys = Vec::new();
+        let mut x = 0.0;
+        let mut line = 0;
+        for (mark, text) in entries {
+            let needed = 1.6 * size + width(&text, size, false);
+            if x > 0.0 && x + needed > room {
+                x = 0.0;
+                line += 1;
+            }
+            keys.push(Key {
+                mark,
+                text,
+                x,
+                line,
+            });
+            x += needed + 1.6 * size;
+        }
+        keys
+    }
+
+    fn draw_axes(&self, scene: &mut Scene, grid: &Grid, size: f32) {
+        let area = grid.area;
+        let line = size * LINE;
+        let [servers, traitors] = self.axis_titles();
+        let above = rect(area.x - 1.4 * size, area.y - line, area.w, line);
+        scene.write(&traitors, above, (size, true), Ink::Ink, Align::Start);
+        let below = rect(area.x, area.bottom() + line, area.w, line);
+        scene.write(&servers, below, (size, true), Ink::Ink, Align::Middle);
+        let mut number = |value: u16, place| {
+            let text = value.to_string();
+            scene.write(&text, place, (size, false), Ink::Muted, Align::Middle);
+        };
+        for n in self.map.sizes() {
+            let column = grid.bounds(Cell { n, f: 0 });
+            number(n, rect(column.x, area.bottom(), column.w, line));
+        }
+        for f in self.map.traitors() {
+            let row = grid.bounds(Cell { n: grid.first_n, f });
+            number(f, rect(area.x - 1.4 * size, row.y, 1.2 * size, row.h));
+        }
+    }
+
+    fn draw_cells(&self, scene: &mut Scene, grid: &Grid, contents: Contents, size: f32) {
+        let gap = size / 7.0;
+        for cell in self.cells() {
+            let bounds = grid.bounds(cell).inflate(-gap);
+            let Some(run) = self.worst(cell).filter(|_| cell.f <= contents.last_row) else {
+                scene.rounded_rect(bounds, 2.0 * gap, None, Some((Ink::Line, 1.0)));
+                continue;
+            };
+            let mark = run.mark();
+            let fill = scene.rounded_rect(bounds, 2.0 * gap, Some(tint(mark)), None);
+            fill.faded(TINT);
+            let whole = grid.bounds(cell);
+            let fits = |text: &str, is_bold| width(text, SMALL, is_bold) <= whole.w;
+            let cost = contents.cost.and_then(|cost| run.cost(cost));
+            // A cell that is too narrow for its number keeps its sign.
+            if let Some(number) = cost.map(short_number).filter(|text| fits(text, false)) {
+                let font = (size, fits("0.0k", true) && fits(&number, true));
+                scene.write(&number, whole, font, Ink::Ink, Align::Middle);
+            } else {
+                let side = (bounds.w.min(bounds.h) * 0.7).min(2.0 * size);
+                draw_sign(scene, mark, bounds.center(), side);
+            }
+        }
+        for cell in self.cells().filter(|cell| cell.f <= contents.last_row) {
+            let Cell { n, f } = cell;
+            let bounds = grid.bounds(cell);
+            let corner = at(bounds.x, bounds.y);
+            // A line along the map's own left edge would separate nothing.
+            if n > grid.first_n && self.is_at_bound(cell, Cell { n: n - 1, f }) {
+                scene.line(
+                    corner,
+                    corner.offset(0.0, bounds.h),
+                    Ink::Accent,
+                    size / 4.0,
+                );
+            }
+            if self.is_at_bound(cell, Cell { n, f: f + 1 }) {
+                scene.line(
+                    corner,
+                    corner.offset(bounds.w, 0.0),
+                    Ink::Accent,
+                    size / 4.0,
+                );
+            }
+        }
+        let is_shown = |cell: &Cell| self.has(*cell) && cell.f <= contents.last_row;
+        if let Some(cell) = contents.current.filter(is_shown) {
+            let frame = grid.bounds(cell).inflate(-2.0 * gap);
+            scene.rounded_rect(frame, 2.0 * gap, None, Some((Ink::Ink, size / 6.0)));
+        }
+    }
+}
+
+/// The colour of a cell. That of a warning's text is a brown, which would not stand out from red.
+const fn tint(mark: Mark) -> Ink {
+    match mark.ink() {
+        Ink::Warn => Ink::Kind(7),
+        ink => ink,
+    }
+}
+
+fn draw_sign(scene: &mut Scene, mark: Mark, middle: Point, side: f32) {
+    let thickness = match mark {
+        Mark::NoProgress => side / 7.0,
+        _ => side / 10.0,
+    };
+    scene.stroke(mark.sign(middle, side), mark.ink(), thickness);
+}
+
+/// Draws an entry of the legend, from the middle of its left edge.
+fn draw_key(scene: &mut Scene, key: &Key, start: Point, size: f32) {
+    let side = 1.2 * size;
+    if let Some(mark) = key.mark {
+        let sample = rect(start.x, start.y - side / 2.0, side, side);
+        let fill = scene.rounded_rect(sample, 2.0, Some(tint(mark)), None);
+        fill.faded(TINT);
+        draw_sign(scene, mark, sample.center(), side * 0.9);
+    } else {
+        scene.line(start, start.offset(side, 0.0), Ink::Accent, size / 4.0);
+    }
+    let room = width(&key.text, size, false);
+    let place = rect(start.x + 1.6 * size, start.y - size / 2.0, room, size);
+    scene.write(&key.text, place, (size, false), Ink::Ink, Align::Start);
+}
