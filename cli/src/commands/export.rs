@@ -1,5 +1,6 @@
 //! `quorumscope export`: a run, or a time range of it, as a file.
 
+mod bound;
 mod snippet;
 mod still;
 
@@ -8,6 +9,7 @@ use super::limits::Limits;
 use super::run::warnings;
 use super::runner::Runner;
 use super::{Outcome, print, style};
+use bound::MapFormat;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::scenario::Scenario;
@@ -57,6 +59,8 @@ enum Target {
     Still(Still),
     /// A figure for a web page.
     Snippet,
+    /// The map of n and f.
+    Map(MapFormat),
 }
 
 impl Target {
@@ -65,7 +69,7 @@ impl Target {
         let (name, is_diagram) = match self {
             Self::Still(still) => (still.name(), false),
             Self::Range(format) if format.takes_size() => (format.name, true),
-            Self::Range(_) => return,
+            Self::Range(_) | Self::Map(_) => return,
             Self::Snippet => (snippet::NAME, false),
         };
         let is_stage = matches!(self, Self::Still(Still::Stage));
@@ -115,6 +119,7 @@ impl Target {
             Self::Still(Still::Story(_)) => return Ok(Self::Still(Still::Story(true))),
             Self::Still(still) => (still.name(), None),
             Self::Snippet => (snippet::NAME, None),
+            Self::Map(format) => (format.name(), None),
             Self::Range(format) => (format.name, exercise::variant_of(format.name)),
         };
         match variant.and_then(export::find) {
@@ -127,7 +132,11 @@ impl Target {
 fn named() -> impl TypedValueParser<Value = Target> {
     let names = export::ALL.iter().map(|format| format.name);
     let names = names.chain(Still::ALL.map(Still::name));
+    let names = names.chain(MapFormat::ALL.map(MapFormat::name));
     PossibleValuesParser::new(names.chain([snippet::NAME])).try_map(|name| {
+        if let Some(format) = MapFormat::ALL.into_iter().find(|map| map.name() == name) {
+            return Ok(Target::Map(format));
+        }
         if name == snippet::NAME {
             return Ok(Target::Snippet);
         }
@@ -195,6 +204,10 @@ impl Args {
                 let link = link.unwrap_or_default();
                 snippet::write(&scenario, (&link, self.at), self.page.as_deref(), runner)
             }
+            Target::Map(format) => {
+                let link = link.unwrap_or_default();
+                format.write(&scenario, &link, &view, self.size, runner)
+            }
             Target::Still(still) => still.write(&scenario, (view, self.size), runner),
             Target::Range(format) => match format.write {
                 Way::Lines(head, _) => stream(format, &scenario, stretch, runner, head),
@@ -208,6 +221,7 @@ impl Args {
             Target::Range(format) => (format.name, true, format.takes_size()),
             Target::Still(still) => (still.name(), false, true),
             Target::Snippet => (snippet::NAME, false, false),
+            Target::Map(format) => (format.name(), false, format == MapFormat::Svg),
         };
         let is_snippet = matches!(self.format, Target::Snippet);
         let has_instant = is_snippet || matches!(self.format, Target::Still(Still::Stage));

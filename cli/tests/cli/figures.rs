@@ -21,6 +21,32 @@ fn export(args: &[&str]) -> (Option<i32>, String, String) {
 }
 
 #[test]
+fn the_map_of_n_and_f_is_a_table_and_a_picture_with_a_cost() {
+    let signed = "?protocol=generals&algorithm=sm";
+    let (status, csv, _) = export(&["bound-csv", signed]);
+    assert_eq!(status, Some(0));
+    assert!(csv.starts_with("n,f,behaviour,seed,messages,violated,status,outcome,within_bound\n"));
+    // Without a traitor, SM sends (n − 1)² messages.
+    let loyal = csv.lines().find(|line| line.starts_with("4,0,")).unwrap();
+    assert_eq!(loyal.split(',').nth(4), Some("9"));
+
+    let (_, svg, error) = export(&["bound-svg", &format!("{signed}&cost=messages")]);
+    assert!(svg.starts_with(SLIDE) && error.is_empty(), "{error}");
+    assert!(svg.contains("n ≥ f + 2") && svg.contains(">225<"));
+
+    for (link, words) in [
+        ("?protocol=raft", "raft has none"),
+        ("?n=4&cost=money", "one of: messages, latency"),
+        ("?protocol=generals&cost=latency", "does not measure"),
+        ("?f=1&reveal=0", "exercise"),
+    ] {
+        let (status, out, error) = export(&["bound-svg", link]);
+        assert_eq!((status, out.as_str()), (Some(2), ""), "{link}");
+        assert!(error.contains(words), "{error}");
+    }
+}
+
+#[test]
 fn a_figure_that_does_not_fit_names_flags_with_which_it_does() {
     for (size, head) in [("slide", SLIDE), ("column", COLUMN)] {
         let args = ["svg", "?requests=40", "--size", size];

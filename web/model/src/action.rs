@@ -28,6 +28,7 @@ use quorumscope_engine::trace::{EventId, MessageId};
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
 use quorumscope_systems::Presentation;
+use quorumscope_systems::bound_map::Cost;
 use std::fmt;
 use std::rc::Rc;
 
@@ -241,6 +242,8 @@ pub enum UiAction {
     ShowPathOf((NodeId, u32)),
     /// Chooses the node that fails in the table of failure models.
     FailNode(NodeId),
+    /// Chooses the cost that the map of n and f shows, or only the outcomes.
+    ShowCost(Option<Cost>),
     /// Shows logical timestamps in the diagram.
     Timestamps(bool),
     /// Shows a diagram of each compared run, or that of the first alone.

@@ -3,8 +3,10 @@
 use anyhow::{Result, anyhow};
 use quorumscope_explain::outcome::slices::finish;
 use quorumscope_model::address;
+use quorumscope_model::bound_map::{Survey, for_figure};
 use quorumscope_model::state::features::figure::prebuilt;
 use quorumscope_model::state::snippet::Snippet;
+use quorumscope_model::ui::TableKind;
 use quorumscope_systems::{LISTED, presets_of};
 use serde_json::Map;
 use std::fs;
@@ -19,7 +21,14 @@ pub(crate) fn write(folder: &Path, language: &str) -> Result<()> {
         let run = address::read(&link).map_err(|problem| anyhow!("{link}: {problem}"))?;
         let snippet =
             Snippet::of(&run.scenario, &link).map_err(|error| anyhow!("{link}: {error}"))?;
-        let (name, entry) = finish(prebuilt::entry(snippet.request()));
+        let (name, entry) = match snippet.table() {
+            None => finish(prebuilt::entry(snippet.request())),
+            // A map's results hold no text, and are kept, so all languages share its runs.
+            Some(TableKind::Bound) => {
+                finish(Survey::of(for_figure(&run.scenario)).completed()).stored()
+            }
+            Some(TableKind::Failures | TableKind::Audit) => continue,
+        };
         let mut systems = LISTED.iter();
         if let Some(index) = systems.position(|system| system.name == run.scenario.spec.name) {
             files[index].insert(name, entry);

@@ -1,15 +1,19 @@
 //! The parameter `figure`: a run as one picture, one sentence and at most three controls.
 
 use crate::edit::setup::{Field, ScriptField, limits};
+use crate::ui::TableKind;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::experiment::{Experiment, Plan};
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_systems::Presentation;
+use quorumscope_systems::bound_map::Cost;
 
 /// The most settings and buttons of a figure.
 pub(crate) const MAX_SETTINGS: usize = 3;
+/// The most positions that the parameter `then` can list.
+pub const MAX_POSITIONS: usize = 6;
 /// The most characters of an author's sentence.
 pub const MAX_CAPTION: usize = 200;
 
@@ -20,6 +24,8 @@ pub struct Figure {
     /// The names of its buttons and its settings, which may have a range; `None` for the run's first
     /// setting.
     pub settings: Option<Vec<String>>,
+    /// The further positions of its controls, as written: `n:3`, or the name of a button.
+    pub positions: Vec<String>,
     /// The author's sentence.
     pub caption: Option<String>,
     /// The name of its chart.
@@ -28,8 +34,10 @@ pub struct Figure {
     pub twin: Option<String>,
     /// Whether the table of votes takes the place of its stage.
     pub shows_votes: bool,
-    /// Whether the table of failure models does. Each row has its own fault, so no control sets one.
-    pub shows_failures: bool,
+    /// The table that takes the place of its run, if one does.
+    pub table: Option<TableKind>,
+    /// The cost that its map of n and f shows.
+    pub cost: Option<Cost>,
 }
 
 /// A setting that a figure offers.
@@ -62,6 +70,14 @@ impl Figure {
         })
     }
 
+    /// Reads the value of the parameter `then`. One position too many is kept, so that it is reported.
+    pub(super) fn read_positions(&mut self, value: &str) {
+        let entries = value.split(',').map(str::trim);
+        let entries = entries.filter(|entry| !entry.is_empty());
+        let short = |entry: &str| String::from_iter(entry.chars().take(80)).to_ascii_lowercase();
+        self.positions = entries.take(MAX_POSITIONS + 1).map(short).collect();
+    }
+
     /// Its settings in a run, or what is wrong with their names.
     pub fn fields(&self, scenario: &Scenario) -> Result<Vec<Field>, String> {
         let offered = self.offered(scenario)?;
@@ -77,15 +93,20 @@ impl Figure {
     /// Its buttons in a run.
     #[must_use]
     pub fn buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
-        match self.shows_failures {
-            true => Vec::new(),
-            false => self.named_buttons(scenario),
+        if self.shows_failures() {
+            return Vec::new();
         }
+        self.named_buttons(scenario)
+    }
+
+    /// Whether it shows the failure models. Each row has its own fault, so no control sets one.
+    const fn shows_failures(&self) -> bool {
+        matches!(self.table, Some(TableKind::Failures))
     }
 
     /// Whether a setting has an effect on its picture.
     const fn is_moved_by(&self, field: Field) -> bool {
-        !self.shows_failures || !matches!(field, Field::Byzantine | Field::Script(_))
+        !self.shows_failures() || !matches!(field, Field::Byzantine | Field::Script(_))
     }
 
     fn named_buttons(&self, scenario: &Scenario) -> Vec<&'static Experiment> {
@@ -139,14 +160,7 @@ impl Figure {
         let pressed = Vec::from_iter(self.named_buttons(scenario).into_iter().map(button_name));
         for entry in entries.iter().filter(|entry| !pressed.contains(entry)) {
             let (name, range) = split_range(entry)?;
-            let is_meant = |(own, field): &&(String, Field)| {
-                let long = match field {
-                    Field::Script(_) => own,
-                    _ => field.name(scenario.spec),
-                };
-                own == name || long == name || long.strip_suffix("_ms") == Some(name)
-            };
-            let Some(&(_, field)) = all.iter().find(is_meant) else {
+            let Some(field) = named_setting(&all, name, scenario) else {
                 let mut known = Vec::from_iter(all.iter().map(|(name, _)| name.clone()));
                 known.extend(buttons(scenario).into_iter().map(button_name));
                 let known = known.join(", ");
@@ -168,6 +182,22 @@ impl Figure {
         }
         Ok(fields)
     }
+}
+
+/// The setting among some [`choices`] that a link means by a name.
+pub(crate) fn named_setting(
+    choices: &[(String, Field)],
+    name: &str,
+    scenario: &Scenario,
+) -> Option<Field> {
+    let is_meant = |(own, field): &&(String, Field)| {
+        let long = match field {
+            Field::Script(_) => own,
+            _ => field.name(scenario.spec),
+        };
+        own == name || long == name || long.strip_suffix("_ms") == Some(name)
+    };
+    choices.iter().find(is_meant).map(|(_, field)| *field)
 }
 
 /// These settings, each with that part of its range which it can take.

@@ -20,6 +20,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::query_of;
+use quorumscope_systems::bound_map::Cost;
 use serde_json::Value;
 
 /// What a link restores besides the run. `None` leaves a part at its default.
@@ -72,6 +73,8 @@ pub struct Tabs {
     pub request: Option<(NodeId, u32)>,
     /// The node that fails in the table of failure models, if the visitor has chosen one.
     pub failing: Option<NodeId>,
+    /// The cost that the map of n and f shows.
+    pub cost: Option<Cost>,
     /// The narration's level of detail.
     pub level: Option<Level>,
     /// The node whose knowledge alone is shown.
@@ -204,6 +207,7 @@ impl LinkView {
         bottom.timestamps = tabs.timestamps.or(bottom.timestamps);
         (bottom.request, bottom.aligned) = (tabs.request, tabs.aligned);
         bottom.failing = tabs.failing;
+        bottom.cost = tabs.cost;
         if shows_faults {
             bottom.reason = tabs.reason;
         }
@@ -256,6 +260,7 @@ impl Tabs {
             failing: bottom
                 .failing
                 .filter(|_| bottom.panel == BottomPanel::Failures),
+            cost: bottom.cost.filter(|_| bottom.panel == BottomPanel::Bound),
             level: Some(ui.preferences.level).filter(|it| *it != Level::Summary),
             viewpoint: ui.visibility().viewpoint(),
             witnesses: ui
@@ -278,6 +283,7 @@ impl Tabs {
             Some(BottomPanel::Chart(_)) if !is_exercise => Some("charts"),
             Some(BottomPanel::Path) if !is_exercise => Some("path"),
             Some(BottomPanel::Failures) if !is_exercise => Some("failures"),
+            Some(BottomPanel::Bound) if !is_exercise => Some("bound"),
             _ => None,
         };
         let side = match self.side {

@@ -9,11 +9,12 @@ use super::link_view::LinkView;
 use crate::edit::number::parse_lenient;
 use crate::playback::SPEEDS;
 use crate::study::ROUTE;
-use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint};
+use crate::ui::{LANGUAGES, MAX_CASE, Part, RestPoint, TableKind};
 use quorumscope_engine::base::time::{Time, format_float};
 use quorumscope_engine::t;
 use quorumscope_export::exercise;
 use quorumscope_export::link::is_parameter;
+use quorumscope_systems::bound_map::Cost;
 
 /// The maximum duration of a run.
 const MAX_SECONDS: f64 = 1e6;
@@ -28,6 +29,7 @@ const TAB_GROUPS: [&[Part]; 2] = [
         Part::Charts,
         Part::Path,
         Part::Failures,
+        Part::Bound,
     ],
     &[
         Part::Settings,
@@ -45,7 +47,7 @@ pub(crate) const COMPARISON: &str = "comparison";
 pub(crate) const VOTES: &str = "votes";
 
 /// The valid values of `view`.
-pub const VIEWS: [&str; 14] = [
+pub const VIEWS: [&str; 16] = [
     "stage",
     VOTES,
     "overview",
@@ -55,6 +57,8 @@ pub const VIEWS: [&str; 14] = [
     "charts",
     "path",
     "failures",
+    "bound",
+    "audit",
     "settings",
     "faults",
     "log",
@@ -156,6 +160,7 @@ impl Options {
         let alone =
             self.hidden.contains(&Part::Stage) && !self.shows_side() && !self.shows_sliders();
         self.shows(Part::Bottom, TAB_GROUPS[0], !self.is_bare_frame() || alone)
+            || self.views == [TableKind::Audit.name()]
     }
 
     /// Whether a frame has the main settings below its playback controls.
@@ -203,6 +208,11 @@ pub fn options(pairs: &[(String, String)]) -> Options {
         options.errors.push(notice.into());
     }
     complete_figure(&mut options, pairs);
+    if options.view.tabs.cost.is_some() && !options.views.contains(&Part::Bound.name()) {
+        options.view.tabs.cost = None;
+        let notice = t!("cost has an effect only with view=bound.");
+        options.errors.push(notice.into());
+    }
     if options.hides_faults {
         options.locked = true;
         options.hidden.extend(EXITS);
@@ -221,7 +231,7 @@ pub fn options(pairs: &[(String, String)]) -> Options {
             .push(t!("view=overview has no effect in a lesson.").into());
     }
     // A host that hides the charts wants no other analysis either, unless it asks for it.
-    for part in [Part::Path, Part::Failures] {
+    for part in [Part::Path, Part::Failures, Part::Bound] {
         if options.hidden.contains(&Part::Charts) && !options.views.contains(&part.name()) {
             options.hidden.push(part);
         }
@@ -250,7 +260,7 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
         errors.push(t!("figure has no effect in an exercise or a lesson.").into());
     }
     let Some(figure) = &mut options.figure else {
-        for name in ["caption", "chart", "twin"]
+        for name in ["caption", "chart", "twin", "then"]
             .into_iter()
             .filter(|name| given(name).is_some())
         {
@@ -262,12 +272,10 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
                 name = "present"
             ));
         }
-        if options.views.contains(&VOTES) {
-            options.views.retain(|view| *view != VOTES);
-            errors.push(t!(
-                "{name} has an effect only with figure.",
-                name = "view=votes"
-            ));
+        let is_of_figure = |view: &mut &str| [VOTES, TableKind::Audit.name()].contains(view);
+        for view in options.views.extract_if(.., is_of_figure) {
+            let name = format!("view={view}");
+            errors.push(t!("{name} has an effect only with figure.", name));
         }
         return;
     };
@@ -275,10 +283,15 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
     figure.chart = given("chart").map(|name| name.chars().take(40).collect());
     figure.twin = given("twin").map(|value| value.chars().take(100).collect());
     figure.caption = given("caption").map(String::from);
-    figure.shows_failures = options.views == ["failures"] && figure.chart.is_none();
-    if figure.shows_failures && figure.twin.take().is_some() {
-        errors.push(t!("twin has no effect with view=failures.").into());
+    match given("then") {
+        Some(_) if options.locked => {
+            errors.push(t!("then has no effect, because the run is read-only.").into());
+        }
+        Some(value) => figure.read_positions(value),
+        None => {}
     }
+    choose_table(figure, &options.views, errors);
+    figure.cost = options.view.tabs.cost;
     if figure
         .caption
         .take_if(|text| text.chars().count() > MAX_CAPTION)
@@ -298,6 +311,20 @@ fn complete_figure(options: &mut Options, pairs: &[(String, String)]) {
     options.hidden.push(Part::Caption);
 }
 
+/// Gives a figure the table that is its only view, if it has one. A table has no twin.
+fn choose_table(figure: &mut Figure, views: &[&str], errors: &mut Vec<String>) {
+    figure.table = match views {
+        [view] if figure.chart.is_none() => TableKind::named(view),
+        _ => None,
+    };
+    if let Some(table) = figure.table
+        && figure.twin.take().is_some()
+    {
+        let name = table.name();
+        errors.push(t!("twin has no effect with view={name}.", name));
+    }
+}
+
 /// The one view of a figure, among those that its address names.
 fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) -> &'static str {
     let usual = if figure.chart.is_some() {
@@ -310,10 +337,11 @@ fn only_view(views: &[&'static str], figure: &Figure, errors: &mut Vec<String>) 
         // The table is drawn on the stage.
         _ if figure.shows_votes => "stage",
         ["charts"] => "charts",
-        [view @ ("stage" | "spacetime" | "failures")] if figure.chart.is_none() => view,
+        [view] if figure.table.is_some() => view,
+        [view @ ("stage" | "spacetime")] if figure.chart.is_none() => view,
         _ => {
             errors.push(
-                t!("a figure has one view: stage, votes, spacetime, charts or failures.").into(),
+                t!("a figure has one view: stage, votes, spacetime, charts, failures, bound or audit.").into(),
             );
             usual
         }
@@ -337,7 +365,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "embed" => options.embed = parse_bool(value)?,
         "figure" => options.figure = Figure::read(value),
         "present" => options.present = Some(first_step(value)?),
-        "caption" | "chart" | "twin" => {}
+        "caption" | "chart" | "twin" | "then" => {}
         "autoplay" => options.autoplay = Some(parse_bool(value)?),
         "t" => options.view.moment = Some(from_seconds(number((0.0, MAX_SECONDS), value)?)),
         "event" => options.view.event = Some(number((1.0, MAX_EVENT), value)? as u64),
@@ -364,6 +392,7 @@ fn read(options: &mut Options, name: &str, value: &str) -> Result<(), String> {
         "beside" => options.view.comparison = Some(value.trim().parse()?),
         "projector" => options.projector = parse_bool(value)?,
         "pace" => options.view.by_events = one_of(&["steady", "events"], value)? == "events",
+        "cost" => options.view.tabs.cost = Cost::named(one_of(&Cost::ALL.map(Cost::name), value)?),
         "hide" => options.hidden.extend(parts(value)?),
         "view" => options.views = names(&VIEWS, value)?,
         "controls" if !parse_bool(value)? => options.hidden.push(Part::Controls),

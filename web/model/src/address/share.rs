@@ -1,13 +1,13 @@
 //! Builds share links and formats them as HTML, Markdown, Jupyter or LaTeX.
 
 use super::figure::Figure;
-use super::link_view::LinkView;
+use super::link_view::{LinkView, Tabs};
 use super::options::options;
 use super::with_query;
 use crate::edit::typed_link::millionths;
 use crate::edit::variation::Variation;
 use crate::scene::svg::themed::inert;
-use crate::ui::{BottomPanel, Theme};
+use crate::ui::{BottomPanel, TableKind, Theme};
 use crate::view::View;
 use quorumscope_engine::base::problem::Problem;
 use quorumscope_engine::base::time::Time;
@@ -105,8 +105,8 @@ pub enum Shown {
     SpaceTime,
     /// The chart of this name.
     Chart(&'static str),
-    /// The table of failure models.
-    Failures,
+    /// A table that takes the place of the run.
+    Table(TableKind),
 }
 
 /// What an author has chosen for a figure.
@@ -114,6 +114,8 @@ pub enum Shown {
 pub struct FigureOptions {
     /// The name of its setting, or `none`; empty for the run's first one.
     pub setting: String,
+    /// The further positions of its controls. A value without a name is one of its only setting.
+    pub then: String,
     /// Its picture.
     pub shown: Shown,
     /// Its sentence; empty for the run's own.
@@ -135,6 +137,7 @@ impl FigureOptions {
     fn of_point(point: &PresetPoint) -> Self {
         Self {
             setting: point.setting.into(),
+            then: short_positions(point.then.unwrap_or_default(), point.setting),
             shown: match point.picture {
                 Picture::Votes => Shown::Votes,
                 Picture::Diagram => Shown::SpaceTime,
@@ -149,8 +152,8 @@ impl FigureOptions {
     fn handed_over(address: &str, scenario: &Scenario) -> Option<Self> {
         let query = query_of(address);
         let value = query.iter().rfind(|(name, _)| name == HANDOVER);
-        let parts = Vec::from_iter(value.iter().flat_map(|(_, value)| value.splitn(3, '/')));
-        let [system, picture, settings] = parts[..] else {
+        let parts = Vec::from_iter(value.iter().flat_map(|(_, value)| value.splitn(4, '/')));
+        let [system, picture, settings, ..] = parts[..] else {
             return None;
         };
         if system != scenario.spec.name {
@@ -167,15 +170,38 @@ impl FigureOptions {
         let is_valid = Figure::read(settings).is_some_and(|own| own.offered(scenario).is_ok());
         Some(Self {
             setting: if is_valid { settings } else { "" }.into(),
+            then: (parts.get(3).filter(|_| is_valid))
+                .map(|positions| short_positions(positions, settings))
+                .unwrap_or_default(),
             shown: match (picture, chart) {
                 ("spacetime", _) => Shown::SpaceTime,
-                ("failures", _) => Shown::Failures,
+                _ if let Some(kind) = TableKind::named(picture) => Shown::Table(kind),
                 ("votes", _) if scenario.spec.has_votings => Shown::Votes,
                 (_, Some(chart)) => Shown::Chart(chart.name),
                 _ => Shown::Stage,
             },
             ..Self::default()
         })
+    }
+
+    /// The name of its control, if it has only one.
+    #[must_use]
+    pub fn only_control(&self) -> Option<&str> {
+        only_control(&self.setting)
+    }
+
+    /// What a link with these options says about the figure's controls.
+    #[must_use]
+    pub fn controls(&self) -> Figure {
+        let mut figure = Figure::read(&self.setting).unwrap_or_default();
+        figure.read_positions(&self.then);
+        if let Some(name) = self.only_control() {
+            let values = figure.positions.iter_mut();
+            for value in values.filter(|entry| !entry.contains(':') && *entry != name) {
+                *value = format!("{name}:{value}");
+            }
+        }
+        figure
     }
 
     /// The second run of a view, if a figure can have it as its twin.
@@ -188,12 +214,32 @@ impl FigureOptions {
     /// Its twin.
     #[must_use]
     pub fn twin<'a>(&self, view: &'a LinkView) -> Option<&'a Variation> {
-        Self::possible_twin(view).filter(|_| !self.is_alone && self.shown != Shown::Failures)
+        let is_table = matches!(self.shown, Shown::Table(_));
+        Self::possible_twin(view).filter(|_| !self.is_alone && !is_table)
     }
 }
 
+/// The name in a value of the parameter `figure` that has exactly one, without its range.
+fn only_control(settings: &str) -> Option<&str> {
+    let name = settings.split(':').next()?;
+    (!settings.contains(',') && !["", "none"].contains(&name)).then_some(name)
+}
+
+/// A value of the parameter `then` as an author types it in *Share*: `2, 3` for `n:2,n:3`.
+fn short_positions(positions: &str, settings: &str) -> String {
+    let prefix = only_control(settings).map(|name| format!("{name}:"));
+    let prefix = prefix.unwrap_or_default();
+    let entries = positions.split(',');
+    Vec::from_iter(entries.map(|entry| entry.strip_prefix(&prefix).unwrap_or(entry))).join(", ")
+}
+
+/// A value of the parameter `then` in an address. Its colons and commas read better without escapes.
+pub(crate) fn encoded_positions(positions: &str) -> String {
+    encoded(positions).replace("%3A", ":").replace("%2C", ",")
+}
+
 /// The parameter by which a figure's *Open* tells *Share* its picture and its settings. Its value is
-/// `SYSTEM/PICTURE/SETTINGS`.
+/// `SYSTEM/PICTURE/SETTINGS`, and `/POSITIONS` after that if the figure has further positions.
 pub(crate) const HANDOVER: &str = "from_figure";
 /// What precedes the name of a chart in that value.
 const CHART: &str = "chart.";
@@ -213,14 +259,20 @@ pub fn handover(system: &str, query: &[(String, String)]) -> Option<String> {
         [] => "none".into(),
         names => Vec::from_iter(names.iter().map(|name| encoded(name))).join(","),
     });
-    (picture.is_some() || settings.is_some()).then(|| {
+    let positions = given("then").map(|value| format!("/{}", encoded_positions(&value)));
+    (picture.is_some() || settings.is_some() || positions.is_some()).then(|| {
         let picture = encoded(picture.as_deref().unwrap_or("stage"));
-        // The run alone has none of the table's failures, so the page opens the table too.
-        let view = (picture == "failures").then_some("view=failures&");
+        // The run alone shows nothing of a table's other runs, so the page opens the table too.
+        let view = match (&*picture, given("cost")) {
+            ("bound", Some(cost)) => Some(format!("view=bound&cost={}&", encoded(&cost))),
+            ("bound" | "failures", _) => Some(format!("view={picture}&")),
+            _ => None,
+        };
         format!(
-            "{}{HANDOVER}={system}/{picture}/{}",
+            "{}{HANDOVER}={system}/{picture}/{}{}",
             view.unwrap_or_default(),
-            settings.unwrap_or_default()
+            settings.unwrap_or_default(),
+            positions.unwrap_or_default()
         )
     })
 }
@@ -249,11 +301,16 @@ pub fn figure_link(
         "" => "figure=1".into(),
         name => format!("figure={name}"),
     }];
+    let positions = encoded_positions(&figure.controls().positions.join(","));
+    parameters.extend((!positions.is_empty()).then(|| format!("then={positions}")));
     parameters.extend(match figure.shown {
         Shown::Stage => None,
         Shown::Votes => Some("view=votes".into()),
         Shown::SpaceTime => Some("view=spacetime".into()),
-        Shown::Failures => Some("view=failures".into()),
+        Shown::Table(TableKind::Bound) if let Some(cost) = view.tabs.cost => {
+            Some(format!("view=bound&cost={}", cost.name()))
+        }
+        Shown::Table(kind) => Some(format!("view={}", kind.name())),
         Shown::Chart(name) => Some(format!("view=charts&chart={name}")),
     });
     let twin = figure.twin(view).map(Variation::to_string);
@@ -282,10 +339,15 @@ pub fn seconds(at: Time) -> String {
 /// If the run is too long for a link.
 pub fn presentation_link(base: &str, address: &str, view: &View) -> Result<String, Problem> {
     let mut figure = FigureOptions::initial(address, &view.scenario, view.preset);
-    if view.ui.bottom.panel == BottomPanel::Failures {
-        (figure.shown, figure.is_alone) = (Shown::Failures, true);
+    if let Some(kind) = TableKind::of(view.ui.bottom.panel) {
+        figure.shown = Shown::Table(kind);
+        figure.is_alone = true;
     }
     let shown = LinkView {
+        tabs: Tabs {
+            cost: view.ui.bottom.cost,
+            ..Tabs::default()
+        },
         comparison: view.ui.comparison.clone(),
         language: options(&query_of(address)).view.language,
         ..LinkView::default()

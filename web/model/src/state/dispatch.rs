@@ -119,6 +119,7 @@ impl State {
             UiAction::Reveal(on) => self.ui.bottom.revealed = on,
             UiAction::ShowPathOf(request) => self.ui.bottom.request = Some(request),
             UiAction::FailNode(node) => self.ui.bottom.failing = Some(node),
+            UiAction::ShowCost(cost) => self.ui.bottom.cost = cost,
             UiAction::Timestamps(on) => self.ui.bottom.timestamps = Some(on),
             UiAction::ScrollTo(position) => self.emit(Effect::ScrollTo(position)),
             UiAction::ShowDialog(dialog) => self.show_dialog(dialog),
@@ -181,7 +182,6 @@ impl State {
             Some(
                 Dialog::Sweep
                     | Dialog::Presentation
-                    | Dialog::BoundMap
                     | Dialog::Game
                     | Dialog::Checker
                     | Dialog::Counterexample { .. }
@@ -272,9 +272,8 @@ impl State {
         let panel = BottomPanel::of(&self.track.scenario);
         self.track.on_run_changed(&mut || !stop.passed());
         let is_other = self.track.scenario.spec.name != system;
-        // The table of failure models is about whichever system is on the stage.
         if (is_other || BottomPanel::of(&self.track.scenario) != panel)
-            && self.ui.bottom.panel != BottomPanel::Failures
+            && !panels::keeps_bottom_panel(self)
         {
             panels::show_default_bottom_panel(self);
         }

@@ -164,7 +164,10 @@ fn first_panel(options: &Options) -> Panel {
 /// The panel below the stage, as a new page has it.
 pub(super) fn first_bottom(options: &Options, scenario: &Scenario) -> BottomState {
     let window = Window::initial(scenario, scenario.latency.sampled_mean());
-    BottomState::new(first_bottom_panel(options, scenario), window)
+    BottomState {
+        cost: options.view.tabs.cost,
+        ..BottomState::new(first_bottom_panel(options, scenario), window)
+    }
 }
 
 /// The bottom panel that the URL selects, or else the system's default.
@@ -174,6 +177,8 @@ fn first_bottom_panel(options: &Options, scenario: &Scenario) -> BottomPanel {
         (true, _) => BottomPanel::SpaceTime,
         (_, true) => BottomPanel::Table,
         _ if wants("failures") => BottomPanel::Failures,
+        _ if wants("bound") => BottomPanel::Bound,
+        _ if wants("audit") => BottomPanel::Audit,
         _ if wants("path") => BottomPanel::Path,
         _ if !options.shows_bottom_panel() || wants("stage") && !wants("charts") => {
             BottomPanel::Hidden

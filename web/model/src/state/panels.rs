@@ -3,7 +3,7 @@
 
 use super::{Effect, State};
 use crate::address::link_view::{BOTTOM_PANELS, SIDE_PANELS};
-use crate::ui::{BottomPanel, Panel, Part};
+use crate::ui::{BottomPanel, Panel, Part, TableKind};
 use crate::view::ReasonMode;
 use crate::visibility::Fact;
 
@@ -72,8 +72,8 @@ pub(super) fn open_panel(state: &mut State, panel: Panel) {
 pub(super) fn open_bottom_panel(state: &mut State, panel: BottomPanel) {
     state.ui.bottom.show(panel);
     state.ui.bottom.reason = ReasonMode::Dismissed;
-    // The table would take the stage's room, and its runs the processor, at the start of every visit.
-    if panel != BottomPanel::Failures {
+    // Such a panel would take the stage's room, and its runs the processor, at the start of every visit.
+    if !panel.has_own_runs() {
         save_panel(state, bottom_key(state), &BOTTOM_PANELS, panel);
     }
 }
@@ -86,9 +86,16 @@ pub(super) fn restore_side_panel(state: &mut State) {
 
 pub(super) fn restore_bottom_panel(state: &mut State) {
     let saved = saved_panel(state, &bottom_key(state), &BOTTOM_PANELS);
-    if let Some(panel) = saved.filter(|_| state.ui.bottom.panel != BottomPanel::Failures) {
+    if let Some(panel) = saved.filter(|_| !state.ui.bottom.panel.has_own_runs()) {
         state.ui.bottom.show(panel);
     }
+}
+
+/// Whether the open panel stays after a change of the system. A table is about whichever system is
+/// on the stage, provided that this system has it.
+pub(super) fn keeps_bottom_panel(state: &State) -> bool {
+    let table = TableKind::of(state.ui.bottom.panel);
+    table.is_some_and(|kind| kind.refusal(&state.track.scenario).is_none())
 }
 
 /// Opens the system's default bottom panel, unless the panel is closed.
@@ -110,8 +117,9 @@ pub(crate) fn show_bottom_panel(state: &mut State, panel: BottomPanel) {
         BottomPanel::Table => Some(Part::Table),
         BottomPanel::Path => Some(Part::Path),
         BottomPanel::Failures => Some(Part::Failures),
+        BottomPanel::Bound => Some(Part::Bound),
         BottomPanel::SpaceTime | BottomPanel::Both => Some(Part::SpaceTime),
-        BottomPanel::Hidden => None,
+        BottomPanel::Hidden | BottomPanel::Audit => None,
     };
     if part.is_none_or(|it| !state.ui.mode.hidden.contains(&it)) {
         (state.ui.bottom.panel, state.ui.bottom.cursor) = (panel, None);

@@ -8,6 +8,7 @@ mod linked;
 mod picture;
 mod twin;
 
+use super::features::figure::positions;
 use super::features::figure_stage;
 use crate::address;
 use crate::address::figure::{Figure, button_name, choices};
@@ -18,7 +19,7 @@ use crate::edit::typed_link::millionths;
 use crate::run::staging::Staging;
 use crate::scene::Ink;
 use crate::scene::svg::themed::{colour, image_url, inert};
-use crate::ui::{BottomPanel, Theme};
+use crate::ui::{BottomPanel, TableKind, Theme};
 use crate::view::View;
 use crate::view::figure::TellingInstant;
 use crate::view::telling::Request;
@@ -29,6 +30,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_export::escape;
 use quorumscope_export::link::query_of;
+use quorumscope_systems::bound_map::Cost;
 use quorumscope_systems::{charts_of, presets_of};
 use std::fmt::Write;
 use std::rc::Rc;
@@ -52,10 +54,14 @@ pub struct Snippet {
     run: String,
     /// The value of the parameter `figure`.
     settings: String,
+    /// The value of the parameter `then`; empty if the figure has no further positions.
+    positions: String,
     /// The panel that takes the place of the stage; `Hidden` if none does.
     panel: BottomPanel,
     /// The ends of those sliders whose range the author has chosen.
     ranges: Vec<(Field, [u32; 2])>,
+    /// The cost that its map of n and f shows.
+    cost: Option<Cost>,
     /// How its stage is drawn.
     staging: Staging,
     twin: Option<NamedTwin>,
@@ -71,7 +77,7 @@ pub struct Snippet {
 }
 
 impl Snippet {
-    /// The figure of a run, with the `figure`, `view`, `chart`, `twin`, `t`, `caption`, `theme` and `lang` of
+    /// The figure of a run, with the `figure`, `then`, `view`, `chart`, `twin`, `t`, `caption`, `theme` and `lang` of
     /// a link. The link may be empty, and need not name the run.
     ///
     /// # Errors
@@ -107,21 +113,24 @@ impl Snippet {
             "dark" => Some(Theme::Dark),
             _ => None,
         });
+        positions::read(&figure, scenario)?;
         Ok(Self {
             scenario: scenario.clone(),
             preset,
             run,
             twin,
             settings: settings(&figure, scenario)?,
+            positions: figure.positions.join(","),
             panel: panel(&options.views, &figure, scenario)?,
             ranges: Vec::from_iter(
                 (figure.offered(scenario)?.iter()).filter_map(|own| Some((own.field, own.range?))),
             ),
+            cost: figure.cost,
             staging: figure_stage::choose(&figure, scenario)?,
             // A link that plays from before a fault has chosen no instant to look at.
             moment: shown
                 .moment
-                .filter(|_| !shown.plays && !figure.shows_failures),
+                .filter(|_| !shown.plays && figure.table.is_none()),
             warnings: figure.warnings(scenario),
             caption: figure.caption,
             theme,
@@ -147,11 +156,11 @@ impl Snippet {
         &self.warnings
     }
 
-    /// Whether it shows the table of failure models. In a split build, its still then waits for
+    /// The table that it shows in place of its run. In a split build, its still then waits for
     /// [that code](super::features::Tabulating).
     #[must_use]
-    pub fn shows_failures(&self) -> bool {
-        self.panel == BottomPanel::Failures
+    pub fn table(&self) -> Option<TableKind> {
+        TableKind::of(self.panel)
     }
 
     /// What decides its steps.
@@ -160,6 +169,7 @@ impl Snippet {
         let mut request = Request::of(Rc::new(self.scenario.clone()));
         request.twin = self.twin.as_ref().map(|twin| Rc::clone(&twin.run));
         request.moment = self.moment;
+        request.cost = self.cost;
         request.caption.clone_from(&self.caption);
         request
     }
@@ -220,13 +230,17 @@ impl Snippet {
         let view = match self.panel {
             BottomPanel::Hidden => (self.staging == Staging::Votes).then_some("votes"),
             BottomPanel::Chart(_) => Some("charts"),
-            BottomPanel::Failures => Some("failures"),
-            _ => Some("spacetime"),
+            _ => Some(self.table().map_or("spacetime", TableKind::name)),
         };
         let all = [
             ("figure", Some(self.settings.clone())),
+            (
+                "then",
+                (!self.positions.is_empty()).then(|| self.positions.clone()),
+            ),
             ("view", view.map(String::from)),
             ("chart", chart.map(|chart| chart.name.into())),
+            ("cost", self.cost.map(|cost| cost.name().into())),
             ("twin", self.twin.as_ref().map(|twin| twin.value.clone())),
             ("t", self.moment.map(|at| millionths(at.0))),
             ("caption", self.caption.clone()),
@@ -357,7 +371,7 @@ fn panel(views: &[&str], figure: &Figure, scenario: &Scenario) -> Result<BottomP
     }
     Ok(match (views, BottomPanel::of(scenario)) {
         (["spacetime"], _) => BottomPanel::SpaceTime,
-        (["failures"], _) => BottomPanel::Failures,
+        _ if let Some(table) = figure.table => table.panel(),
         (["charts"], chart @ BottomPanel::Chart(_)) => chart,
         (["charts"], _) => BottomPanel::Chart(0),
         _ => BottomPanel::Hidden,

@@ -10,6 +10,7 @@ use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::MessageId;
 use quorumscope_explain::narrator::Level;
 use quorumscope_export::link::{LinkExtras, decode, find_in, fragment};
+use quorumscope_systems::bound_map::Cost;
 use serde_json::{Map, Value, json};
 
 const LEVELS: [(&str, Level); 3] = [
@@ -27,7 +28,7 @@ pub(crate) const SIDE_PANELS: [(&str, Panel); Panel::ALL.len()] = [
     ("gallery", Panel::Presets),
 ];
 /// The panels below the stage, by their stored names.
-pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 14] = [
+pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 15] = [
     ("spacetime", BottomPanel::SpaceTime),
     ("ledger", BottomPanel::Table),
     ("hidden", BottomPanel::Hidden),
@@ -42,6 +43,7 @@ pub(crate) const BOTTOM_PANELS: [(&str, BottomPanel); 14] = [
     ("chart-6", BottomPanel::Chart(5)),
     ("chart-7", BottomPanel::Chart(6)),
     ("chart-8", BottomPanel::Chart(7)),
+    ("bound", BottomPanel::Bound),
 ];
 const REASONS: [(&str, ReasonMode); 2] = [
     ("open", ReasonMode::Asked),
@@ -92,6 +94,7 @@ impl LinkView {
             tabs.request.map(|request| json!([request.0.0, request.1])),
         );
         put("failing", tabs.failing.map(|it| it.0.into()));
+        put("cost", tabs.cost.map(|cost| cost.name().into()));
         put("audit", tabs.witnesses.map(pooled));
         put(
             "beside",
@@ -135,6 +138,7 @@ impl LinkView {
             aligned: view["aligned"].as_bool(),
             request: node(&view["request"][0]).zip(number),
             failing: node(&view["failing"]),
+            cost: (view["cost"].as_str().and_then(Cost::named)).or(self.tabs.cost),
             level: named(&LEVELS, &view["level"]),
             viewpoint: node(&view["through"]),
             witnesses: view["audit"].as_array().map(|pooled| {

@@ -47,6 +47,7 @@ fn parts_are_hidden_and_a_run_is_locked() {
         Part::Charts,
         Part::Path,
         Part::Failures,
+        Part::Bound,
     ];
     assert_eq!(options.hidden, hidden);
     assert!(options.locked);
@@ -92,7 +93,7 @@ fn view_hides_other_tabs_of_its_group() {
     );
     assert_eq!(
         hidden("?view=spacetime,table"),
-        [Part::Charts, Part::Path, Part::Failures]
+        [Part::Charts, Part::Path, Part::Failures, Part::Bound]
     );
 }
 

@@ -1,20 +1,26 @@
 //! The audit of the run on the stage: turns it on, and hides the observer's marks while it is open.
 
 use crate::action::{Action, Change, Edit};
+use crate::hooks;
 use crate::run::exercise::Concealment;
 use crate::state::editing::form;
 use crate::state::panels;
 use crate::state::workspace;
 use crate::state::{Controller, Effect, Signal, State};
 use crate::ui::{BottomPanel, Notice, PageRegion, Panel};
+use crate::view::table_figure::AuditProof;
 use quorumscope_engine::audit::{self, MAX_SERVERS};
 use quorumscope_engine::t;
 use quorumscope_systems as systems;
 
-/// Opens and closes the audit.
+/// Opens and closes the audit, and lets a figure show its proof.
 pub struct Auditing;
 
 impl Controller for Auditing {
+    fn start(&self, _: &mut State) {
+        hooks::install_table_figure(&AuditProof);
+    }
+
     fn apply(&self, state: &mut State, action: &Action) -> bool {
         let Action::Change(Change::Audit(pools_all)) = action else {
             return false;

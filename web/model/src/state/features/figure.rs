@@ -6,6 +6,7 @@
 //! several frames, during which the former sentence stays, marked as outdated.
 
 mod film;
+pub mod positions;
 pub mod prebuilt;
 mod presenting;
 mod replays;
@@ -15,8 +16,9 @@ pub use replays::{Replaying, needs_replays};
 
 use crate::hooks;
 use crate::state::{Controller, LOOK_AHEAD_MS, Signal, State, settings};
-use crate::ui::{BottomPanel, Notice};
-use crate::view::figure::{Button, FigureView, TellingInstant};
+use crate::ui::{BottomPanel, Notice, TableKind};
+use crate::view::figure::{Button, FigureView, FurtherPositions, TellingInstant};
+use crate::view::table_figure::TableFigure;
 use crate::view::telling::Request;
 use film::Film;
 use quorumscope_engine::base::time::Time;
@@ -41,8 +43,10 @@ enum Work {
     Stored,
     /// The code for replays is being downloaded.
     Unstarted,
-    /// The code for the table of failure models is being downloaded.
-    Table,
+    /// The code for a table, or its stored results, are being downloaded.
+    Table(TableKind),
+    /// The next position is a button, and the code that presses it is being downloaded.
+    Pressing,
     Replaying(Sliced<'static, Found>),
 }
 
@@ -58,6 +62,7 @@ pub(crate) struct Figure {
     replays: Option<&'static dyn replays::Replays>,
     film: Option<Film>,
     presentation: presenting::Presentation,
+    visited: positions::Visited,
     /// Whether it sets the pace, in place of playback's clock.
     pub(crate) is_steering: bool,
     /// The wall time of the present frame, in milliseconds.
@@ -77,8 +82,14 @@ impl Figure {
     }
 
     /// Whether it has replays to do, is moving, or has results that the view lacks.
-    pub(super) const fn has_news(&self) -> bool {
-        matches!(self.work, Work::Replaying(_)) || self.film.is_some() || self.is_new
+    pub(super) fn has_news(&self) -> bool {
+        // On the way to a position, one frame moves a control and the next one asks for the steps.
+        let is_between_runs = matches!(self.work, Work::Done | Work::Stored)
+            && (self.shown.as_ref()).is_some_and(|shown| shown.further.goal.is_some());
+        matches!(self.work, Work::Replaying(_))
+            || self.film.is_some()
+            || self.is_new
+            || is_between_runs
     }
 
     fn change(&mut self, change: impl FnOnce(&mut FigureView)) {
@@ -113,12 +124,12 @@ impl Controller for Illustrating {
     }
 }
 
-/// Lets a figure show the table of failure models.
-pub struct Tabulating;
+/// Lets a figure show a table.
+pub struct Tabulating(pub &'static dyn TableFigure);
 
 impl Controller for Tabulating {
     fn start(&self, _: &mut State) {
-        hooks::install_table_figure();
+        hooks::install_table_figure(self.0);
     }
 }
 
@@ -127,8 +138,15 @@ fn open(state: &mut State) {
     let scenario = Rc::clone(&state.track.scenario);
     let options = state.options.figure.clone().unwrap_or_default();
     let mut problems = options.warnings(&scenario);
-    let mut offered = options.offered(&scenario).unwrap_or_else(|problem| {
+    let further = positions::read(&options, &scenario).unwrap_or_else(|problem| {
         problems.push(problem);
+        Vec::new()
+    });
+    let mut offered = options.offered(&scenario).unwrap_or_else(|problem| {
+        // A wrong name is also the reason why the positions cannot be read.
+        if !problems.contains(&problem) {
+            problems.push(problem);
+        }
         crate::address::figure::Figure::default()
             .offered(&scenario)
             .unwrap_or_default()
@@ -167,6 +185,12 @@ fn open(state: &mut State) {
     let is_presented = state.options.present.is_some();
     state.track.features.figure.change(|shown| {
         shown.is_presented = is_presented;
+        if shown.further.all != further {
+            shown.further = FurtherPositions {
+                all: further,
+                ..FurtherPositions::default()
+            };
+        }
         let ranges = offered.iter().map(|own| Some((own.field, own.range?)));
         shown.ranges = ranges.flatten().collect();
         let button = |experiment| Button {
@@ -197,13 +221,15 @@ fn follow_run(state: &mut State) {
         open(state);
     }
     let original = original.filter(|original| original.canonical() != run.canonical());
+    positions::follow_run(state, &run, original.is_none());
     let mut request = Request::of(Rc::clone(&run));
     request.original.clone_from(&original);
     request.twin = twin;
     request.moment = state.options.view.moment;
     request.caption = (state.options.figure.as_ref()).and_then(|own| own.caption.clone());
     let is_searching = settings::is_searching(state);
-    let is_table = (state.options.figure.as_ref()).is_some_and(|own| own.shows_failures);
+    request.cost = state.options.figure.as_ref().and_then(|own| own.cost);
+    let table = state.options.figure.as_ref().and_then(|own| own.table);
     let figure = &mut state.track.features.figure;
     if figure.halt().is_some() {
         figure.former = figure.request.take().map(|former| former.run);
@@ -217,11 +243,28 @@ fn follow_run(state: &mut State) {
     });
     figure.film = None;
     figure.request = (!is_searching).then_some(request);
-    figure.work = match is_searching {
-        true => Work::Done,
-        false if is_table => Work::Table,
-        false => Work::Stored,
+    figure.work = if is_searching {
+        Work::Done
+    } else {
+        table.map_or(Work::Stored, Work::Table)
     };
+}
+
+/// Begins the runs of a table; `None` until all that they need has arrived.
+fn tell_table(
+    kind: TableKind,
+    request: &Request,
+    source: Option<prebuilt::Source>,
+) -> Option<Sliced<'static, Found>> {
+    // Only a map has so many runs that the build stores their results.
+    let source = source.filter(|_| kind == TableKind::Bound);
+    let stored = match source.map(|source| source(request.run.spec.name)) {
+        Some(Poll::Pending) => return None,
+        Some(Poll::Ready(file)) => file,
+        None => None,
+    };
+    let steps = hooks::table_figure(kind)?.tell(request.clone(), stored);
+    Some(Box::pin(async { Found::Instant(steps.await) }))
 }
 
 /// Gives the replays most of a frame: nothing moves while the reader waits for them.
@@ -234,6 +277,10 @@ fn work(state: &mut State) {
         };
         match &mut figure.work {
             Work::Done => return,
+            Work::Pressing => {
+                positions::proceed(state);
+                return;
+            }
             Work::Stored => match prebuilt::find(figure.source, request) {
                 Poll::Ready(Some(instant)) => return arrive(state, instant),
                 Poll::Ready(None) => {
@@ -246,11 +293,8 @@ fn work(state: &mut State) {
                 Some(replays) => figure.work = Work::Replaying(replays.tell(request.clone())),
                 None => return,
             },
-            Work::Table => match hooks::installed().table_figure {
-                Some(table) => {
-                    let steps = table.tell(request.clone());
-                    figure.work = Work::Replaying(Box::pin(async { Found::Instant(steps.await) }));
-                }
+            Work::Table(kind) => match tell_table(*kind, request, figure.source) {
+                Some(work) => figure.work = Work::Replaying(work),
                 None => return,
             },
             Work::Replaying(work) => match advance(work) {
@@ -266,22 +310,35 @@ fn work(state: &mut State) {
     }
 }
 
-/// Shows a run's steps, and begins the comparison with the former run.
+/// Shows a run's steps, unless the figure only passes this run on its way to a position.
 fn arrive(state: &mut State, instant: TellingInstant) {
     state.track.session.set_min_end(instant.at);
     state.track.session.set_callouts(instant.callouts);
     let figure = &mut state.track.features.figure;
     figure.change(|shown| {
         shown.step = instant.lead.len();
+        if shown.further.reached == 0 && !shown.further.is_left {
+            shown.further.authors_steps = shown.step + 1;
+        }
         shown.instant = Some(instant);
         shown.is_current = true;
         shown.change = None;
     });
-    let comparison = replays::of(figure.replays).and_then(|replays| replays.compare(figure));
-    figure.work = comparison.map_or(Work::Done, Work::Replaying);
+    state.rendered_at = f64::NEG_INFINITY;
+    if (figure.shown.as_ref()).is_some_and(|shown| shown.further.goal.is_some()) {
+        positions::proceed(state);
+        return;
+    }
+    compare(state);
     match state.options.present {
         Some(first) => presenting::begin(state, first),
         None => stepping::begin(state),
     };
-    state.rendered_at = f64::NEG_INFINITY;
+}
+
+/// Begins the comparison of the run on the stage with an earlier one.
+fn compare(state: &mut State) {
+    let figure = &mut state.track.features.figure;
+    let comparison = replays::of(figure.replays).and_then(|replays| replays.compare(figure));
+    figure.work = comparison.map_or(Work::Done, Work::Replaying);
 }

@@ -13,14 +13,20 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_systems::attack::with_count;
+use quorumscope_systems::bound_map::Cost;
 use std::rc::Rc;
-
-/// Up to this many nodes, a figure has room for the cards, which count their own votes.
-const MAX_CARDS: u32 = 5;
 
 /// The kind of drawing for a figure of a run, or why the run cannot have the one that it asks for.
 pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, String> {
     hooks::install_figures();
+    if let Some(why) = figure.table.and_then(|table| table.refusal(scenario)) {
+        return Err(why.into());
+    }
+    let is_unmeasured = |cost: &Cost| cost.metric(scenario.spec.name).is_none();
+    if let Some(cost) = figure.cost.filter(is_unmeasured) {
+        let name = cost.name();
+        return Err(t!("This system does not measure cost={name}.", name));
+    }
     let has_votes = scenario.spec.has_votings;
     if figure.shows_votes {
         return match has_votes {
@@ -35,7 +41,8 @@ pub(crate) fn choose(figure: &Figure, scenario: &Scenario) -> Result<Staging, St
     let range = offered.find_map(|setting| setting.range.filter(|_| setting.field == size));
     Ok(match range {
         None => Staging::Usual,
-        Some([_, most]) if has_votes && most > MAX_CARDS => Staging::Small,
+        // The nodes of a system that votes are round at every size.
+        Some(_) if has_votes => Staging::Usual,
         Some([_, most]) => {
             let largest = with_count(scenario, role, most as u16);
             let start = Session::open(&largest).present(Span::ZERO);

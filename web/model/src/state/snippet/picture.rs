@@ -19,7 +19,7 @@ use crate::state::features::twin::{self, Twinning};
 use crate::state::startup::Startup;
 use crate::state::still::{Headless, TICK_MS, finish_seek};
 use crate::state::{State, update};
-use crate::ui::{BottomPanel, Part};
+use crate::ui::{BottomPanel, Part, TableKind};
 use crate::view::figure::{FigureView, TellingInstant};
 use quorumscope_engine::t;
 use quorumscope_explain::outcome::slices::pause;
@@ -44,8 +44,8 @@ pub(super) struct Still {
 
 impl Still {
     pub(super) async fn of(snippet: &Snippet) -> Self {
-        if snippet.shows_failures() {
-            return Self::of_table(snippet).await;
+        if let Some(kind) = snippet.table() {
+            return Self::of_table(snippet, kind).await;
         }
         let instant = &match &snippet.told {
             Some(told) => told.clone(),
@@ -85,14 +85,17 @@ impl Still {
         }
     }
 
-    async fn of_table(snippet: &Snippet) -> Self {
+    async fn of_table(snippet: &Snippet, kind: TableKind) -> Self {
         let table = loop {
-            match hooks::installed().table_figure {
+            match hooks::table_figure(kind) {
                 Some(table) => break table,
                 None => pause().await,
             }
         };
-        let instant = table.tell(snippet.request()).await;
+        let instant = match &snippet.told {
+            Some(told) => told.clone(),
+            None => table.tell(snippet.request(), None).await,
+        };
         let now = instant.at;
         let figure = FigureView::at_point(instant);
         let sizes = WIDTHS.into_iter().zip(snippet.picture_heights());
@@ -103,8 +106,8 @@ impl Still {
                 scenes: vec![(table.draw(&figure, now, (width, height)), 0.0)],
             })),
             sentence: figure.sentence().into(),
-            description: table.describe(&figure),
-            title: t!("Failure models").into(),
+            description: table.describe(&figure).unwrap_or_default(),
+            title: kind.title().into(),
         }
     }
 }

@@ -37,7 +37,7 @@ fn a_term_of_each_section_plays_its_figure_and_hands_it_to_share() {
                 Shown::Stage => None,
                 Shown::Votes => Some("votes"),
                 Shown::SpaceTime => Some("spacetime"),
-                Shown::Failures => Some("failures"),
+                Shown::Table(kind) => Some(kind.name()),
                 Shown::Chart(name) => Some(name),
             };
             assert_eq!(picture, given("chart").or(given("view")), "{}", term.id);

@@ -34,7 +34,6 @@ fn only_dialogs_that_compute_pause_the_run() {
     for (dialog, plays) in [
         (Dialog::Help, true),
         (Dialog::Sweep, false),
-        (Dialog::BoundMap, false),
         (Dialog::Game, false),
         (Dialog::Checker, false),
         (Dialog::Counterexample { searches: true }, false),

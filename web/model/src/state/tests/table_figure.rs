@@ -9,7 +9,7 @@ use crate::edit::setup::Field;
 use crate::failure_table::{Class, Question};
 use crate::scene::{Ink, Mark, Scene};
 use crate::state::snippet::Snippet;
-use crate::ui::{BottomPanel, StepDirection};
+use crate::ui::{BottomPanel, StepDirection, TableKind};
 use crate::view::table_figure::{FailureModels, TableFigure};
 use quorumscope_explain::outcome::slices::finish;
 use quorumscope_export::link::query_of;
@@ -17,18 +17,30 @@ use quorumscope_systems as systems;
 
 const RAFT: &str = "?protocol=raft&figure&view=failures";
 /// The picture in a column of text, and on a phone.
-const SIZES: [(f32, f32); 2] = [(638.0, 294.0), (356.0, 266.0)];
+pub(super) const SIZES: [(f32, f32); 2] = [(638.0, 294.0), (356.0, 266.0)];
 
 fn picture(page: &Page, size: (f32, f32)) -> Scene {
     let figure = page.state.view.figure.as_ref().unwrap();
     FailureModels.draw(figure, page.state.track.session.now(), size)
 }
 
-fn texts(scene: &Scene) -> Vec<&str> {
+pub(super) fn texts(scene: &Scene) -> Vec<&str> {
     Vec::from_iter(scene.marks.iter().filter_map(|mark| match mark {
         Mark::Text { text, .. } => Some(&**text),
         Mark::Path { .. } => None,
     }))
+}
+
+/// Asserts that all text of a picture lies inside it, and that no text meets another.
+pub(super) fn assert_legible(scene: &Scene, size: (f32, f32), case: &str) {
+    let (width, height) = size;
+    let shown = texts(scene);
+    let all = Vec::from_iter(scene.marks.iter().filter_map(Mark::text_bounds));
+    for (index, bounds) in all.iter().enumerate() {
+        let is_inside = bounds.right() <= width && bounds.bottom() <= height;
+        let is_apart = all[..index].iter().all(|own| !own.intersects(*bounds));
+        assert!(is_inside && is_apart, "{case}, {width}: {}", shown[index]);
+    }
 }
 
 /// The number of messages in the picture.
@@ -64,7 +76,7 @@ fn each_step_adds_one_row_of_the_table_and_says_its_result() {
         assert_eq!(says.contains("a crash until"), returns, "{says}");
         heard += row.heard.len();
         assert_eq!(marks(&page), heard, "{says}");
-        let description = FailureModels.describe(figure);
+        let description = FailureModels.describe(figure).unwrap();
         assert!(description.ends_with(&format!("{words}.")), "{description}");
     }
     assert_eq!(
@@ -117,17 +129,11 @@ fn in_every_system_the_sentences_fit_and_no_text_meets_another() {
         for sentence in steps.chain([&found.sentence]) {
             assert!(sentence.chars().count() <= 190, "{sentence}");
         }
-        for (width, height) in SIZES {
-            let scene = picture(&page, (width, height));
+        for size in SIZES {
+            let scene = picture(&page, size);
             let shown = texts(&scene);
             assert!(Class::ALL.iter().all(|own| shown.contains(&own.title())));
-            let all = Vec::from_iter(scene.marks.iter().filter_map(Mark::text_bounds));
-            for (index, bounds) in all.iter().enumerate() {
-                let case = format!("{}, {width}: {}", spec.name, shown[index]);
-                let is_inside = bounds.right() <= width && bounds.bottom() <= height;
-                let is_apart = all[..index].iter().all(|own| !own.intersects(*bounds));
-                assert!(is_inside && is_apart, "{case}");
-            }
+            assert_legible(&scene, size, spec.name);
         }
     }
 }
@@ -159,5 +165,5 @@ fn its_still_has_the_point_and_its_link_opens_the_table() {
     let full = Page::open(&address);
     assert_eq!(full.state.ui.bottom.panel, BottomPanel::Failures);
     let shared = FigureOptions::initial(&address, &run, None);
-    assert_eq!(shared.shown, Shown::Failures);
+    assert_eq!(shared.shown, Shown::Table(TableKind::Failures));
 }

@@ -3,23 +3,23 @@
 use super::super::experiments::finished;
 use super::super::{CONTROLLERS, Page};
 use super::section;
-use crate::action::{Action, Change, Edit, StepChoice, UiAction};
+use crate::action::{Action, Change, StepChoice, UiAction};
 use crate::address::figure::choices;
-use crate::edit::setup::{Field, with_quorum};
-use crate::edit::sliders::Move;
+use crate::edit::setup::Field;
 use crate::failure_table::Table;
 use crate::scene::Scene;
 use crate::scene::stage_view::StageView;
 use crate::state::features::diagram;
-use crate::state::features::figure::Illustrating;
+use crate::state::features::figure::{Illustrating, positions};
 use crate::state::features::twin::Twinning;
+use crate::ui::StepDirection;
 use crate::view::View;
-use crate::view::figure::FigureView;
-use quorumscope_engine::base::time::{Span, Time};
+use crate::view::figure::{FigureView, Position};
+use crate::view::table_figure::TableData;
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::parameter::ParameterType;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use quorumscope_export::link::read_over;
 use quorumscope_systems::metrics_of;
 use std::fmt::Display;
 
@@ -45,6 +45,41 @@ impl Figure {
         Self { anchor, page }
     }
 
+    /// The figure at the last of its further positions before one moves this control.
+    pub(super) fn before_moving(anchor: &'static str, name: &str) -> Self {
+        let mut figure = Self::of(anchor);
+        let field = figure.field(name);
+        let moves =
+            |position: &Position| matches!(position, Position::Setting(own, _) if *own == field);
+        if let Some(index @ 1..) = figure.shown().further.all.iter().position(moves) {
+            figure.show_step(figure.lead().len() + index);
+        }
+        figure
+    }
+
+    /// The figure of a section as a presentation leaves it: after Page Down, for as long as that key
+    /// stays in the figure.
+    pub(super) fn presented_to_its_end(anchor: &'static str) -> Self {
+        let link = section(anchor).figures().next().unwrap();
+        let mut figure = Self::at_link(anchor, &format!("{link}&present"));
+        for dot in 0..figure.shown().dots().count {
+            assert_eq!(figure.shown().dots().now, dot, "{anchor}");
+            assert_eq!(figure.shown().exit, None, "{anchor}");
+            let page_down = StepChoice::Beside(StepDirection::Forward);
+            figure.page.finish(UiAction::ShowStep(page_down));
+            figure.page.follow_steps();
+            assert_eq!(figure.page.notice(), "", "{anchor}");
+        }
+        assert!(figure.shown().exit.is_some(), "{anchor}");
+        assert_eq!(figure.shown().sentence(), figure.sentence(), "{anchor}");
+        figure
+    }
+
+    /// The data of its table or map, if it shows one in place of its run.
+    pub(super) fn table_data(&self) -> Option<&TableData> {
+        self.shown().current().unwrap().table.as_ref()
+    }
+
     /// The figure with its first control at the lower end, and at the upper.
     pub(super) fn at_ends(anchor: &'static str) -> [Self; 2] {
         let untouched = Self::of(anchor);
@@ -62,35 +97,9 @@ impl Figure {
     /// Moves one of its controls. The name and the value are those of a link.
     pub(super) fn with(mut self, name: &str, value: impl Display) -> Self {
         let field = self.field(name);
-        let spec = self.scenario().spec;
-        let value = value.to_string();
-        let number = || value.parse::<u16>().unwrap();
-        let edit = match field {
-            Field::Count(role) if role == spec.main_role() => {
-                Edit::moving("nodes", Move::Size(number()))
-            }
-            Field::Byzantine => Edit::moving("traitors", Move::Traitors(number().into())),
-            Field::Script(own) => Edit::of_script(own, number().into()),
-            Field::Latency => {
-                let mean = Span::from_ms(number().into());
-                Edit::moving("mean-latency", Move::Latency(mean))
-            }
-            Field::System(index) if spec.parameters[index].value_type == ParameterType::Votes => {
-                let size = number().into();
-                let is_fixed = self.view().has_fixed_quorum();
-                let change = move |run: &Scenario| with_quorum(run, size, is_fixed);
-                Edit::of_field(field.name(spec).into(), Box::new(change))
-            }
-            _ => {
-                let words = [(name.to_owned(), value.clone())];
-                let change = move |run: &Scenario| {
-                    let (changed, problems) = read_over(run, &words);
-                    assert!(problems.is_empty(), "{problems:?}");
-                    changed
-                };
-                Edit::of_field(field.name(spec).into(), Box::new(change))
-            }
-        };
+        let run = self.scenario();
+        let authors = self.shown().original.as_deref().unwrap_or(run);
+        let edit = positions::edit(field, &value.to_string(), run, authors).unwrap();
         self.page.act(Action::Edit(edit));
         self.page.finish(UiAction::LeaveField);
         let refusal = &self.view().action_error;
@@ -128,7 +137,10 @@ impl Figure {
 
     /// Its table of failure models, if it shows that.
     pub(super) fn table(&self) -> Option<&Table> {
-        self.shown().current().unwrap().table.as_deref()
+        match &self.shown().current().unwrap().table {
+            Some(TableData::Failures(table)) => Some(table),
+            _ => None,
+        }
     }
 
     /// The names of its controls, as in a link.
