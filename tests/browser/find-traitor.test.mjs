@@ -120,6 +120,14 @@ test('the experiments and Search lead to the game, which a keyboard plays and wh
   assert.equal(await page.locator('dialog[open]').count(), 0);
 });
 
+test('the audit says that it did not examine a false reply', async () => {
+  const page = await openPage({ path: '?preset=wrong-answers&autoplay=0', calm: true });
+  await page.keyboard.press('End');
+  await command(page, 'Audit this run');
+  await button(page, 'All logs').click();
+  assert.match(await page.locator('.findings').innerText(), /^This run has a false REPLY, which the audit did not examine/);
+});
+
 test('the reason for a fork leads to its proof, which needs the logs of both sides', async () => {
   const page = await openPage({ path: '?preset=two-of-four&autoplay=0', calm: true });
   await page.keyboard.press('End');

@@ -101,9 +101,9 @@ test('the legend of a schematic has its own marks, and no lettered ones', async 
 test('traitors beyond the bound stall pBFT, and enough replicas restore it', async () => {
   const page = await open('', PHONE);
   await button(page, 'Increase Traitors, f').tap();
-  assert.equal(await text(page, '.bound'), 'n ≥ 3f + 1 holds: n = 4 tolerates 1 traitor.');
+  assert.equal(await text(page, '.bound .condition'), 'n ≥ 3f + 1 holds: n = 4 tolerates 1 traitor.');
   await button(page, 'Increase Traitors, f').tap();
-  assert.equal(await text(page, '.bound'), 'n ≥ 3f + 1 fails: 2 traitors need n = 7.');
+  assert.equal(await text(page, '.bound .condition'), 'n ≥ 3f + 1 fails: 2 traitors need n = 7.');
   await page.getByRole('combobox', { name: 'Behaviour' }).selectOption('silent');
   await page.getByRole('combobox', { name: 'Behaviour' }).blur();
   await page.keyboard.press('End');

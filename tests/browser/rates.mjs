@@ -39,9 +39,9 @@ async function search(system, hasWorkers) {
  */
 async function map(system) {
   const page = await newPage({ path: `?protocol=${system}&autoplay=0`, calm: true });
-  await command(page, 'Map of the bound');
+  await command(page, 'Which n and f work?');
   const began = performance.now();
-  await page.locator('.map-progress[data-state=done]').waitFor();
+  await page.locator('.map-progress[data-state=done]').waitFor({ state: 'attached' });
   const seconds = (performance.now() - began) / 1000;
   await page.context().close();
   return seconds.toFixed(1);

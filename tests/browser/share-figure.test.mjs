@@ -23,12 +23,12 @@ test('a web page gets a figure first, whose still stands without a script, in bo
   const dialog = await webPage(await openPage({ path: '?preset=scaling' }));
   assert.ok(await dialog.getByRole('radio', { name: 'Figure', exact: true }).isChecked());
   const snippet = await written(dialog);
-  assert.match(snippet, /^<script src="[^"]*\/embed\.js" async>.*\n.*<quorumscope-run scenario="preset=scaling" figure="n" lang="en" /);
+  assert.match(snippet, /^<script src="[^"]*\/embed\.js" async>.*\n.*<quorumscope-run scenario="preset=scaling" figure="n" then="n:2,n:3" lang="en" /);
   const sentence = await dialog.frameLocator('.frame-preview iframe').locator('.sentence p').filter({ hasText: /\d/ }).innerText();
   for (const [options, paper, room] of [[{}, '244,242,236', 296], [{ width: 320, height: 640, dark: true }, '13,19,26', 268]]) {
     const host = await withoutScript(snippet, options);
     await host.getByText(sentence).waitFor();
-    assert.match(await host.getByRole('link', { name: /^Open/ }).getAttribute('href'), /\?preset=scaling&from_figure=service\/stage\/n$/);
+    assert.match(await host.getByRole('link', { name: /^Open/ }).getAttribute('href'), /\?preset=scaling&from_figure=service\/stage\/n\/n:2,n:3$/);
     const picture = host.getByRole('img', { name: /load balancer/ });
     await picture.evaluate((image) => image.decode());
     const { x, y, height } = await picture.boundingBox();
@@ -64,12 +64,29 @@ test('the author chooses the setting, the picture and the sentence, whose words 
   await framed.frameLocator('iframe').locator('.sentence').getByText(WORDS).waitFor();
 });
 
+test('the author lists further positions of the setting, or has the button pressed', async () => {
+  const page = await openPage({ path: '?preset=scaling&autoplay=0', width: 390, height: 844 });
+  const dialog = await webPage(page);
+  const positions = dialog.getByLabel('After the last step, move the setting to');
+  assert.equal(await positions.inputValue(), '2, 3');
+  await positions.fill('4, many');
+  await dialog.locator('#figure-then-problem').getByText('then=n:many is impossible').waitFor();
+  await accessible(page, 'dialog[open]');
+  await positions.fill('4, 5');
+  await becomes(async () => / then="n:4,n:5" /.test(await written(dialog)), true);
+  await dialog.getByLabel('Setting', { exact: true }).selectOption('Button: Crash the load balancer');
+  await becomes(async () => / then=/.test(await written(dialog)), false);
+  await dialog.getByLabel('Press the button after the last step').check();
+  await becomes(async () => / then="crash-the-load-balancer" /.test(await written(dialog)), true);
+});
+
 test('every chart of a run can be the picture of its figure', async () => {
   const dialog = await webPage(await openPage({ path: '?preset=normal-case&autoplay=0' }));
   const shows = dialog.getByLabel('Shows');
   for (const title of (await shows.locator('option').allInnerTexts()).slice(['Stage', 'Votes', 'Space-time diagram'].length)) {
     await shows.selectOption(title);
-    const view = title === 'Failure models' ? 'view="failures"' : 'view="charts" chart="';
+    const table = { 'Failure models': 'failures', 'Which n and f work?': 'bound', 'Audit: who lied?': 'audit' }[title];
+    const view = table ? `view="${table}"` : 'view="charts" chart="';
     assert.match(await written(dialog), new RegExp(`${view}[^]*<img alt="${title}`));
   }
 });

@@ -10,7 +10,7 @@ export const PROGRAM = { script: 'quorumscope-web.js', wasm: 'quorumscope-web_bg
 
 /** The split point of each value of `view`, for the bottom panel and for the side panel. */
 const PANELS = [
-  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts'], ['path', 'critical_path'], ['failures', 'failure_table']]),
+  new Map([['spacetime', 'diagram'], ['table', 'logs'], ['charts', 'charts'], ['path', 'critical_path'], ['failures', 'failure_table'], ['bound', 'bound_map'], ['audit', 'audit']]),
   new Map([['settings', 'settings'], ['faults', 'faults'], ['log', 'events'], ['inspect', 'inspector'], ['scenarios', 'gallery']]),
 ];
 
@@ -29,7 +29,7 @@ export async function preload(systemParts) {
   // The tour's style sheet has come with its text.
   await preloadFiles([...filesOf(shownParts()).filter((file) => file !== 'screen.css'), ...rest], 'low');
   // Last, because the primer's figures are live without it.
-  if (hasSteps() && !parameter('preset')) await preloadFiles(filesOf(['replays']), 'low');
+  if (hasSteps() && !parameter('preset') && !list('view').includes('bound')) await preloadFiles(filesOf(['replays']), 'low');
 }
 
 /**
@@ -50,8 +50,8 @@ function systemFiles(part) {
   return [...filesOf([part]), ...catalogues(system === build.defaultSystem ? [] : [`-${system}`])];
 }
 
-/** The table of failure models brings its own, and only the shipped page has stored any. */
-const hasSteps = () => isFigure && !list('view').includes('failures') && Boolean(build.needs.replays);
+/** The failure models and the audit bring their own, and only the shipped page has stored any. */
+const hasSteps = () => isFigure && !list('view').some((view) => ['failures', 'audit'].includes(view)) && Boolean(build.needs.replays);
 
 /**
  * The build has stored the steps of the presets' and the primer's figures. Any other figure replays its run.

@@ -64,6 +64,7 @@ use quorumscope_model::state::State;
 use quorumscope_model::state::features::clicker::follows_account;
 use quorumscope_model::state::features::conflicts::may_show_conflict;
 use quorumscope_model::state::features::figure::needs_replays;
+use quorumscope_model::state::features::figure::positions::needs_editing;
 use quorumscope_model::state::features::outcome::needs_outcome;
 use quorumscope_model::state::features::stories::needs_stories;
 use quorumscope_model::state::features::tally::has_votes;
@@ -92,7 +93,7 @@ const TOUR: &[&str] = match cfg!(feature = "split") {
 // style sheets and the contents of a slot follow the order of the rows.
 loader::table! {
     links:          MAIN,     [Always, Action(Action::edits_run)];
-    audit:          MAIN,     [Panel(Panel::Audit), Action(Action::opens_audit), Dialog(Dialog::Game)];
+    audit:          MAIN,     [Panel(Panel::Audit), Action(Action::opens_audit), Dialog(Dialog::Game), If(|state| state.ui.bottom.panel == BottomPanel::Audit)];
     lesson:         COURSE,   [Action(|it| it.is_for_course() && !it.opens_tour())];
     screen:         TOUR,     [Screen, Action(Action::opens_tour)];
     diagram:        MAIN,     [If(|it| it.ui.bottom.panel.has(BottomPanel::SpaceTime))];
@@ -106,7 +107,7 @@ loader::table! {
     tally:          MAIN,     [If(has_votes)];
     atlas:          MAIN,     [If(State::has_regions)];
     compare:        GLOSSARY, [Panel(Panel::Comparison), If(State::has_comparison)];
-    editing:        MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools)];
+    editing:        MAIN,     [Action(Action::edits_run), If(State::shows_editing_tools), If(needs_editing)];
     captions:       MAIN,     [If(|state| !state.ui.shows_cards() && state.ui.mode.appearance != Appearance::Figure)];
     host:           MAIN,     [Framed];
     sweep:          GLOSSARY, [Dialog(Dialog::Sweep)];
@@ -132,7 +133,7 @@ loader::table! {
     editor:         GLOSSARY, [Dialog(Dialog::Editor(EditorStart::Resume))];
     counterexample: GLOSSARY, [Dialog(Dialog::Counterexample { searches: false })];
     presenting:     MAIN,     [Dialog(Dialog::Presentation)];
-    bound_map:      MAIN,     [Dialog(Dialog::BoundMap)];
+    bound_map:      MAIN,     [If(|state| state.ui.bottom.panel == BottomPanel::Bound)];
     game:           MAIN,     [Dialog(Dialog::Game)];
     importing:      COURSE,   [Action(Action::imports_lessons)];
     handouts:       COURSE,   [];

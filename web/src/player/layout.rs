@@ -62,9 +62,12 @@ fn page(app: &App, retry: Callback<MouseEvent>) -> Html {
         is_loading && (view.ui.place.dialog.is_some() || state.is_waiting() || is_screen);
     // A screen tells its own story, in its own words.
     let announcement = if is_screen { "" } else { &view.announcement };
-    let is_bottom_loading = loading
-        .awaited()
-        .any(|id| matches!(id, Id::Diagram | Id::Charts | Id::Logs | Id::FailureTable));
+    let is_bottom_loading = loading.awaited().any(|id| {
+        matches!(
+            id,
+            Id::Diagram | Id::Charts | Id::Logs | Id::FailureTable | Id::BoundMap
+        )
+    });
     let about = view.has_commentary();
     let hash = format!("{:016x}", view.present.hash);
     let end = view.final_hash.map(|end| format!("{end:016x}"));

@@ -27,7 +27,8 @@ pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html
     };
     html! {
         <div class="findings">
-            if first.is_empty() { <p class="no-proof">{ t!("These logs prove no offence.") }</p> }
+            if let Some(caveat) = evidence.caveat() { <p class="unexamined">{ caveat }</p> }
+            if first.is_empty() { <p class="no-proof">{ evidence.no_proof() }</p> }
             { evidence.fork.as_ref().map(|it| fork(evidence, it)) }
             { all(&first) }
             if !further.is_empty() {
@@ -38,17 +39,11 @@ pub(super) fn findings(evidence: &Evidence, stage: Option<&PageContext>) -> Html
 }
 
 fn finding(evidence: &Evidence, finding: &Finding, stage: Option<&PageContext>) -> Html {
-    let (node, offence) = (evidence.cast.name(finding.culprit), finding.title);
     let nodes = names(&evidence.cast, finding.witnesses);
-    let (standing, title) = match evidence.is_signed {
-        true => (
-            Standing::Proved,
-            t!("Proved against {node}: {offence}", node, offence),
-        ),
-        false => (
-            Standing::Known,
-            t!("Known of {node}, but not proved: {offence}", node, offence),
-        ),
+    let standing = if evidence.is_signed {
+        Standing::Proved
+    } else {
+        Standing::Known
     };
     let reach = match (evidence.is_signed, finding.witnesses.is_empty()) {
         (true, true) => t!("No single log shows it: the proof needs pooled logs.").into(),
@@ -60,7 +55,7 @@ fn finding(evidence: &Evidence, finding: &Finding, stage: Option<&PageContext>) 
     };
     html! {
         <section class={if evidence.is_signed { "proof" } else { "knowledge" }} data-culprit={finding.culprit.to_string()}>
-            <p class="charge">{ mark(standing) }<strong>{ title }</strong></p>
+            <p class="charge">{ mark(standing) }<strong>{ evidence.charge(finding) }</strong></p>
             <div class="messages">{ for finding.messages.iter().map(|it| message(evidence, finding.culprit, it, stage)) }</div>
             <p>{ &finding.says }{ " " }{ reach }</p>
         </section>

@@ -1,21 +1,24 @@
-//! The audit: what chosen nodes suspect, know and can prove. It has a side panel and marks on the
-//! stage, and lends its evidence board to the game and to lessons.
+//! The audit: what chosen nodes suspect, know and can prove. It has a side panel, marks on the
+//! stage and a figure, and lends its evidence board to the game and to lessons.
 
 mod board;
+mod figure;
 mod findings;
 mod hearing;
 mod logs;
 mod marks;
 mod panel;
 
+use crate::browser::theme::Theme;
 use crate::features::{Feature, Inset, Slot};
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, table_figure};
 use quorumscope_engine::audit::{MAX_SERVERS, Servers};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_model::state::Controller;
 use quorumscope_model::state::features::audit::Auditing;
+use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::Panel;
 use quorumscope_model::view::View;
+use quorumscope_model::view::table_figure::AuditProof;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,9 +29,16 @@ impl Feature for Entry {
         Some(&Auditing)
     }
 
+    fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        table_figure::paint(state, theme, &AuditProof);
+    }
+
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         Some(match slot {
             Slot::Panel(Panel::Audit) => html! { <panel::AuditPanel ..context.clone() /> },
+            Slot::Bottom if table_figure::is_shown(&context.view, &AuditProof) => {
+                html! { <figure::AuditFigure ..context.clone() /> }
+            }
             Slot::Overlay if context.view.ui.visibility().shows_audit() => {
                 marks::marks(&context.view)
             }

@@ -329,7 +329,7 @@ fn capture(view: &View) -> Capture {
         BottomPanel::Table => "table",
         BottomPanel::Path => "path",
         BottomPanel::Failures => "failures",
-        BottomPanel::Chart(_) | BottomPanel::Hidden => {
+        BottomPanel::Chart(_) | BottomPanel::Hidden | BottomPanel::Bound | BottomPanel::Audit => {
             view.chart().map_or("stage", |chart| chart.name)
         }
     };

@@ -1,11 +1,11 @@
 //! The grid of cells with the line of the bound, and the movement of the pointer and focus in it.
 
-use super::mark::{Mark, legend};
-use super::reading::{label, reading};
-use super::survey::Survey;
+use super::mark::{legend, sign};
+use super::reading::reading;
 use crate::browser::window;
 use quorumscope_engine::t;
-use quorumscope_systems::bound_map::{Cell, MAX_TRAITORS, Measurement};
+use quorumscope_model::bound_map::{Mark, Survey, short_number};
+use quorumscope_systems::bound_map::{Cell, Cost, Measurement};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -15,6 +15,8 @@ pub(super) struct Props {
     pub(super) survey: Survey,
     /// The n and f of the run on the stage.
     pub(super) current: Cell,
+    /// The cost that the tolerated cells show in place of their sign.
+    pub(super) cost: Option<Cost>,
     /// Whether n runs downwards and f to the right, which suits a narrow screen.
     pub(super) upright: bool,
     pub(super) play: Callback<Cell>,
@@ -27,6 +29,11 @@ pub(super) fn Grid(props: &Props) -> Html {
         survey, current, ..
     } = props;
     let pointed = use_state_eq(|| None::<Cell>);
+    // The reading follows the sliders, until the pointer or the focus chooses another cell.
+    use_effect_with(*current, {
+        let pointed = pointed.setter();
+        move |_| pointed.set(None)
+    });
     let corner = Cell {
         n: *survey.map.sizes().start(),
         f: 0,
@@ -34,14 +41,14 @@ pub(super) fn Grid(props: &Props) -> Html {
     let selected = Some(pointed.unwrap_or(*current)).filter(|it| survey.has(*it));
     let selected = selected.unwrap_or(corner);
     let point = Callback::from(move |cell| pointed.set(Some(cell)));
-    let servers = format!("{}, n", t(survey.map.scenario().spec.roles[0].title));
-    let mut titles = [servers, t!("Traitors, f").into()];
+    let mut titles = survey.axis_titles();
     if props.upright {
         titles.reverse();
     }
     let [across, down] = titles;
     html! {
         <>
+            <p class="map-subject">{ survey.subject(props.cost) }</p>
             <div class={classes!("map-plot", props.upright.then_some("upright"))}>
                 <span class="map-across">{ across }</span>
                 <span class="map-down">{ down }</span>
@@ -49,7 +56,7 @@ pub(super) fn Grid(props: &Props) -> Html {
                     <tbody>{ rows(props, selected, &point) }</tbody>
                 </table>
             </div>
-            { reading(survey, selected) }
+            { reading(survey, selected, props.cost) }
             { legend(survey, *current) }
         </>
     }
@@ -58,9 +65,11 @@ pub(super) fn Grid(props: &Props) -> Html {
 /// The rows of cells, and the row of column headers on the side where the axes meet.
 fn rows(props: &Props, selected: Cell, point: &Callback<Cell>) -> Html {
     let sizes: Vec<u16> = props.survey.map.sizes().collect();
-    let (columns, rows): (Vec<u16>, Vec<u16>) = match props.upright {
-        true => ((0..=MAX_TRAITORS).collect(), sizes),
-        false => (sizes, (0..=MAX_TRAITORS).rev().collect()),
+    let traitors = props.survey.map.traitors();
+    let (columns, rows): (Vec<u16>, Vec<u16>) = if props.upright {
+        (traitors.collect(), sizes)
+    } else {
+        (sizes, traitors.rev().collect())
     };
     let row = |row: &u16| {
         let place = |column: &u16| match props.upright {
@@ -95,14 +104,18 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
     if !survey.has(cell) {
         return html! { <td></td> };
     }
-    let borders = |other| survey.is_within_bound(cell) && !survey.is_within_bound(other);
+    let borders = |other| survey.is_at_bound(cell, other);
     let edges = classes!(
         borders(Cell { n, f: f + 1 }).then_some("last-f"),
         borders(Cell { n: n - 1, f }).then_some("first-n")
     );
-    let worst = survey.worst(cell).map(|(_, measurement)| measurement);
-    let is_idle = matches!(worst, None | Some(Measurement::Rejected));
-    let mark = worst.map(Mark::of);
+    let worst = survey.worst(cell);
+    let is_idle = worst.is_none_or(|run| matches!(run.measurement, Measurement::Rejected));
+    let mark = worst.map(|run| run.mark());
+    let contents = match worst.and_then(|run| run.cost(props.cost?)) {
+        Some(value) => html! { <b>{ short_number(value) }</b> },
+        None => mark.map_or_default(sign),
+    };
     let onkeydown = {
         let (survey, upright) = (survey.clone(), props.upright);
         move |event: KeyboardEvent| {
@@ -115,11 +128,11 @@ fn square(props: &Props, cell: Cell, selected: Cell, point: &Callback<Cell>) -> 
     html! {
         <td class={edges}>
             <button type="button" id={id(cell)} data-mark={mark.map(Mark::name)} tabindex={if cell == selected { "0" } else { "-1" }}
-                aria-label={label(survey, cell)} aria-describedby={(cell == selected).then_some("map-attacks")}
+                aria-label={survey.label(cell, props.cost)} aria-describedby={(cell == selected).then_some("map-attacks")}
                 aria-current={(cell == props.current).then_some("true")} aria-disabled={is_idle.to_string()}
                 onclick={props.play.reform(move |_| cell)} onfocus={point.reform(move |_| cell)}
                 onpointermove={point.reform(move |_| cell)} {onkeydown}>
-                { mark.map(Mark::sign) }
+                { contents }
             </button>
         </td>
     }

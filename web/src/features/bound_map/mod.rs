@@ -1,5 +1,6 @@
-//! The map of the bound: for each number of servers and of traitors, the worst outcome of several
-//! real runs, with the bound of the theory drawn over them.
+//! The view "Which n and f work?", below the stage: for each number of servers and of traitors, the
+//! worst outcome of several real runs, with the bound of the theory drawn over them. A click on a
+//! cell plays its run, and the map stays. In a figure, it is a picture whose rows are the steps.
 
 mod grid;
 mod mark;
@@ -7,89 +8,145 @@ mod reading;
 mod settings;
 mod survey;
 
+use crate::browser::download::save_or_explain;
+use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
-use crate::widgets::dialog::{dismissed, use_dialog};
-use crate::widgets::{PageContext, icon_button};
-use quorumscope_engine::declarations::overview::byzantine_count;
-use quorumscope_engine::scenario::Scenario;
+use crate::widgets::{PageContext, table_figure};
 use quorumscope_engine::t;
+use quorumscope_export::Size;
 use quorumscope_model::action::{Change, Navigation, UiAction};
-use quorumscope_model::ui::{Dialog, PageRegion};
-use quorumscope_systems::bound_map::{Cell, traitor_bound};
+use quorumscope_model::bound_map::{Survey, cell_of};
+use quorumscope_model::state::features::Tabulating;
+use quorumscope_model::state::{Controller, State};
+use quorumscope_model::ui::{BottomPanel, PageRegion};
+use quorumscope_model::view::table_figure::BoundFigure;
+use quorumscope_systems::bound_map::{Cell, Cost, traitor_bound};
 use std::rc::Rc;
-use survey::{Survey, use_survey};
+use survey::use_survey;
 use yew::prelude::*;
 
 pub(super) struct Entry;
 
 impl Feature for Entry {
+    fn controller(&self) -> Option<&'static dyn Controller> {
+        Some(&Tabulating(&BoundFigure))
+    }
+
+    fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
+        table_figure::paint(state, theme, &BoundFigure);
+    }
+
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
-        (slot == Slot::Dialogs).then(|| html! { <MapDialog ..context.clone() /> })
+        let view = &context.view;
+        if slot != Slot::Bottom || view.ui.bottom.panel != BottomPanel::Bound {
+            return None;
+        }
+        let refusal = if table_figure::is_shown(view, &BoundFigure) {
+            return Some(table_figure::canvas(view, &BoundFigure));
+        } else if !view.ui.allows_other_runs() {
+            t!("The map is not shown in an exercise, during a question, or on a read-only page.")
+        } else if traitor_bound(&view.scenario).is_none() {
+            t!("This system has no bound on the number of traitors, so it has no such map.")
+        } else {
+            return Some(html! { <Panel ..context.clone() /> });
+        };
+        Some(html! { <div class="bound-map withheld"><p>{ refusal }</p></div> })
     }
 }
 
-/// The dialog. It stays mounted while it is closed, to keep its results.
 #[component]
-fn MapDialog(context: &PageContext) -> Html {
+fn Panel(context: &PageContext) -> Html {
     let view = &context.view;
-    let is_open = view.ui.place.dialog == Some(Dialog::BoundMap);
-    let dialog = use_dialog(is_open);
-    let scenario = Some(&view.scenario).filter(|it| is_open && traitor_bound(it).is_some());
-    let survey = use_survey(scenario.cloned());
+    let survey = use_survey(&view.scenario);
+    let cost = view.ui.bottom.cost;
+    let cost = cost.filter(|cost| survey.metric(*cost).is_some());
+    let play = use_play(context, &survey);
+    // On a phone, the map lies below the first screen. Whoever opens it wants to see it.
+    let scroll = context.on(UiAction::ScrollTo(PageRegion::Bottom));
+    use_effect_with(view.ui.is_column(), move |is_below| {
+        if *is_below {
+            scroll.emit(());
+        }
+    });
     html! {
-        <dialog ref={dialog} class="bound-map" aria-labelledby="bound-map-heading" oncancel={dismissed(context)} onclose={dismissed(context)}>
-            <div class="map-top">
-                <h2 id="bound-map-heading" tabindex="-1">{ t!("The bound, found by experiment") }</h2>
-                { icon_button("cross", t!("Close"), false, context.on(UiAction::ShowDialog(None))) }
-            </div>
-            if let Some(survey) = survey {
-                <p class="map-lead">{ t!("Each cell shows the worst of several attacks, each a real run. Choose a cell to play it.") }</p>
+        <div class="bound-map">
+            <div class="map-settings">
+                { settings::cost_switch(context, &survey, cost) }
                 { settings::fields(context) }
-                <grid::Grid survey={survey.clone()} current={cell_of(&view.scenario)} upright={view.ui.viewport.narrow} play={play(context, &survey)} />
-                { settings::conditions(&survey) }
-                { progress(&survey) }
-            }
-        </dialog>
+            </div>
+            <grid::Grid survey={survey.clone()} current={cell_of(&view.scenario)} {cost} upright={view.ui.viewport.narrow} {play} />
+            { progress(&survey) }
+            <p class="map-conditions">{ t!("Choose a cell to play its run.") }{ " " }{ survey.conditions() }</p>
+            { exports(&survey, cost) }
+        </div>
     }
 }
 
-/// The place of a scenario, which may be off the map.
-fn cell_of(scenario: &Scenario) -> Cell {
-    Cell {
-        n: scenario.servers(),
-        f: byzantine_count(scenario) as u16,
-    }
-}
-
-/// Closes the dialog and plays a cell's worst run, as one change that can be undone.
-fn play(context: &PageContext, survey: &Survey) -> Callback<Cell> {
-    let (context, survey) = (context.clone(), survey.clone());
-    Callback::from(move |cell| {
+/// Plays a cell's worst run, as one change that can be undone. The callback stays the same during
+/// playback, so that the grid is not rendered again for every frame.
+#[hook]
+fn use_play(context: &PageContext, survey: &Survey) -> Callback<Cell> {
+    let act = context.act.clone();
+    let view = &context.view;
+    let inputs = (
+        survey.clone(),
+        Rc::clone(&view.scenario),
+        view.ui.is_column(),
+    );
+    use_callback(inputs, move |cell, (survey, on_stage, is_column)| {
         let worst = survey.worst(cell);
-        let Some(Ok(scenario)) = worst.map(|(attempt, _)| survey.map.scenario_of(attempt)) else {
+        let Some(Ok(scenario)) = worst.map(|run| survey.map.scenario_of(run.attempt)) else {
             return;
         };
-        let act = &context.act;
-        act.emit(UiAction::ShowDialog(None).into());
-        if scenario == *context.view.scenario {
+        if scenario == **on_stage {
             act.emit(Navigation::Restart.into());
         }
         act.emit(Change::Watch(Rc::new(scenario)).into());
-        act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
+        // In one column, the stage may have scrolled out of view.
+        if *is_column {
+            act.emit(UiAction::ScrollTo(PageRegion::Stage).into());
+        }
     })
+}
+
+/// The buttons that save the map, as those of a sweep do. They wait for the last run.
+fn exports(survey: &Survey, cost: Option<Cost>) -> Html {
+    let button = |label: &'static str, size: Option<Size>| {
+        let disabled = !survey.is_complete();
+        let survey = survey.clone();
+        let onclick = move |_| {
+            let name = format!("{}-bound", survey.map.scenario().spec.name);
+            match size {
+                Some(size) => {
+                    let name = format!("{name}-{}.svg", size.name());
+                    save_or_explain(&name, &survey.svg(cost, size));
+                }
+                None => save_or_explain(&format!("{name}.csv"), &survey.csv()),
+            }
+        };
+        html! { <button type="button" class="button bare" {disabled} {onclick}>{ label }</button> }
+    };
+    html! {
+        <div class="map-exports">
+            { button(t!("Save as CSV"), None) }
+            { button(t!("Save for a slide"), Some(Size::Slide)) }
+            { button(t!("Save for an A4 column"), Some(Size::Column)) }
+        </div>
+    }
 }
 
 /// How many of the runs are done.
 fn progress(survey: &Survey) -> Html {
-    let (done, all) = (survey.results.len(), survey.map.attempts().len());
-    let (state, status) = match survey.is_complete() {
-        true => ("done", t!("The map is complete.")),
-        false => ("running", ""),
+    let all = survey.map.attempts().len();
+    let (state, status) = if survey.is_complete() {
+        ("done", t!("The map is complete."))
+    } else {
+        ("running", "")
     };
     html! {
         <div class="map-progress" data-state={state}>
-            <progress max={all.to_string()} value={done.to_string()} aria-label={t!("Progress of the map")} />
-            <span role="status">{ status }</span>
+            <progress max={all.to_string()} value={survey.done().to_string()} aria-label={t!("Progress of the map")} />
+            <span class="visually-hidden" role="status">{ status }</span>
         </div>
     }
 }

@@ -1,72 +1,32 @@
-//! Puts a cell into words: its place, and the outcome of each attack.
+//! The details of one cell: its place, and the outcome and the cost of each attack.
 
-use super::mark::Mark;
-use super::survey::Survey;
-use quorumscope_engine::t;
-use quorumscope_systems::bound_map::{Attempt, Cell, Measurement};
+use super::mark::sample;
+use quorumscope_model::bound_map::{Mark, Survey};
+use quorumscope_systems::bound_map::{Cell, Cost};
 use yew::prelude::*;
 
-/// A cell's place, and on which side of the bound that is.
-fn place(survey: &Survey, cell: Cell) -> String {
-    let Cell { n, f } = cell;
-    match survey.is_within_bound(cell) {
-        true => t!("n = {n}, f = {f}: within the bound", n, f),
-        false => t!("n = {n}, f = {f}: beyond the bound", n, f),
-    }
-}
-
-fn attack(survey: &Survey, attempt: Attempt) -> &'static str {
-    let spec = survey.map.scenario().spec;
-    let behaviour = attempt.behaviour.and_then(|name| spec.behaviour(name));
-    behaviour.map_or_else(|| t!("No Byzantine nodes"), |behaviour| t(behaviour.title))
-}
-
-fn outcome(survey: &Survey, measurement: Option<Measurement>) -> String {
-    let spec = survey.map.scenario().spec;
-    match measurement {
-        Some(Measurement::Violated(property)) => spec.violation(property.name),
-        Some(Measurement::Ended(kind)) => t(kind.title()).into(),
-        Some(Measurement::CutShort) => t!("Stopped at the limit on events").into(),
-        Some(Measurement::Rejected) => t!("Not run").into(),
-        None => t!("Not run yet").into(),
-    }
-}
-
-/// The name of a cell for screen readers: its place and its worst outcome.
-pub(super) fn label(survey: &Survey, cell: Cell) -> String {
-    let worst = survey.worst(cell).map(|(_, measurement)| measurement);
-    let (place, outcome) = (place(survey, cell), outcome(survey, worst));
-    t!("{place}. {outcome}.", place, outcome)
-}
-
-/// Why a cell was not run, if it was not.
-pub(super) fn refusal(survey: &Survey, cell: Cell) -> Option<String> {
-    let (attempt, Measurement::Rejected) = survey.worst(cell)? else {
-        return None;
-    };
-    let (problem, Cell { n, f }) = (survey.map.scenario_of(attempt).err()?, cell);
-    Some(t!("n = {n}, f = {f} is not run: {problem}.", n, f, problem))
-}
-
 /// The outcome of each attack in a cell. The one that the cell plays is marked.
-pub(super) fn reading(survey: &Survey, cell: Cell) -> Html {
-    let played = survey.worst(cell).map(|(attempt, _)| attempt);
-    let run = |(attempt, measurement): (Attempt, Option<Measurement>)| {
+pub(super) fn reading(survey: &Survey, cell: Cell, cost: Option<Cost>) -> Html {
+    let played = survey.worst(cell).map(|run| run.attempt);
+    let entry = |number: usize| {
+        let attempt = survey.map.attempts()[number];
+        let run = survey.run(number);
+        let cost = run.and_then(|run| survey.cost_in_words(run, cost?));
         html! {
             <li class={classes!((played == Some(attempt)).then_some("played"))}>
-                { measurement.map_or(Mark::Unknown, Mark::of).sample() }
-                <span><small>{ attack(survey, attempt) }</small>{ " " }{ outcome(survey, measurement) }</span>
+                { sample(run.map_or(Mark::Unknown, |run| run.mark())) }
+                <span><small>{ survey.attack(attempt) }</small>{ " " }{ cost.unwrap_or_else(|| survey.outcome(run)) }</span>
             </li>
         }
     };
     html! {
         <div class="map-reading">
-            <h3>{ place(survey, cell) }</h3>
+            <p class="map-place">{ survey.place(cell) }</p>
             <div id="map-attacks">
-                if let Some(refusal) = refusal(survey, cell) {
+                if let Some(refusal) = survey.refusal(cell) {
                     <p>{ refusal }</p>
                 } else {
-                    <ul>{ for survey.runs(cell).map(run) }</ul>
+                    <ul>{ for survey.map.runs_of(cell).map(entry) }</ul>
                 }
             </div>
         </div>

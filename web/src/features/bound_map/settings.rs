@@ -1,14 +1,14 @@
-//! The settings that move the bound, and the conditions under which the map is measured.
+//! The settings that move the bound, and the switch that shows a cost.
 
-use super::reading::refusal;
-use super::survey::Survey;
 use crate::widgets::fields::parameters::{Control, ParameterGroup, control};
 use crate::widgets::stepper::Stepper;
 use crate::widgets::{ChoiceProps, PageContext};
 use quorumscope_engine::model::parameter::{Parameter, ParameterType};
 use quorumscope_engine::t;
-use quorumscope_model::edit::setup::latency;
-use quorumscope_systems::declared::{Meaning, means, named};
+use quorumscope_model::action::UiAction;
+use quorumscope_model::bound_map::Survey;
+use quorumscope_systems::bound_map::Cost;
+use quorumscope_systems::declared::{Meaning, means};
 use yew::prelude::*;
 
 /// The fields of the settings that move the bound. They edit the scenario on the stage.
@@ -32,7 +32,7 @@ pub(super) fn fields(context: &PageContext) -> Html {
     let parameters = scenario.spec.parameters.iter();
     let parameters = parameters
         .filter(|parameter| means(scenario.spec.name, parameter.name, Meaning::MovesBound));
-    html! { <div class="map-settings">{ for parameters.filter_map(field) }</div> }
+    parameters.filter_map(field).collect()
 }
 
 /// What the quorum of the run on the stage means for other cells.
@@ -60,26 +60,16 @@ fn switch(props: &ChoiceProps) -> Html {
     html! { <div class="map-switch" role="group" aria-label={props.label.clone()}>{ for props.options.iter().map(button) }</div> }
 }
 
-/// What all runs have in common, and why some cells are not run.
-pub(super) fn conditions(survey: &Survey) -> Html {
-    let scenario = survey.map.scenario();
-    let (span, seed) = (latency::mean(&scenario.latency), scenario.seed);
-    let mut sentences = vec![t!(
-        "The runs use the current settings, with a mean latency of {span} and seed {seed}.",
-        span,
-        seed
-    )];
-    if !scenario.script.is_empty() {
-        sentences.push(t!("They include the other faults of the scenario.").into());
+/// The choice between the outcomes alone and each cost that the system measures.
+pub(super) fn cost_switch(context: &PageContext, survey: &Survey, chosen: Option<Cost>) -> Html {
+    let button = |cost: Option<Cost>, title: &'static str| {
+        html! { <button type="button" class="button" aria-pressed={(cost == chosen).to_string()} onclick={context.on(UiAction::ShowCost(cost))}>{ title }</button> }
+    };
+    let costs = Cost::ALL.into_iter().filter_map(|cost| {
+        let metric = survey.metric(cost)?;
+        Some(button(Some(cost), t(metric.title)))
+    });
+    html! {
+        <div class="map-switch" role="group" aria-label={t!("What the cells show")}>{ button(None, t!("Outcome")) }{ for costs }</div>
     }
-    if let Some(setting) = named(scenario.spec.name, Meaning::Tolerance).next() {
-        sentences.push(t!(
-            "The setting {setting} is raised to f where its default is lower.",
-            setting
-        ));
-    }
-    sentences.push(t!("Attacks that are not tried may do more harm.").into());
-    let mut attempts = survey.map.attempts().iter();
-    sentences.extend(attempts.find_map(|attempt| refusal(survey, attempt.cell)));
-    html! { <p class="map-conditions">{ sentences.join(" ") }</p> }
 }

@@ -37,15 +37,13 @@ pub(super) fn paint(state: &mut State, theme: &Rc<Theme>) {
 }
 
 /// Says which runs the bottom panel shows. A lesson labels its diagrams itself, and neither a
-/// chart that sweeps a setting nor the table of failure models shows a single run.
+/// chart that sweeps a setting nor a panel with runs of its own shows a single run.
 pub(super) fn bar(context: &PageContext) -> Option<Html> {
     let view = &context.view;
     view.comparison.as_ref()?;
     let is_sweep = (view.chart()).is_some_and(|it| matches!(it.plot, Source::Sweep(_)));
-    let has_no_run = matches!(
-        view.ui.bottom.panel,
-        BottomPanel::Hidden | BottomPanel::Failures
-    );
+    let panel = view.ui.bottom.panel;
+    let has_no_run = panel == BottomPanel::Hidden || panel.has_own_runs();
     if view.ui.place.study.is_some() || has_no_run || is_sweep {
         return None;
     }

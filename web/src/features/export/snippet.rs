@@ -1,11 +1,12 @@
 //! Draws a figure for the share dialog, between the page's frames.
 
-use crate::browser::{app, language, tasks, window};
+use crate::browser::{app, language, parts, tasks, window};
 use crate::features::{Id, loader};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_model::action::External;
 use quorumscope_model::state::snippet::{Drawn, Snippet};
+use quorumscope_model::ui::TableKind;
 use quorumscope_model::view::View;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -25,16 +26,31 @@ pub(super) struct Props {
 /// A figure, once the code of its picture is here.
 async fn prepared(scenario: &Scenario, link: &str) -> Result<Snippet, String> {
     let snippet = Snippet::of(scenario, link)?;
-    if snippet.shows_failures() && loader::get(Id::FailureTable).is_none() {
-        if !loader::load(Id::FailureTable).await {
-            return Err(t!(
-                "The figure's picture could not be drawn. Take an iframe, or try again later."
-            )
-            .into());
+    if let Some(kind) = snippet.table()
+        && !load_table(kind).await
+    {
+        return Err(t!(
+            "The figure's picture could not be drawn. Take an iframe, or try again later."
+        )
+        .into());
+    }
+    Ok(snippet)
+}
+
+/// Loads the code that draws a table; false if that fails.
+async fn load_table(kind: TableKind) -> bool {
+    let (feature, absent) = match kind {
+        TableKind::Failures => (Id::FailureTable, None),
+        TableKind::Bound => (Id::BoundMap, None),
+        TableKind::Audit => (Id::Audit, quorumscope_systems::absent_auditor()),
+    };
+    if loader::get(feature).is_none() {
+        if !loader::load(feature).await {
+            return false;
         }
         app::send(External::FeaturesChanged);
     }
-    Ok(snippet)
+    parts::fetch_all(Vec::from_iter(absent)).await
 }
 
 /// Shows nothing. Its work ends when the link changes or the dialog closes.

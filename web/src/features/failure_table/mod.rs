@@ -1,14 +1,13 @@
 //! The table of failure models, below the stage. A click on a row plays its run, and the table stays.
 //! In a figure, it is a picture whose rows are the steps.
 
-mod figure;
 mod grid;
 mod measuring;
 
 use crate::browser::download::save_or_explain;
 use crate::browser::theme::Theme;
 use crate::features::{Feature, Slot};
-use crate::widgets::PageContext;
+use crate::widgets::{PageContext, table_figure};
 use measuring::use_table;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::t;
@@ -18,7 +17,7 @@ use quorumscope_model::failure_table::{Class, Table};
 use quorumscope_model::state::features::Tabulating;
 use quorumscope_model::state::{Controller, State};
 use quorumscope_model::ui::{BottomPanel, PageRegion};
-use quorumscope_model::view::mode::Appearance;
+use quorumscope_model::view::table_figure::FailureModels;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -27,18 +26,18 @@ pub(super) struct Entry;
 
 impl Feature for Entry {
     fn controller(&self) -> Option<&'static dyn Controller> {
-        Some(&Tabulating)
+        Some(&Tabulating(&FailureModels))
     }
 
     fn paint(&self, state: &mut State, theme: &Rc<Theme>) {
-        figure::paint(state, theme);
+        table_figure::paint(state, theme, &FailureModels);
     }
 
     fn view(&self, slot: Slot, context: &PageContext) -> Option<Html> {
         let ui = &context.view.ui;
         (slot == Slot::Bottom && ui.bottom.panel == BottomPanel::Failures).then(|| {
-            if ui.mode.appearance == Appearance::Figure {
-                figure::canvas(&context.view)
+            if table_figure::is_shown(&context.view, &FailureModels) {
+                table_figure::canvas(&context.view, &FailureModels)
             } else if ui.allows_failure_table() {
                 html! { <Panel ..context.clone() /> }
             } else {

@@ -72,7 +72,7 @@ fn Drawing(props: &Props) -> Html {
     // The author's instant and sentence belong to the author's run.
     let mut link = String::from("?theme=light");
     for (name, value) in query_of(&window::address()) {
-        if ["figure", "view", "chart", "twin"].contains(&&*name.to_ascii_lowercase()) {
+        if ["figure", "view", "chart", "cost", "twin"].contains(&&*name.to_ascii_lowercase()) {
             link.extend(["&", &name, "=", &encoded(&value)]);
         }
     }

@@ -15,7 +15,7 @@ use quorumscope_engine::declarations::overview::Bound;
 use quorumscope_engine::model::schematic::Job;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
-use quorumscope_model::action::Change;
+use quorumscope_model::action::{Change, commands};
 use quorumscope_model::edit::setup::{Field, byzantine_nodes, latency};
 use quorumscope_model::ui::Panel;
 use quorumscope_systems as systems;
@@ -65,7 +65,7 @@ fn primary_settings(context: &PageContext) -> Html {
         // A fourth field would vanish with its own choice of regions.
         let distance = (field == Field::Latency && Field::primary(scenario).contains(&field))
             .then(|| distance::choice(context, compact));
-        let bound = bound.map(bound_line);
+        let bound = bound.map(|bound| bound_line(bound, map_button(context)));
         // Each part keeps its position, or a line that appears would replace the focused input.
         let parts = [Some(input), bound, behaviour, occasion, timeouts, distance];
         Some(
@@ -122,7 +122,7 @@ fn sliders(context: &PageContext) -> Html {
     html! { <>
         <button type="button" class="button bare reset" aria-label={t!("Reset")} title={t!("Reset")} aria-disabled={onclick.is_none().to_string()} {onclick}>{ icon("undo") }<span>{ t!("Reset") }</span></button>
         <section class="primary-settings compact sliders" aria-label={t!("Main settings")}>
-            <header>{ bound.as_ref().map_or_else(|| timeout_line(scenario), bound_line) }</header>
+            <header>{ bound.as_ref().map_or_else(|| timeout_line(scenario), |bound| bound_line(bound, None)) }</header>
             { for Field::primary(scenario).into_iter().filter_map(column) }
         </section>
     </> }
@@ -135,7 +135,15 @@ fn timeout_line(scenario: &Scenario) -> Html {
 }
 
 /// Says whether the bound holds.
-fn bound_line(bound: &Bound) -> Html {
+fn bound_line(bound: &Bound, button: Option<Html>) -> Html {
     let sign = icon(if bound.holds { "check" } else { "broken" });
-    html! { <p class={classes!("bound", (!bound.holds).then_some("bad"))}>{ sign }{ &bound.description }</p> }
+    html! { <p class={classes!("bound", (!bound.holds).then_some("bad"))}>{ sign }<span><span class="condition">{ &bound.description }</span>{ " " }{ button }</span></p> }
+}
+
+/// The button that opens the map of n and f, where the page has one.
+fn map_button(context: &PageContext) -> Option<Html> {
+    let command = commands::bound_map(&context.view);
+    command.enabled.then(|| {
+        html! { <button type="button" onclick={context.on_all(command.actions)}>{ t(command.title) }</button> }
+    })
 }

@@ -8,9 +8,11 @@ use quorumscope_engine::{t, text};
 use quorumscope_model::address::figure::{button_name, buttons, choices};
 use quorumscope_model::address::share::{Format, Shown};
 use quorumscope_model::edit::setup::Field;
+use quorumscope_model::state::features::positions;
 use quorumscope_model::state::snippet::Drawn;
+use quorumscope_model::ui::TableKind;
 use quorumscope_model::view::View;
-use web_sys::HtmlSelectElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const KINDS: [(Embedding, &str); 3] = [
@@ -126,11 +128,63 @@ pub(super) fn fields(view: &View, sharing: &ShareState) -> Html {
     }
     let charts = view.charts().iter();
     pictures.extend(charts.map(|chart| (Shown::Chart(chart.name), t(chart.title).into())));
-    pictures.push((Shown::Failures, t!("Failure models").into()));
+    let tables = TableKind::ALL.into_iter();
+    let tables = tables.filter(|kind| kind.refusal(&view.scenario).is_none());
+    pictures.extend(tables.map(|kind| (Shown::Table(kind), kind.title().into())));
     html! {
         <div class="of-figure">
-            { list(sharing, ("figure-setting", t!("Setting")), (settings, &figure.setting), |chosen, name| chosen.figure.setting = name) }
+            { list(sharing, ("figure-setting", t!("Setting")), (settings, &figure.setting), choose_setting) }
             { list(sharing, ("figure-shows", t!("Shows")), (pictures, &figure.shown), |chosen, shown| chosen.figure.shown = shown) }
+            { further_positions(view, sharing) }
+        </div>
+    }
+}
+
+/// The further positions are values of the former setting, so another setting starts without any.
+fn choose_setting(chosen: &mut ShareOptions, name: String) {
+    chosen.figure.setting = name;
+    chosen.figure.then.clear();
+}
+
+/// The field for what the figure does with its control after the last step.
+fn further_positions(view: &View, sharing: &ShareState) -> Html {
+    let figure = &sharing.chosen.figure;
+    if figure.setting == "none" {
+        return Html::default();
+    }
+    let controls = figure.controls();
+    if figure.only_control().is_some() && !controls.buttons(&view.scenario).is_empty() {
+        let onchange = change(sharing, |chosen, event: Event| {
+            chosen.figure.then.clear();
+            if event.target_unchecked_into::<HtmlInputElement>().checked() {
+                chosen.figure.then.clone_from(&chosen.figure.setting);
+            }
+        });
+        return html! {
+            <label class="box then"><input type="checkbox" checked={!figure.then.is_empty()} {onchange} />{ t!("Press the button after the last step") }</label>
+        };
+    }
+    // A figure that names no setting has the run's first one, and its positions need that name.
+    let first = choices(&view.scenario).into_iter().next();
+    let first = first.map(|(name, _)| name).unwrap_or_default();
+    let oninput = change(sharing, move |chosen, event: InputEvent| {
+        if chosen.figure.setting.is_empty() {
+            chosen.figure.setting.clone_from(&first);
+        }
+        chosen.figure.then = event.target_unchecked_into::<HtmlInputElement>().value();
+    });
+    let placeholder = if figure.setting.contains(',') {
+        t!("Optional, for example: n:7, f:2")
+    } else {
+        t!("Optional, for example: 3, 4")
+    };
+    let problem = positions::read(&controls, &view.scenario).err();
+    html! {
+        <div class="field stack then">
+            <label for="figure-then">{ t!("After the last step, move the setting to") }</label>
+            <input id="figure-then" type="text" maxlength="200" autocapitalize="off" spellcheck="false" {placeholder} value={figure.then.clone()}
+                aria-invalid={problem.is_some().to_string()} aria-describedby="figure-then-problem" {oninput} />
+            <span id="figure-then-problem" class="hint" role="status">{ problem }</span>
         </div>
     }
 }

@@ -155,7 +155,7 @@ impl ShareOptions {
         }
     }
 
-    /// The size of a frame. The table of failure models needs room below the stage.
+    /// The size of a frame. A table, such as that of the failure models, needs room below the stage.
     pub(super) fn size(&self, snapshot: &ViewSnapshot) -> (u16, u16) {
         const WITH_TABLE: u16 = 960;
         if self.is_figure() {
@@ -163,8 +163,8 @@ impl ShareOptions {
             let twin = self.figure.twin(&snapshot.shown);
             return (width, twin.map_or(usual, |_| TWIN_HEIGHT));
         }
-        let has_table =
-            self.view(snapshot).tabs.bottom == Some(BottomPanel::Failures) && !self.is_exercise();
+        let panel = self.view(snapshot).tabs.bottom;
+        let has_table = panel.is_some_and(BottomPanel::has_own_runs) && !self.is_exercise();
         let (width, usual) = self.frame.size;
         (
             width,

@@ -1,0 +1,20 @@
+//! The audit's proof as the picture of a figure.
+
+use crate::browser::app;
+use crate::widgets::audit::use_auditor;
+use crate::widgets::{PageContext, table_figure};
+use quorumscope_model::action::External;
+use quorumscope_model::view::table_figure::AuditProof;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn AuditFigure(context: &PageContext) -> Html {
+    let waiting = use_auditor(context.view.scenario.spec.name, true);
+    // The figure waits for the auditor, and looks for it again only after an action.
+    use_effect_with(waiting.is_none(), |has_arrived| {
+        if *has_arrived {
+            app::send(External::FeaturesChanged);
+        }
+    });
+    waiting.unwrap_or_else(|| table_figure::canvas(&context.view, &AuditProof))
+}
