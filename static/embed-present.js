@@ -280,7 +280,8 @@ class Presentation {
   #followSlide() {
     const slide = this.#loaded.get(this.#index);
     if (!slide) return;
-    writePlace(`${this.#index + 1}.${slide.state === 'still' ? 1 : slide.step}`);
+    // A still keeps the step at which its figure failed, so that a reload returns there.
+    writePlace(`${this.#index + 1}.${slide.state === 'still' && slide.step === LAST_STEP ? 1 : slide.step}`);
     if (slide.state === 'still') this.#takeFocus();
     // The neighbour loads after this figure, so that it delays nothing.
     const next = this.#index + this.#direction;

@@ -32,7 +32,7 @@ export const ShownSlide = class {
   #timer = 0;
   /** @type {'loading' | 'live' | 'still'} */
   state = 'loading';
-  /** The step of the author's run, from 1. A reload returns there, because it drops what the class has changed. */
+  /** The author's step or further position, from 1. A reload returns there, because it drops what the class has changed. */
   step;
 
   /**

@@ -48,7 +48,7 @@ test('without a script, a still leads to its live figure, and Use has its line',
   await withoutWaiting(page, () => page.locator('#scaling summary').click());
   const [, picture, link] = LINE.exec(await page.locator('#scaling code').innerText());
   assert.match(picture, /\/figures\/de\/scaling\.svg$/);
-  assert.match(link, /\/\?preset=scaling&figure=n&lang=de$/);
+  assert.match(link, /\/\?preset=scaling&figure=n&then=n:2,n:3&lang=de$/);
   const sentence = (await page.locator('#scaling figcaption').innerText()).split('\n').at(-1).trim();
   const live = await openPage({ path: (await page.locator('#scaling a').getAttribute('href')).replace('../../', '') });
   await live.locator('.sentence').getByText(sentence).waitFor();

@@ -45,6 +45,7 @@ const PRESET_FIELDS: &[&str] = &[
 ];
 const POINT_FIELDS: &[&str] = &[
     "control",
+    "then",
     "at_ms",
     "sentence",
     "proof",
@@ -186,6 +187,7 @@ fn range(field: Field<'_>) -> Result<(u32, u32), Mistake> {
 fn point(name: &str, field: Field<'_>, texts: &mut Vec<String>) -> Result<String, Mistake> {
     let mut fields = field.fields()?.only(POINT_FIELDS)?;
     let setting = fields.required("control")?.text()?;
+    let then = fields.optional("then", Field::text)?;
     let statement = statement(&mut fields, texts)?;
     let nodes = fields.optional("nodes", |list| list.list(Field::number::<u16>))?;
     let nodes = nodes.unwrap_or_default();
@@ -199,7 +201,8 @@ fn point(name: &str, field: Field<'_>, texts: &mut Vec<String>) -> Result<String
     };
     Ok(format!(
         "PresetPoint {{ preset: {name:?}, statement: {statement}, nodes: &{nodes:?}, \
-         messages: {messages:?}, picture: Picture::{picture}, setting: {setting:?}, twin: {twin:?} }}"
+         messages: {messages:?}, picture: Picture::{picture}, setting: {setting:?}, \
+         then: {then:?}, twin: {twin:?} }}"
     ))
 }
 

@@ -53,6 +53,8 @@ pub struct PresetPoint {
     pub picture: Picture,
     /// The one control worth moving, as the value of the link parameter `figure`.
     pub setting: &'static str,
+    /// The further positions of that control, as the value of the link parameter `then`.
+    pub then: Option<&'static str>,
     /// The preset beside it, if it is one half of a comparison.
     pub twin: Option<&'static str>,
 }
@@ -88,8 +90,10 @@ impl PresetPoint {
         };
         let twin = self.twin.map(|name| format!("&twin={name}"));
         let twin = twin.unwrap_or_default();
+        let then = self.then.map(|positions| format!("&then={positions}"));
+        let then = then.unwrap_or_default();
         format!(
-            "?preset={}&figure={}{picture}{twin}",
+            "?preset={}&figure={}{then}{picture}{twin}",
             self.preset, self.setting
         )
     }

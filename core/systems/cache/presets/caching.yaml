@@ -10,6 +10,7 @@ preset:
   expects: { violated: [], answered: 60, views: 0 }
   point:
     control: n
+    then: "n:3"
 
 protocol: cache
 cast: { edges: 0 }

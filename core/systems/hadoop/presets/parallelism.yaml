@@ -10,6 +10,7 @@ preset:
   expects: { violated: [], answered: 1, views: { max: 3 } }
   point:
     control: n
+    then: "n:3"
 
 protocol: hadoop
 cast: { workers: 1 }

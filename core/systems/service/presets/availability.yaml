@@ -11,6 +11,7 @@ preset:
   expects: { violated: [], answered: { min: 45, max: 105 }, views: 0 }
   point:
     control: n
+    then: "n:2,n:4"
 
 protocol: service
 cast: { servers: 1 }

@@ -10,6 +10,7 @@ preset:
   expects: { violated: [no-single-point], answered: 11, views: 0 }
   point:
     control: providers
+    then: "providers:2"
 
 protocol: service
 cast: { servers: 2, providers: 1 }

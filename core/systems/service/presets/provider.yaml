@@ -10,6 +10,7 @@ preset:
   expects: { violated: [no-single-point], answered: 8, views: 0 }
   point:
     control: providers
+    then: "providers:2"
 
 protocol: service
 cast: { balancers: 0, servers: 1, providers: 1 }

@@ -10,6 +10,7 @@ preset:
   expects: { violated: [], answered: 26, views: 0 }
   point:
     control: n
+    then: "n:2,n:3"
 
 protocol: service
 cast: { servers: 1 }

@@ -123,15 +123,20 @@ impl State {
 
     /// Passes an action to its controller, or queues it. Ends any drag and closes the menu.
     pub(super) fn delegate(&mut self, action: Action) {
+        if !self.apply_by_controller(&action) {
+            self.loading.queued.push(action);
+        }
+    }
+
+    /// Like [`Self::delegate`], but returns false in place of queueing the action.
+    pub(super) fn apply_by_controller(&mut self, action: &Action) -> bool {
         settings::finish_search(self);
         (self.ui.tools.dragged, self.edits.field) = (None, None);
         let mut all = 0..self.loading.controllers.len();
         let is_applied =
-            self.is_restored() && all.any(|it| self.loading.controllers[it].1.apply(self, &action));
-        if !is_applied {
-            self.loading.queued.push(action);
-        }
+            self.is_restored() && all.any(|it| self.loading.controllers[it].1.apply(self, action));
         pointer::set_menu(self, None);
+        is_applied
     }
 
     pub(super) fn retry_queued(&mut self) {

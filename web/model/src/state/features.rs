@@ -30,7 +30,7 @@ pub mod stories;
 pub mod tally;
 pub mod twin;
 
-pub use figure::{Replaying, Tabulating};
+pub use figure::{Replaying, Tabulating, positions};
 
 /// What the features keep of one run.
 #[derive(Default)]

@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 /// A transparent slider lies over the dots, and so takes the pointer, touch and the arrow keys.
 pub(super) fn dots(context: &PageContext, figure: &FigureView) -> Html {
-    let last = figure.instant.as_ref().map_or(0, |own| own.lead.len());
-    let step = figure.step;
+    let dots = figure.dots();
+    let last = dots.count - 1;
+    let step = dots.now;
     let oninput = context.act.reform(|event: InputEvent| {
         let index = event
             .target_unchecked_into::<HtmlInputElement>()
@@ -36,13 +37,14 @@ pub(super) fn dots(context: &PageContext, figure: &FigureView) -> Html {
     let dot = |index: usize| {
         let class = classes!(
             (index <= step).then_some("past"),
-            (index == step).then_some("now")
+            (index == step).then_some("now"),
+            (index >= dots.steps).then_some("position")
         );
         html! { <i {class}></i> }
     };
     html! {
         <div class="steps">
-            if last > 0 {
+            if last > 0 && figure.instant.is_some() {
                 <span style={format!("--count:{}", last + 1)}>
                     { for (0..=last).map(dot) }
                     <input type="range" min="0" max={last.to_string()} value={step.to_string()} aria-label={t!("Step")}

@@ -23,7 +23,7 @@ use quorumscope_model::state::features::figure::{Illustrating, prebuilt};
 use quorumscope_model::state::snippet::LONG_SENTENCE;
 use quorumscope_model::state::{Controller, Signal, State};
 use quorumscope_model::view::View;
-use quorumscope_model::view::figure::{Button, FigureView};
+use quorumscope_model::view::figure::{Button, FigureView, Position};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -90,19 +90,39 @@ fn setting(context: &PageContext, figure: &FigureView, field: Field) -> Option<H
     let is_number = matches!(control, Control::Number(_));
     let switch = switch::of(&control).filter(|_| is_fixed || !is_number);
     let input = switch.unwrap_or_else(|| main_setting::widget(control));
-    Some(html! { <div key={field.name(spec)}>{ input }</div> })
+    let is_moved =
+        matches!(figure.further.shown(), Some(Position::Setting(own, _)) if *own == field);
+    Some(
+        html! { <div key={field.name(spec)} class={classes!(is_moved.then_some("moved"))}>{ input }</div> },
+    )
 }
 
-/// A button. Once it has nothing left to do, it resets the figure, and so keeps the focus.
-fn button(context: &PageContext, button: &Button, reset: Option<Callback<MouseEvent>>) -> Html {
-    let (title, onclick) = match button.is_spent {
-        true => (t!("Reset"), reset),
-        false => (
-            t(button.experiment.title),
-            Some(context.on(Change::Experiment(button.experiment))),
-        ),
+/// A button. Once it has nothing left to do, it resets the figure, and so keeps the focus. If the
+/// figure has pressed the button itself, the title stays and tells the reader what has changed.
+fn button(
+    context: &PageContext,
+    figure: &FigureView,
+    button: &Button,
+    reset: Option<Callback<MouseEvent>>,
+) -> Html {
+    let own = button.experiment.title;
+    let is_moved = figure.further.shown() == Some(&Position::Button(own));
+    let title = if button.is_spent && !is_moved {
+        t!("Reset")
+    } else {
+        t(own)
     };
-    html! { <div key={button.experiment.title}><button type="button" class="button act" {onclick}>{ title }</button></div> }
+    let onclick = if button.is_spent {
+        reset
+    } else {
+        Some(context.on(Change::Experiment(button.experiment)))
+    };
+    let pressed = (button.is_spent && is_moved).then_some("true");
+    html! {
+        <div key={own} class={classes!(is_moved.then_some("moved"))}>
+            <button type="button" class="button act" aria-pressed={pressed} {onclick}>{ title }</button>
+        </div>
+    }
 }
 
 /// Fetches what a change needs, while the reader reaches for a control.
@@ -121,7 +141,10 @@ fn full_page(view: &View, figure: &FigureView) -> String {
     let link = &*view.place_link;
     let (query, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
     let mut address = window::base_url() + query;
-    let handed = handover(view.scenario.spec.name, &query_of(&window::address()));
+    let mut parameters = query_of(&window::address());
+    // The further positions start from the author's run.
+    parameters.retain(|(name, _)| figure.original.is_none() || !name.eq_ignore_ascii_case("then"));
+    let handed = handover(view.scenario.spec.name, &parameters);
     let moment = figure
         .chosen_moment()
         .map(|at| format!("t={}", seconds(at)));
@@ -153,7 +176,7 @@ fn controls(context: &PageContext, figure: &FigureView) -> Html {
     let fields = figure.fields.iter();
     let settings = fields.filter_map(|field| setting(context, figure, *field));
     let mut all = Vec::from_iter(settings);
-    all.extend((figure.buttons.iter()).map(|own| button(context, own, reset.clone())));
+    all.extend((figure.buttons.iter()).map(|own| button(context, figure, own, reset.clone())));
     let reset = reset.filter(|_| figure.buttons.iter().all(|own| !own.is_spent));
     let class = classes!("figure-controls", (all.len() > 1).then_some("several"));
     let has_buttons = !figure.buttons.is_empty();

@@ -23,11 +23,11 @@ fn post_step(fields: &[(&str, JsValue)]) {
 
 #[component]
 pub(super) fn Reports(Props { figure }: &Props) -> Html {
-    let steps = figure.current().map(|instant| instant.lead.len() + 1);
-    let is_changed = figure.original.is_some();
-    // The host has no use for the instants of a run that a question has changed.
-    let at = figure.chosen_moment().filter(|_| !is_changed);
-    let position = (figure.step, steps, at, is_changed);
+    let dots = figure.dots();
+    let steps = figure.is_current.then_some(dots.count);
+    // The host has no use for the instants of any run but the author's.
+    let at = figure.chosen_moment().filter(|_| figure.original.is_none());
+    let position = (dots.now, steps, at, figure.is_changed_by_reader());
     use_effect_with(position, |&(step, steps, at, is_changed)| {
         if let Some(steps) = steps {
             post_step(&[

@@ -58,7 +58,7 @@ fn a_figure_has_its_options_and_only_a_chosen_moment() {
         setting: "latency".into(),
         shown: Shown::Chart("load"),
         caption: " a&b #1 ".into(),
-        is_alone: false,
+        ..FigureOptions::default()
     };
     let view = LinkView::at(Time(5_000));
     let link = figure_link(BASE, &run(), &view, &figure).unwrap();

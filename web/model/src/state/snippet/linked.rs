@@ -2,7 +2,7 @@
 
 use super::picture::Still;
 use super::{SIZE, Snippet, split_page};
-use crate::address::share::{Format, encoded, format_link, linked_picture};
+use crate::address::share::{Format, encoded, encoded_positions, format_link, linked_picture};
 use crate::scene::sentence_band::sentence_band;
 use crate::scene::svg::themed::{self, FILE_MARK, inert};
 use crate::ui::BottomPanel;
@@ -75,6 +75,7 @@ impl Snippet {
         let pairs = all.into_iter().map(|(name, value)| match name {
             // Its names and ranges need no escapes, and read better without.
             "figure" => format!("{name}={value}"),
+            "then" => format!("{name}={}", encoded_positions(&value)),
             _ => format!("{name}={}", encoded(&value)),
         });
         self.address(page, pairs)
@@ -94,7 +95,7 @@ impl Snippet {
         let mut all = self.attributes("");
         let has_own_axes = matches!(self.panel, BottomPanel::Chart(_));
         let is_any = !has_own_axes && !self.settings.contains(',');
-        all.retain(|(name, _)| *name != "lang" && (*name != "figure" || !is_any));
+        all.retain(|(name, _)| !["lang", "then"].contains(name) && (*name != "figure" || !is_any));
         all
     }
 

@@ -1,7 +1,7 @@
 //! A figure that is presented: one key goes through its steps, and back through the changes that
 //! the class has asked for.
 
-use super::stepping::{current, go_to};
+use super::stepping::{current, go_to, go_to_dot, with_dots};
 use crate::address::options::FirstStep;
 use crate::state::{State, pointer};
 use crate::ui::StepDirection;
@@ -26,6 +26,14 @@ pub(super) struct Presentation {
     restoring: Option<usize>,
     /// The presses that came while the steps were unknown.
     waiting: Vec<StepDirection>,
+}
+
+impl Presentation {
+    /// A position replaces what the class has changed, so going back no longer undoes that.
+    pub(super) fn forget_changes(&mut self) {
+        self.what_ifs.clear();
+        self.restoring = None;
+    }
 }
 
 /// Remembers the run and the step that a change has just left.
@@ -65,6 +73,8 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
     let presentation = &mut figure.presentation;
     let restored = presentation.restoring.take();
     let change = presentation.what_ifs.last_mut();
+    // After *Reset*, the figure must not return to the position at which it opened.
+    let is_opening = restored.is_none() && change.is_none() && figure.visited.run(1).is_none();
     let (step, glides) = match (restored, change) {
         (Some(step), _) => (step, false),
         (None, Some(change)) => {
@@ -82,11 +92,14 @@ pub(super) fn begin(state: &mut State, first: FirstStep) -> Option<()> {
         (None, None) => (first_step(first, instant), false),
     };
     // *Reset* has undone all of them, or the host page has sent the author's run only now.
-    if request.original.is_none() {
+    if !shown.is_changed_by_reader() {
         presentation.what_ifs.clear();
     }
     let waiting = std::mem::take(&mut presentation.waiting);
     go_to(state, step, glides);
+    if is_opening && step > point {
+        go_to_dot(state, step);
+    }
     for direction in waiting {
         turn(state, direction);
     }
@@ -107,15 +120,16 @@ fn first_step(first: FirstStep, instant: &TellingInstant) -> usize {
 pub(super) fn turn(state: &mut State, direction: StepDirection) {
     pointer::set_menu(state, None);
     state.ui.selection.select(None);
-    let Some(shown) = current(state) else {
+    let Some(shown) = with_dots(state) else {
         let presentation = &mut state.track.features.figure.presentation;
         return presentation.waiting.push(direction);
     };
     let figure = &mut state.track.features.figure;
     figure.change(|shown| shown.was_stepped = true);
     let is_undone = |change: &mut WhatIf| change.landing >= Some(shown.step);
+    let dots = shown.dots();
     match direction {
-        StepDirection::Forward if shown.lead_step().is_some() => go_to(state, shown.step + 1, true),
+        StepDirection::Forward if dots.now + 1 < dots.count => go_to_dot(state, dots.now + 1),
         StepDirection::Back
             if let Some(change) = figure.presentation.what_ifs.pop_if(is_undone) =>
         {
@@ -125,7 +139,7 @@ pub(super) fn turn(state: &mut State, direction: StepDirection) {
             state.track.session.replace(&change.run);
             state.on_run_changed();
         }
-        StepDirection::Back if shown.step > 0 => go_to(state, shown.step - 1, false),
+        StepDirection::Back if dots.now > 0 => go_to_dot(state, dots.now - 1),
         _ => figure.change(|shown| {
             shown.exit = Some((direction, shown.exit.map_or(0, |(_, count)| count + 1)));
         }),

@@ -68,8 +68,12 @@ impl Replays for Replaying {
         let instant = shown.current().filter(|instant| !instant.stands_alone)?;
         let (at, sentence) = (instant.at, Rc::clone(&instant.sentence));
         let run = Rc::clone(&figure.request.as_ref()?.run);
-        // A drag passes through many values, so the author's comes before the last.
-        let earlier = [Some(shown.original.clone()?), figure.former.clone()];
+        let earlier = match shown.further.shown() {
+            // The class has just seen the position before.
+            Some(_) => [figure.visited.run(shown.further.reached - 1).cloned(), None],
+            // A drag passes through many values, so the author's comes before the last.
+            None => [Some(shown.original.clone()?), figure.former.clone()],
+        };
         Some(Box::pin(async move {
             for older in earlier.iter().flatten() {
                 if let Some(moved) = Moved::of_setting(older, &run, &shown.fields, at).await {

@@ -1,6 +1,7 @@
 //! Moves a figure through its steps: by *Play*, or to the one that the reader has chosen.
 
 use super::film::{Film, Manner};
+use super::positions;
 use crate::action::{Navigation, StepChoice};
 use crate::playback::{Command, Pace, Pause};
 use crate::state::{SLICE_MS, State};
@@ -159,25 +160,46 @@ pub(super) fn play_frame(state: &mut State) -> Option<()> {
     Some(())
 }
 
-/// Goes to the step that the reader has chosen.
+/// The figure, if its dots are known. On the way to a position they are known before the steps.
+pub(super) fn with_dots(state: &State) -> Option<Rc<FigureView>> {
+    let shown = state.track.features.figure.shown();
+    shown.filter(|shown| shown.is_current || shown.further.goal.is_some())
+}
+
+/// Goes to the dot that the reader has chosen.
 pub(super) fn choose(state: &mut State, choice: StepChoice) {
-    let shown = current(state);
-    let step = match (choice, &shown) {
+    let dot = match (choice, with_dots(state)) {
         (StepChoice::Beside(direction), _) if state.options.present.is_some() => {
             return super::presenting::turn(state, direction);
         }
         (_, None) => return,
         (StepChoice::At(index), _) => index,
-        (StepChoice::Beside(StepDirection::Forward), Some(shown)) => shown.step + 1,
-        (StepChoice::Beside(StepDirection::Back), Some(shown)) => shown.step.saturating_sub(1),
+        (StepChoice::Beside(StepDirection::Forward), Some(shown)) => shown.dots().now + 1,
+        (StepChoice::Beside(StepDirection::Back), Some(shown)) => {
+            shown.dots().now.saturating_sub(1)
+        }
     };
     let figure = &mut state.track.features.figure;
     figure.change(|shown| shown.was_stepped = true);
-    go_to(
-        state,
-        step,
-        shown.is_some_and(|shown| step == shown.step + 1),
-    );
+    go_to_dot(state, dot);
+}
+
+/// Goes to the step or the position of a dot, or else to the last dot.
+pub(super) fn go_to_dot(state: &mut State, dot: usize) {
+    let Some(shown) = with_dots(state) else {
+        return;
+    };
+    let dots = shown.dots();
+    let dot = dot.min(dots.count - 1);
+    if shown.is_among_positions() {
+        positions::travel(state, dot);
+    } else if dot < dots.steps {
+        go_to(state, dot, dot == dots.now + 1);
+    } else {
+        let further = &shown.further;
+        let next_position = further.authors_steps + further.reached;
+        positions::travel(state, next_position + dot - dots.steps);
+    }
 }
 
 /// Goes to a step, or else the last. If it `glides`, it plays the way there, unless motion is reduced.

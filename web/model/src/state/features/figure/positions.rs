@@ -1,0 +1,168 @@
+//! Moves a figure's own controls through the positions that the parameter `then` lists.
+//!
+//! A position is one more step after the author's, and shows the point of its run. That run is the
+//! run of the position before, with one control moved as a reader would move it. A button acts at
+//! the point of the earlier run, so the figure reaches a new position by way of all earlier ones,
+//! and shows none of those. The runs are then kept. A position therefore has the same run after
+//! Page Down, after Page Up and after a reload.
+
+mod reading;
+
+pub(crate) use reading::edit;
+pub use reading::read;
+
+use super::{Work, stepping};
+use crate::action::{Action, Change, Navigation};
+use crate::playback::{Command, Pause};
+use crate::state::{State, settings};
+use crate::view::figure::Position;
+use quorumscope_engine::scenario::Scenario;
+use std::rc::Rc;
+
+/// The runs of the positions that the figure has visited, beginning with the author's run.
+#[derive(Default)]
+pub(super) struct Visited {
+    runs: Vec<Rc<Scenario>>,
+}
+
+impl Visited {
+    /// The run of a position; 0 is the author's.
+    pub(super) fn run(&self, position: usize) -> Option<&Rc<Scenario>> {
+        self.runs.get(position)
+    }
+
+    fn has(&self, position: usize, run: &Scenario) -> bool {
+        (self.run(position)).is_some_and(|own| own.canonical() == run.canonical())
+    }
+}
+
+/// Whether a figure waits for the code that presses a button.
+#[must_use]
+pub fn needs_editing(state: &State) -> bool {
+    matches!(state.track.features.figure.work, Work::Pressing)
+}
+
+/// Finds out whether a new run is that of a position. Any other change ends the way to one.
+pub(super) fn follow_run(state: &mut State, run: &Rc<Scenario>, is_authors: bool) {
+    let figure = &mut state.track.features.figure;
+    let Some(shown) = figure.shown().filter(|shown| !shown.further.all.is_empty()) else {
+        return;
+    };
+    // A host page may send the author's run after the figure has opened.
+    let is_other_figure = is_authors && !figure.visited.has(0, run);
+    if is_other_figure {
+        figure.visited.runs = vec![Rc::clone(run)];
+    }
+    let is_expected = !is_other_figure && figure.visited.has(shown.further.reached, run);
+    figure.change(|shown| {
+        let further = &mut shown.further;
+        further.is_left = !is_expected && !is_authors;
+        if !is_expected {
+            further.goal = None;
+        }
+        if !is_expected && is_authors {
+            further.reached = 0;
+        }
+    });
+}
+
+/// Sets out for a dot, in the numbering that has the author's steps and then all positions.
+pub(super) fn travel(state: &mut State, dot: usize) -> Option<()> {
+    let figure = &mut state.track.features.figure;
+    let shown = figure.shown()?;
+    let further = &shown.further;
+    let nearest = (further.position_of(dot)).min(figure.visited.runs.len().checked_sub(1)?);
+    figure.presentation.forget_changes();
+    figure.change(|shown| shown.further.goal = Some(dot));
+    if further.is_left || nearest != further.reached {
+        restore(state, nearest);
+    } else if shown.is_current || needs_editing(state) {
+        proceed(state);
+    }
+    Some(())
+}
+
+/// Moves the next control, or shows the goal if it belongs to the run on the stage. The steps of that
+/// run must be known.
+pub(super) fn proceed(state: &mut State) -> Option<()> {
+    let figure = &mut state.track.features.figure;
+    let shown = figure.shown()?;
+    let further = &shown.further;
+    let goal = further.goal?;
+    if further.position_of(goal) == further.reached {
+        figure.change(|shown| {
+            shown.further.goal = None;
+            shown.is_current = true;
+        });
+        super::compare(state);
+        let is_position = further.reached > 0;
+        stepping::go_to(state, if is_position { usize::MAX } else { goal }, false);
+        return Some(());
+    }
+    if figure.visited.run(further.reached + 1).is_some() {
+        restore(state, further.reached + 1);
+        return Some(());
+    }
+    // While a button waits for its code, each frame comes here again.
+    if shown.is_current {
+        stepping::go_to(state, usize::MAX, false);
+        state.track.session.continue_move(&mut || true);
+        let figure = &mut state.track.features.figure;
+        figure.change(|shown| shown.is_current = false);
+    }
+    let is_moved = match further.all.get(further.reached)? {
+        Position::Setting(field, value) => {
+            let authors = state.track.features.figure.visited.run(0)?;
+            // `read` has tried this edit. Should it fail all the same, the position repeats the run.
+            if let Ok(edit) = edit(*field, value, &state.track.scenario, authors) {
+                state.edits.field = None;
+                state.dispatch(Action::Edit(edit));
+                state.edits.field = None;
+            }
+            true
+        }
+        Position::Button(title) => {
+            let mut buttons = shown.buttons.iter();
+            let button = buttons.find(|button| button.experiment.title == *title)?;
+            state.apply_by_controller(&Change::Experiment(button.experiment).into())
+        }
+    };
+    if !is_moved {
+        state.track.features.figure.work = Work::Pressing;
+        return None;
+    }
+    settings::finish_search(state);
+    let run = Rc::clone(&state.track.scenario);
+    state.track.features.figure.visited.runs.push(run);
+    await_steps(state, further.reached + 1);
+    Some(())
+}
+
+/// Puts the run of a visited position on the stage.
+fn restore(state: &mut State, position: usize) {
+    let runs = &state.track.features.figure.visited.runs;
+    let run = Rc::clone(&runs[position]);
+    state.ui.side.original = Some(Rc::clone(&runs[0]));
+    let now = state.track.session.destination();
+    state.edits.field = None;
+    settings::finish_search(state);
+    state.track.session.replace(&run);
+    state.on_run_changed();
+    // The same instant is the nearest picture to the one that is coming.
+    state.navigate(&Navigation::PauseAt(now));
+    await_steps(state, position);
+}
+
+/// Lets the figure ask for the steps of the run on the stage, which is that of this position.
+fn await_steps(state: &mut State, position: usize) {
+    state.playback.apply(Command::Pause(Pause::Moment));
+    let figure = &mut state.track.features.figure;
+    figure.request = None;
+    figure.film = None;
+    figure.work = Work::Done;
+    figure.change(|shown| {
+        shown.is_current = false;
+        shown.further.reached = position;
+        shown.further.is_left = false;
+    });
+}
