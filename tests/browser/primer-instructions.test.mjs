@@ -73,7 +73,7 @@ const INSTRUCTIONS = [
     await goToStep(figure, hand, 0);
     assert.notEqual(await sentence(figure), result);
     await hand.press(figure.getByRole('button', { name: 'Play' }));
-    await figure.locator('.steps i:last-of-type.past').waitFor();
+    await figure.locator('.steps .now + .position').waitFor();
     await becomes(() => sentence(figure), result);
   }],
   ['In a drawing of computers, select one to crash it.', 'main > figure', async (figure, hand) => {

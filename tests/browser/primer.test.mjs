@@ -10,7 +10,7 @@ import { liveFigure } from './figures.mjs';
 import { accessible, becomes, fitsSideways, hasSavedDownloads, openHost, openPage } from './harness.mjs';
 import { DIST } from './site.mjs';
 
-const IDEAS = 33;
+const IDEAS = 36;
 const HTML = readFileSync(join(DIST, 'primer/index.html'), 'utf8');
 /** Only the shipped page has stills. */
 const WITH_STILLS = { skip: !HTML.includes('data:image/svg') && 'the development page has no stills' };

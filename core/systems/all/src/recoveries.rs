@@ -35,7 +35,7 @@ fn has_visitors_action(scenario: &Scenario) -> bool {
     scenario.script.iter().any(|action| action.must_act)
 }
 
-/// Whether an action cuts links for good, and the system can go on after their repair.
+/// Whether an action cuts links for the rest of the run, and the system can go on after their repair.
 fn is_healable(action: &FaultInjection, scenario: &Scenario) -> bool {
     // No repair resumes an exchange whose message was lost.
     let ends_exchange = scenario.spec.uses.one_exchange && !action.args.names("kinds").is_empty();
@@ -43,7 +43,8 @@ fn is_healable(action: &FaultInjection, scenario: &Scenario) -> bool {
         action.fault.name,
         names::PARTITION | names::ISOLATE | names::CUT
     );
-    cuts_links && action.until.is_none() && !ends_exchange
+    let outlasts_run = action.until.is_none_or(|end| end > scenario.until);
+    cuts_links && outlasts_run && !ends_exchange
 }
 
 fn leaves_links_cut(scenario: &Scenario) -> bool {

@@ -22,7 +22,7 @@ pub(crate) const ACCOUNTS: &[Written] = &[
         .given(has_heartbeats)
         .after(SILENCE)
         .concluding(),
-    Written::new(&["each-buries-the-other"], &[partition])
+    Written::new(&["each-buries-the-other"], &[partition, healed])
         .given(has_heartbeats)
         .after(TWO_SIDES),
     super::twins::CRASH_OR_DELAY,
@@ -107,6 +107,10 @@ const TWO_SIDES: &[WrittenStep] = &[
         Some(Step::new(silence(world).filter(|_| is_lasting)?, sentence))
     })
     .passage(BEATS),
+    WrittenStep::at(Trigger::Action(names::HEAL), |_| {
+        Some(t!("The partition heals. No node knows that until a heartbeat crosses.").into())
+    })
+    .optional(),
 ];
 
 /// A step about the central monitor and its only peer.
@@ -210,4 +214,24 @@ fn partition(world: &dyn World) -> Option<Step> {
         ),
     };
     (is_mutual || is_brief).then(|| Step::naming(last.at, say(template, &fields)))
+}
+
+/// A partition that is healed after it has caused suspicions, all of which are then withdrawn.
+fn healed(world: &dyn World) -> Option<Step> {
+    let [cut, heal] = &world.scenario().script[..] else {
+        return None;
+    };
+    if cut.fault.name != names::PARTITION || heal.fault.name != names::HEAL {
+        return None;
+    }
+    let mut last_withdrawal = None;
+    for suspicion in suspicions(world) {
+        let is_explained = (cut.at..=heal.at).contains(&suspicion.at);
+        let withdrawal = (suspicion.until).filter(|until| is_explained && *until >= heal.at)?;
+        last_withdrawal = last_withdrawal.max(Some(withdrawal));
+    }
+    let sentence = t!(
+        "The partition has healed, and heartbeats cross again. Every suspicion was wrong, and is now withdrawn."
+    );
+    Some(Step::new(last_withdrawal?, sentence))
 }

@@ -5,9 +5,11 @@ mod overlap;
 mod skew;
 mod split_brain;
 
+use crate::kinds;
 use crate::spec::properties;
 use crate::stage::schematic;
 use quorumscope_engine::analysis::operations::Operations;
+use quorumscope_engine::analysis::space_time::Arrow;
 use quorumscope_engine::declarations::account::{Moment, Step, Trigger, Written, WrittenStep};
 use quorumscope_engine::fault::{FaultInjection, names};
 use quorumscope_engine::model::protocol::Claim;
@@ -17,9 +19,12 @@ use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, issued_requests};
 
 pub(crate) const ACCOUNTS: &[Written] = &[
-    Written::new(&["read-after-restart"], &[read_after_restart])
-        .after(MISSED_WRITE)
-        .concluding(),
+    Written::new(
+        &["read-after-restart"],
+        &[repaired_after_restart, read_after_restart],
+    )
+    .after(MISSED_WRITE)
+    .concluding(),
     split_brain::TWO_WRITES,
     split_brain::STILL_SPLIT,
     overlap::LAGGING_REPLICA,
@@ -67,6 +72,32 @@ fn write_without_it(moment: Moment<'_>) -> Option<Step> {
     let template = text!("A write completes without {node}: the others are a write quorum.");
     let sentence = about_crashed(moment, template).filter(|_| is_missed)?;
     Some(Step::new(moment.at, sentence))
+}
+
+/// The same read as in [`read_after_restart`], if it has sent the latest value to that replica.
+fn repaired_after_restart(world: &dyn World) -> Option<Step> {
+    let read_at = read_after_restart(world)?.at;
+    let node = crash(world)?.args.node("node")?;
+    let read = issued_requests(world).find(|request| request.op.read)?;
+    let mut arrows = world.event_log().events.iter().filter_map(Arrow::of);
+    let repair = arrows.find(|arrow| {
+        let transit = arrow.transit;
+        world.kinds()[usize::from(transit.kind)].name == kinds::REPAIR.name
+            && transit.from == read.op.client
+            && transit.to == node
+            && transit.sent == read_at
+            && arrow.lost.is_none()
+    })?;
+    let (_, result) = read.response?;
+    let fields = Fields::new(&world.scenario().membership)
+        .node("node", node)
+        .text("value", Operations::of(world).result(read.op, result)?);
+    let template = text!(
+        "Read repair: the client sends the latest value to {node}, whose answer was stale. {Node} has caught up, and stores {value}."
+    );
+    let mut point = Step::naming(repair.ended, say(template, &fields));
+    point.nodes.push(read.op.client);
+    Some(point)
 }
 
 /// The only read, after the only restart of a replica that was down during the last write.

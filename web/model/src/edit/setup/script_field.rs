@@ -64,6 +64,7 @@ impl ScriptField {
         match self.parameter {
             DURATION => t!("Duration").into(),
             "ppm" => t!("Clock drift").into(),
+            "offset_ms" => t!("Clock skew").into(),
             "mttf_ms" => t!("Time to failure").into(),
             "mttr_ms" => t!("Time to repair").into(),
             "per_mille" => t!("Rate").into(),
@@ -80,7 +81,8 @@ impl ScriptField {
         match self.parameter {
             "ppm" => "ppm",
             "per_mille" => "‰",
-            _ if self.is_time() => "ms",
+            // A time that can be negative is declared as a number.
+            name if self.is_time() || name.ends_with("_ms") => "ms",
             _ => "",
         }
     }

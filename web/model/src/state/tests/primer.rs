@@ -10,14 +10,16 @@ mod ideas;
 mod marks;
 mod orders;
 mod pictures;
+mod slides;
 
 use super::Page;
 use figure::Figure;
 use quorumscope_course::search::primer::{Block, Section, opening, sections};
 
-const CLAIMS: [&str; 2] = [
+const CLAIMS: [&str; 3] = [
     include_str!("primer/ideas.rs"),
     include_str!("primer/failures.rs"),
+    include_str!("primer/slides.rs"),
 ];
 
 /// The text and the query of each link of a section to the page.
@@ -52,7 +54,7 @@ fn section(anchor: &str) -> Section {
 
 #[test]
 fn each_section_has_one_figure_a_test_and_80_to_200_words() {
-    assert_eq!(sections().count(), 33);
+    assert_eq!(sections().count(), 36);
     for section in sections() {
         let anchor = section.anchor;
         assert_eq!(section.figures().count(), 1, "{anchor}");
@@ -65,10 +67,14 @@ fn each_section_has_one_figure_a_test_and_80_to_200_words() {
 }
 
 #[test]
-fn the_title_counts_the_figures_and_the_first_stands_under_at_most_60_words() {
-    let all = sections().chain([opening()]).flat_map(Section::figures);
-    assert_eq!(all.count(), 34);
-    assert!(opening().heading.contains("thirty-four"));
+fn the_text_takes_about_twenty_minutes() {
+    const WORDS_PER_MINUTE: usize = 210;
+    let total: usize = sections().chain([opening()]).map(words).sum();
+    assert!(total <= 20 * WORDS_PER_MINUTE, "{total} words");
+}
+
+#[test]
+fn the_first_figure_stands_under_at_most_60_words() {
     let [Block::Paragraph(text), Block::Figure { .. }, ..] = Vec::from_iter(opening().blocks())[..]
     else {
         panic!("one paragraph stands before the first figure");
@@ -84,9 +90,10 @@ fn each_figure_says_something_else_when_a_control_moves_from_end_to_end() {
         let pressed = Figure::of(anchor).pressed();
         assert!(!controls.is_empty() || pressed.is_some(), "{anchor}");
         for name in &controls {
+            // A control may matter only once the figure has moved another, as read repair does.
             let ends = Figure::of(anchor).ends(name);
             let [low, high] = ends.map(|value| {
-                let figure = Figure::of(anchor).with(name, value);
+                let figure = Figure::before_moving(anchor, name).with(name, value);
                 format!(
                     "{} {} {:?}",
                     figure.sentence(),

@@ -6,6 +6,7 @@ use super::super::Page;
 use super::super::captions::file;
 use super::{Figure, opening, sections};
 use crate::edit::setup::byzantine_nodes;
+use crate::view::table_figure::TableData;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::broken;
@@ -84,9 +85,12 @@ fn is_true(figure: &Figure) -> bool {
 
 /// Whether an author has written its ending, and steps lead there.
 fn is_written(figure: &Figure) -> bool {
-    let has_own_words = !figure.verdicts().is_empty() || figure.table().is_some();
+    // The steps of an audit are the messages of its proof.
+    let has_no_proof =
+        matches!(figure.table_data(), Some(TableData::Audit(evidence)) if !evidence.is_signed);
+    let has_own_words = !figure.verdicts().is_empty() || figure.table_data().is_some();
     (has_own_words || super::super::experiments::written(figure.finished().scenario()).is_some())
-        && !figure.lead().is_empty()
+        && (!figure.lead().is_empty() || has_no_proof)
 }
 
 fn steps(figure: &Figure) -> String {

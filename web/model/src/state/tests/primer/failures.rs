@@ -1,6 +1,7 @@
 //! The claims of the sections on failures and on agreement.
 
 use super::Figure;
+use crate::edit::setup::ScriptField;
 use crate::failure_table::{Class, Row};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::space_time::Arrow;
@@ -16,7 +17,7 @@ use quorumscope_testkit::assertions::sent;
 use quorumscope_testkit::broken;
 
 /// Each suspicion up to the picture: when, by whom and of whom.
-fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
+pub(super) fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
     let history = figure.world(|world| world.history().to_vec());
     let all = history.iter().filter_map(|past| match past.annotation {
         Annotation::Suspects(peer, true) => Some((past.at, past.node.0, peer.0)),
@@ -26,7 +27,7 @@ fn suspicions(figure: &Figure) -> Vec<(Time, u16, u16)> {
 }
 
 /// The messages that have arrived or were lost by the picture's instant.
-fn arrows(figure: &Figure) -> Vec<Arrow> {
+pub(super) fn arrows(figure: &Figure) -> Vec<Arrow> {
     let world = figure.finished();
     let all = world.event_log().events.iter().filter_map(Arrow::of);
     all.filter(|arrow| arrow.ended <= figure.now()).collect()
@@ -38,17 +39,17 @@ fn heard(figure: &Figure, until: Time) -> Vec<Time> {
     arrivals.filter(|at| *at <= until).collect()
 }
 
-fn is_everyone_up(figure: &Figure) -> bool {
+pub(super) fn is_everyone_up(figure: &Figure) -> bool {
     let nodes = (0..figure.scenario().total_nodes()).map(NodeId);
     figure.world(|world| nodes.into_iter().all(|node| world.node_status(node).up))
 }
 
-fn violates(figure: &Figure, property: &str) -> bool {
+pub(super) fn violates(figure: &Figure, property: &str) -> bool {
     broken(&*figure.finished()).contains(&property)
 }
 
 /// Whether each twin passes its test.
-fn passes(figure: &Figure) -> Vec<bool> {
+pub(super) fn passes(figure: &Figure) -> Vec<bool> {
     Vec::from_iter(figure.verdicts().iter().map(|(passes, _)| *passes))
 }
 
@@ -58,7 +59,7 @@ fn assert_says(figure: &Figure, words: &str) {
 }
 
 /// How often a rule is applied in the whole run.
-fn uses(figure: &Figure, rule: &str) -> usize {
+pub(super) fn uses(figure: &Figure, rule: &str) -> usize {
     let world = figure.finished();
     let events = world.event_log().events.iter();
     events.filter(|event| applies_rule(event, rule)).count()
@@ -83,14 +84,31 @@ fn a_later_write_is_lost_only_if_the_skew_exceeds_its_lead() {
 }
 
 #[test]
+fn the_slider_of_the_skew_has_its_term_and_a_unit() {
+    let fields = ScriptField::all(Figure::of("skew").scenario());
+    let skew = fields
+        .iter()
+        .find(|own| own.name() == "set-clock.offset_ms");
+    assert_eq!(skew.unwrap().label(), "Clock skew");
+    assert_eq!(skew.unwrap().unit(), "ms");
+}
+
+#[test]
 fn a_lost_task_runs_again_and_sooner_after_a_shorter_wait() {
-    let [short, long] = Figure::at_ends("lost-task").map(|figure| {
+    let [min, max] = Figure::of("lost-task").ends("dead_after_ms");
+    let [min, max] = [min, max].map(|end| end.parse::<u32>().unwrap());
+    // The first tenth of the slider has an effect too.
+    let times = [min, min + (max - min) / 10, max].map(|wait| {
+        let figure = Figure::at("lost-task", wait);
         assert_eq!(uses(&figure, "again"), 1);
         assert_says(&figure, "runs again on");
         assert!(broken(&*figure.finished()).is_empty());
         figure.metric("finished_ms")
     });
-    assert!(short < long);
+    assert!(
+        times.is_sorted_by(|less, more| less + 200.0 < *more),
+        "{times:?}"
+    );
 }
 
 #[test]
@@ -237,8 +255,12 @@ fn the_last_sender_attacks_alone_however_many_acknowledgements_there_are() {
 
 #[test]
 fn each_side_of_a_partition_suspects_the_other_and_not_its_own() {
-    let [brief, long] = Figure::at_ends("partition");
-    for figure in [Figure::of("partition"), long] {
+    let lasting = |duration: u32| {
+        let link = "?preset=each-buries-the-other&figure=partition.duration";
+        Figure::at_link("partition", link).with("partition.duration_ms", duration)
+    };
+    let brief = lasting(50);
+    for figure in [Figure::of("partition"), lasting(1500)] {
         let sides = figure.scenario().script[0].args.groups("groups");
         let is_first = |node: u16| sides[0].contains(&NodeId(node));
         let all = suspicions(&figure);

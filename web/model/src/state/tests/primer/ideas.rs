@@ -10,12 +10,12 @@ use quorumscope_engine::world::{self, World, issued_requests};
 use quorumscope_export::link::read_over;
 use quorumscope_systems::metrics_of;
 
-fn failed(figure: &Figure) -> usize {
+pub(super) fn failed(figure: &Figure) -> usize {
     Requests::of(&*figure.finished()).failed
 }
 
 /// The nodes of the role with this plural.
-fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
+pub(super) fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
     let scenario = figure.scenario();
     let mut roles = scenario.spec.roles.iter();
     let role = roles.position(|role| role.plural == plural).unwrap();
@@ -23,7 +23,7 @@ fn nodes(figure: &Figure, plural: &str) -> Vec<NodeId> {
 }
 
 /// How often the nodes of a role crash in the whole run.
-fn crashes(figure: &Figure, plural: &str) -> u32 {
+pub(super) fn crashes(figure: &Figure, plural: &str) -> u32 {
     let world = figure.finished();
     let each = nodes(figure, plural).into_iter();
     each.map(|node| world.node_status(node).crashes).sum()

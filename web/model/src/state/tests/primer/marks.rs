@@ -96,9 +96,11 @@ fn red_line(mark: &Mark) -> Option<Rect> {
 
 #[test]
 fn neither_a_stem_nor_a_cross_strikes_through_a_text() {
+    let link = "?preset=each-buries-the-other&figure=partition.duration";
+    let brief_partition = Figure::at_link("partition", link).with("partition.duration_ms", 50);
     for (figure, words) in [
         (Figure::of("delegation"), "They run this"),
-        (Figure::at("partition", 50), "heartbeat"),
+        (brief_partition, "heartbeat"),
     ] {
         let present = &figure.view().present;
         let mut is_written = false;
