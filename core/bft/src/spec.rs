@@ -28,6 +28,7 @@ pub const fn equivocate(description: &'static str) -> Behaviour {
         rule(scope, ByzantineAct::Lie("equivocate"))
     })
     .title("Double proposal")
+    .misdeed("{Who} {who:was a traitor|were traitors} and sent conflicting proposals.")
     .description(description)
     .parameters(&[TO, PER_MILLE])
 }
@@ -39,6 +40,7 @@ pub const fn double_vote(description: &'static str) -> Behaviour {
         rule(scope, ByzantineAct::Lie("double-vote"))
     })
     .title("Double vote")
+    .misdeed("{Who} {who:was a traitor|were traitors} and voted twice.")
     .description(description)
     .parameters(&[TO, PER_MILLE])
 }
@@ -83,18 +85,23 @@ pub const CORRUPT_REPLY: Behaviour = Behaviour::new("corrupt-reply", |scope| {
     rule(scope, ByzantineAct::Lie(lie))
 })
 .title("Corrupt reply")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent wrong results to clients.")
 .description("Replies to clients with a wrong result.")
 .parameters(&[TO, PER_MILLE, RESULT]);
 
 /// A server proposes although another one leads.
 pub const OUT_OF_TURN: Behaviour = Behaviour::strategy("out-of-turn")
     .title("Proposal out of turn")
+    .misdeed("{Who} {who:was a traitor|were traitors} and proposed out of turn.")
     .description("Proposes an empty block whenever it is another node's turn.")
     .nodes(NodeFilter::Serving);
 
 /// A leader proposes [altered](crate::request::altered) requests.
 pub const INVALID_BLOCK: Behaviour = Behaviour::strategy("invalid-block")
     .title("Invalid block")
+    .misdeed(
+        "{Who} {who:was a traitor|were traitors} and proposed requests that no client had signed.",
+    )
     .description(
         "Alters the requests that it proposes, so that their signatures do not match, and votes \
          for such blocks.",

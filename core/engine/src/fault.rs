@@ -36,7 +36,7 @@ pub struct Fault {
     pub name: &'static str,
     /// A title for menus.
     pub title: &'static str,
-    /// Its noun phrase for narration, such as "the crash".
+    /// Its name in the label of a run, as in "Without the crash".
     pub noun: &'static str,
     /// Its effect on the run, in one sentence.
     pub description: &'static str,
@@ -86,6 +86,9 @@ pub struct Behaviour {
     pub title: &'static str,
     /// What the Byzantine node does, in one sentence.
     pub description: &'static str,
+    /// The sentence with which an ending names this behaviour as a cause: a template in the past
+    /// tense, with the field `who`. If it is empty, the ending gives the title instead.
+    pub misdeed: &'static str,
     /// Which of the corruptible nodes can have it.
     pub by: NodeFilter,
     /// Its parameters.
@@ -129,6 +132,7 @@ impl Behaviour {
             name,
             title: name,
             description: "",
+            misdeed: "",
             by: NodeFilter::Serving,
             parameters: &[],
             plan,
@@ -146,6 +150,7 @@ impl Behaviour {
     setters! {
         title: &'static str,
         description: &'static str,
+        misdeed: &'static str,
         parameters: &'static [Parameter],
     }
 

@@ -93,6 +93,7 @@ const MINE: Fault = ACTION
 
 const DOUBLE_SPEND: Behaviour = Behaviour::strategy("double-spend")
     .title("Double spend")
+    .misdeed("{Who} {who:was a traitor|were traitors} and tried to spend a coin twice.")
     .description("Mines a secret branch to undo a confirmed payment.")
     .parameters(&[
         Parameter::new("give_up", ParameterType::Number { min: 1, max: 1000 })
@@ -103,6 +104,7 @@ const DOUBLE_SPEND: Behaviour = Behaviour::strategy("double-spend")
 
 const SELFISH: Behaviour = Behaviour::strategy("selfish")
     .title("Selfish mining")
+    .misdeed("{Who} {who:was a traitor|were traitors} and kept new blocks secret.")
     .description("Withholds its blocks until they make honest blocks stale.");
 
 /// The strategy that a `corrupt` action selects.

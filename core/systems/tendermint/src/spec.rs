@@ -95,12 +95,14 @@ const SENTENCES: Sentences = Sentences {
 /// A validator runs the algorithm without the conditions in lines 23 and 29.
 pub(crate) const AMNESIA: Behaviour = Behaviour::strategy("amnesia")
     .title("Amnesia")
+    .misdeed("{Who} {who:was a traitor|were traitors} and voted against {who:its own lock|their own locks}.")
     .description("Ignores its lock, and prevotes for whatever a later round proposes.")
     .nodes(NodeFilter::Serving);
 
 /// A proposer claims a valid round, which would override the locks if line 28 took its word.
 pub(crate) const FALSE_POLKA: Behaviour = Behaviour::strategy("false-polka")
     .title("False polka")
+    .misdeed("{Who} {who:was a traitor|were traitors} and claimed prevotes that were never cast.")
     .description(
         "Proposes another value, and claims with only its own prevote that it had a polka in the \
          round before.",
@@ -110,6 +112,7 @@ pub(crate) const FALSE_POLKA: Behaviour = Behaviour::strategy("false-polka")
 /// A validator finds no value valid in lines 23 and 29.
 pub(crate) const REJECT_BLOCKS: Behaviour = Behaviour::strategy("reject-blocks")
     .title("Reject every block")
+    .misdeed("{Who} {who:was a traitor|were traitors} and rejected every block.")
     .description(
         "Treats every proposal as invalid, and prevotes nil. A third of the validators can halt \
          the chain that way.",

@@ -11,6 +11,7 @@ pub const DELAY: Behaviour = Behaviour {
     name: "delay",
     title: "Delay",
     description: "Sends some of its messages late.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and sent messages late.",
     by: NodeFilter::Corruptible,
     parameters: &[
         KINDS,

@@ -10,6 +10,7 @@ pub const PUPPET: Behaviour = Behaviour {
     name: "puppet",
     title: "You decide",
     description: "Holds each message back until you decide what each recipient gets.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and sent what the user chose.",
     by: NodeFilter::Corruptible,
     parameters: &[KINDS, TO],
     plan: |scope| rule(scope, ByzantineAct::Await),

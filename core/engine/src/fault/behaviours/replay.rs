@@ -11,6 +11,7 @@ pub const REPLAY: Behaviour = Behaviour {
     name: "replay",
     title: "Replay",
     description: "Sends its old messages a second time.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and sent old messages again.",
     by: NodeFilter::Corruptible,
     parameters: &[
         KINDS,

@@ -10,6 +10,7 @@ pub const SILENT: Behaviour = Behaviour {
     name: "silent",
     title: "Silent",
     description: "Sends nothing at all.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and stayed silent.",
     by: NodeFilter::Corruptible,
     parameters: &[],
     plan: |scope| rule(scope, ByzantineAct::Withhold),

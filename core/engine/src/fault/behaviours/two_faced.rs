@@ -13,6 +13,7 @@ pub const TWO_FACED: Behaviour = Behaviour {
     title: "Two-faced",
     description: "Equivocates, showing each group of correct nodes a different but self-consistent behaviour. \
         Several two-faced nodes collude.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and told different nodes different things.",
     by: NodeFilter::Serving,
     parameters: &[Parameter::optional(
         "camps",

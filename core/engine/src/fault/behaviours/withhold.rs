@@ -10,6 +10,7 @@ pub const WITHHOLD: Behaviour = Behaviour {
     name: "withhold",
     title: "Withhold",
     description: "Omits some of the messages it should send.",
+    misdeed: "{Who} {who:was a traitor|were traitors} and withheld messages.",
     by: NodeFilter::Corruptible,
     parameters: &[KINDS, TO, PER_MILLE],
     plan: |scope| rule(scope, ByzantineAct::Withhold),

@@ -15,6 +15,7 @@ pub(super) const ALL: &[&Behaviour] = &[
 
 const FLIP: Behaviour = Behaviour::new("flip", |scope| rule(scope, ByzantineAct::Lie("flip")))
     .title("Opposite order")
+    .misdeed("{Who} {who:was a traitor|were traitors} and sent the opposite order.")
     .description("Sends the opposite of what a loyal general would send.")
     .nodes(NodeFilter::Corruptible)
     .parameters(&[TO]);
@@ -22,6 +23,7 @@ const ATTACK: Behaviour = Behaviour::new("always-attack", |scope| {
     rule(scope, ByzantineAct::Lie("attack"))
 })
 .title("Always ATTACK")
+.misdeed("{Who} {who:was a traitor|were traitors} and always sent ATTACK.")
 .description("Sends ATTACK, whatever he received.")
 .nodes(NodeFilter::Corruptible)
 .parameters(&[TO]);
@@ -29,17 +31,20 @@ const RETREAT: Behaviour = Behaviour::new("always-retreat", |scope| {
     rule(scope, ByzantineAct::Lie("retreat"))
 })
 .title("Always RETREAT")
+.misdeed("{Who} {who:was a traitor|were traitors} and always sent RETREAT.")
 .description("Sends RETREAT, whatever he received.")
 .nodes(NodeFilter::Corruptible)
 .parameters(&[TO]);
 const BOTH: Behaviour = Behaviour::new("both", |scope| rule(scope, ByzantineAct::Lie("both")))
     .title("Both orders")
+    .misdeed("{Who} {who:was a traitor|were traitors} and sent both ATTACK and RETREAT.")
     .description("Sends both ATTACK and RETREAT to each recipient.")
     .nodes(NodeFilter::Corruptible)
     .parameters(&[TO]);
 const RANDOM: Behaviour =
     Behaviour::new("random", |scope| rule(scope, ByzantineAct::Lie("random")))
         .title("Random orders")
+        .misdeed("{Who} {who:was a traitor|were traitors} and sent random orders.")
         .description("Sends each recipient a random order.")
         .nodes(NodeFilter::Corruptible)
         .parameters(&[TO]);
@@ -60,6 +65,7 @@ const SPLIT: Behaviour = Behaviour::new("split", |scope| {
     plan_of(rules)
 })
 .title("Conflicting orders")
+.misdeed("{Who} {who:was a traitor|were traitors} and chose a separate order for each recipient.")
 .description("Equivocates: sends ATTACK to some generals and RETREAT to the others.")
 .nodes(NodeFilter::Corruptible)
 .parameters(&[
@@ -76,6 +82,7 @@ const SLEEPER: Behaviour = Behaviour::new("sleeper", |scope| {
     rule(scope, ByzantineAct::LieWith("late-flip", round))
 })
 .title("Loyal at first")
+.misdeed("{Who} {who:was a traitor|were traitors} and began to lie in a later round.")
 .description("Acts loyally at first, then sends the opposite order.")
 .nodes(NodeFilter::Corruptible)
 .parameters(&[
@@ -88,6 +95,7 @@ const SLEEPER: Behaviour = Behaviour::new("sleeper", |scope| {
 
 const TABLE: Behaviour = Behaviour::new("table", table)
     .title("Strategy table")
+    .misdeed("{Who} {who:was a traitor|were traitors} and sent the orders that a table listed.")
     .description(
         "Sends the order that a table lists for each path and recipient, and nothing otherwise.",
     )

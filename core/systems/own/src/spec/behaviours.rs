@@ -38,6 +38,7 @@ const TWO_FACED: Behaviour = behaviours::TWO_FACED
 
 const PROGRAM: Behaviour = Behaviour::strategy("program")
     .title("Second program")
+    .misdeed("{Who} {who:was a traitor|were traitors} and ran another program.")
     .description("Runs another file of the code in place of the main file.")
     .parameters(&[Parameter::new("file", ParameterType::TEXT)
         .title("File")

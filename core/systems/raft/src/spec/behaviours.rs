@@ -37,18 +37,23 @@ fn with_repeated_elections(scope: &Scope<'_>, lie: &'static str) -> ByzantinePla
 
 const USURP: Behaviour = Behaviour::new("usurp", |scope| with_repeated_elections(scope, "usurp"))
     .title("Unelected leader")
+    .misdeed(
+        "{Who} {who:was a traitor|were traitors} and claimed to be the leader without an election.",
+    )
     .description("Claims to be leader without an election, and sends its own log.")
     .parameters(&[EVERY, TO, PER_MILLE]);
 const FALSE_LOG: Behaviour = Behaviour::new("false-log", |scope| {
     with_repeated_elections(scope, "false-log")
 })
 .title("False log claim")
+.misdeed("{Who} {who:was a traitor|were traitors} and falsely claimed to have the newest log.")
 .description("Claims the most up-to-date log in RequestVote, to bypass the election restriction.")
 .parameters(&[EVERY, TO, PER_MILLE]);
 const TWO_STORIES: Behaviour = Behaviour::new("two-stories", |scope| {
     rule(scope, ByzantineAct::Lie("two-stories"))
 })
 .title("Equivocation")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent conflicting log entries.")
 .description(
     "Equivocates as leader, sending every second server a conflicting entry marked as committed.",
 )
@@ -57,29 +62,34 @@ const VOTES: Behaviour = Behaviour::new("votes-for-all", |scope| {
     rule(scope, ByzantineAct::Lie("votes-for-all"))
 })
 .title("Double voting")
+.misdeed("{Who} {who:was a traitor|were traitors} and voted for every candidate.")
 .description("Grants its vote to every candidate, even within one term.")
 .parameters(&[TO, PER_MILLE]);
 const YES: Behaviour = Behaviour::new("yes-to-all", |scope| {
     rule(scope, ByzantineAct::Lie("yes-to-all"))
 })
 .title("False acknowledgements")
+.misdeed("{Who} {who:was a traitor|were traitors} and agreed to every entry and every candidate.")
 .description("Acknowledges every entry, stored or not, and votes for every candidate.")
 .parameters(&[TO, PER_MILLE]);
 const TERMS: Behaviour = Behaviour::new("huge-terms", |scope| {
     rule(scope, ByzantineAct::Lie("huge-terms"))
 })
 .title("Inflated terms")
+.misdeed("{Who} {who:was a traitor|were traitors} and replied with inflated terms.")
 .description("Replies with a term that is 1000 too high, which forces the leader to step down.")
 .parameters(&[TO, PER_MILLE]);
 const BEATS: Behaviour = Behaviour::new("beats-only", |scope| {
     rule(scope, ByzantineAct::Lie("beats-only"))
 })
 .title("Heartbeats only")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent heartbeats, but no log entries.")
 .description("Sends heartbeats as leader, but replicates no entries.")
 .parameters(&[TO, PER_MILLE]);
 const ANSWERS: Behaviour = Behaviour::new("false-answer", |scope| {
     rule(scope, ByzantineAct::Lie("false-answer"))
 })
 .title("Wrong replies")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent wrong results to clients.")
 .description("Returns wrong results to clients when it is leader.")
 .parameters(&[TO, PER_MILLE]);

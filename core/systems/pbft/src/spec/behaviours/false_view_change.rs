@@ -21,6 +21,7 @@ pub(super) const FALSE_VIEW_CHANGE: Behaviour = Behaviour::new("false-view-chang
     }
 })
 .title("Spurious view change")
+.misdeed("{Who} {who:was a traitor|were traitors} and asked for needless view changes.")
 .description("Repeatedly sends VIEW-CHANGE messages although the primary works.")
 .parameters(&[
     Parameter::new("every_ms", ParameterType::Period)

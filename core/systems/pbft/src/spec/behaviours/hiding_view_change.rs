@@ -8,5 +8,6 @@ pub(super) const HIDING_VIEW_CHANGE: Behaviour = Behaviour::new("hiding-view-cha
     rule(scope, ByzantineAct::Lie("hidden-prepared"))
 })
 .title("Hidden certificates")
+.misdeed("{Who} {who:was a traitor|were traitors} and hid prepared requests in a view change.")
 .description("Omits its prepared certificates from its VIEW-CHANGE.")
 .parameters(&[TO, PER_MILLE]);

@@ -11,6 +11,7 @@ pub(super) const IGNORED_CLIENT: Behaviour =
         ..ByzantinePlan::default()
     })
     .title("Censor a client")
+    .misdeed("{Who} {who:was a traitor|were traitors} and ignored a client.")
     .description("Ignores one client and serves the others.")
     .parameters(&[
         Parameter::new("client", ParameterType::Node(NodeFilter::Requesting))

@@ -8,6 +8,7 @@ pub(super) const LYING_CHECKPOINT: Behaviour = Behaviour::new("lying-checkpoint"
     rule(scope, ByzantineAct::Lie("lying-checkpoint"))
 })
 .title("Wrong checkpoints")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent false checkpoints.")
 .description(
     "Sends CHECKPOINTs with the digest of a wrong state. Several such replicas collude: they \
      report the same wrong state and withhold the proof of the correct one.",

@@ -8,5 +8,6 @@ pub(super) const LYING_NEW_VIEW: Behaviour = Behaviour::new("lying-new-view", |s
     rule(scope, ByzantineAct::Lie("lying-new-view"))
 })
 .title("Invalid NEW-VIEW")
+.misdeed("{Who} {who:was a traitor|were traitors} and left prepared requests out of a NEW-VIEW.")
 .description("Omits prepared requests from its NEW-VIEW.")
 .parameters(&[TO, PER_MILLE]);

@@ -10,6 +10,7 @@ pub(super) const LYING_STATE: Behaviour = Behaviour::new("lying-state", |scope| 
     rule(scope, ByzantineAct::Lie(lie))
 })
 .title("Wrong state")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent a false state during state transfer.")
 .description("Sends a wrong or stale state during state transfer.")
 .parameters(&[
     Parameter::new(

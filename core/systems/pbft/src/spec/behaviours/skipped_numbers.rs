@@ -10,6 +10,7 @@ pub(super) const SKIPPED_NUMBERS: Behaviour = Behaviour::new("skipped-numbers", 
     rule(scope, ByzantineAct::LieWith("far-number", ahead))
 })
 .title("Skipped sequence numbers")
+.misdeed("{Who} {who:was a traitor|were traitors} and skipped sequence numbers.")
 .description(
     "Skips sequence numbers as primary. Nothing after a gap can be executed, and with large \
      steps all numbers would soon be used up.",

@@ -21,6 +21,7 @@ pub(super) const SLOW_PRIMARY: Behaviour = Behaviour::new("slow-primary", |scope
     }
 })
 .title("Slow primary")
+.misdeed("{Who} {who:was a traitor|were traitors} and delayed proposals.")
 .description(
     "Proposes late when it is primary: just under the timeout, so that nobody replaces it.",
 )

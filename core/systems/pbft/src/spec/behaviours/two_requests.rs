@@ -28,6 +28,7 @@ pub(super) const TWO_REQUESTS: Behaviour = Behaviour::new("two-requests", |scope
     }
 })
 .title("Conflicting requests")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent different requests with one timestamp.")
 .description(
     "Sends two different requests with the same timestamp: one to some replicas, the other to \
      the rest.",

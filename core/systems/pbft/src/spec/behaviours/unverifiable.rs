@@ -15,6 +15,7 @@ pub(in crate::spec) const UNVERIFIABLE: Behaviour = Behaviour::new("unverifiable
     rule(scope, ByzantineAct::LieWith("unverifiable", mask))
 })
 .title("Unverifiable requests")
+.misdeed("{Who} {who:was a traitor|were traitors} and sent requests that some replicas could not verify.")
 .description(
     "Authenticates its requests so that only some replicas can verify them; the others reject \
      them. MAC authenticators allow this attack (Clement et al., NSDI 2009).",
