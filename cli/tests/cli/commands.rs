@@ -55,7 +55,7 @@ fn a_stall_and_an_action_without_effect_are_noted() {
     assert_eq!(output.status.code(), Some(0));
     let notes = text(&output.stderr);
     assert!(notes.starts_with("warning: script[2] at 5 ms: "), "{notes}");
-    assert!(notes.contains("note: Stalled: only 2 of 4"), "{notes}");
+    assert!(notes.contains("note: Stalled. Only 2 of 4"), "{notes}");
     assert_eq!(text(&quorumscope(&["run", "-"], "{}").stderr), "");
 }
 

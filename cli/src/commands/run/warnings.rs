@@ -64,7 +64,7 @@ pub(super) fn note_stall(world: &dyn World) {
 /// A stall in words, with its reason if that is known.
 pub(super) fn stalled(stall: &Stall) -> String {
     match &stall.why {
-        Some(why) => format!("{why}; no response since {}", stall.since),
+        Some(why) => format!("Stalled. {why}; no response since {}", stall.since),
         None => stall.description(),
     }
 }

@@ -240,14 +240,14 @@ pub fn shortage(
     };
     let full = match roll.members.iter().any(lies) {
         true => t!(
-            "Stalled: {count} of {n} {many} correct and reachable, {needed} needed",
+            "Only {count} of {n} {many} {count:is|are} correct and reachable, but a quorum needs {needed}",
             count,
             n,
             many,
             needed
         ),
         false => t!(
-            "Stalled: only {count} of {n} {many} {count:answers|answer}, {needed} needed",
+            "Only {count} of {n} {many} {count:answers|answer}, but a quorum needs {needed}",
             count,
             n,
             many,

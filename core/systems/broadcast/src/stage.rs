@@ -85,7 +85,7 @@ fn headline(run: &Run<'_>) -> Headline {
     let is_stalled = held > 0 && run.world.in_flight_count() == 0;
     let stalled = || {
         Text::from(t!(
-            "Stalled: what the held messages wait for is not in flight"
+            "Held-back messages wait for a message that is not on its way"
         ))
         .or(t!("Stalled"))
     };
@@ -128,12 +128,6 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
         label: t!("delivered").into(),
         cells: delivered.collect(),
         more,
-        note: if node.delivered.is_empty() {
-            t!("nothing")
-        } else {
-            ""
-        }
-        .into(),
         keep_last: true,
         ..Cells::default()
     })];
@@ -177,7 +171,6 @@ fn hold_back(run: &Run<'_>, node: &Node) -> [Row; 2] {
         label: t!("held back").into(),
         cells: held.iter().map(entry).collect(),
         more: node.held.len() - held.len(),
-        note: if held.is_empty() { t!("nothing") } else { "" }.into(),
         headings: true,
         ..Cells::default()
     };

@@ -193,7 +193,7 @@ fn headline(run: &Run<'_>) -> Headline {
 fn failing(run: &Run<'_>) -> Option<Text> {
     if settings(run).mode == Mode::Berkeley {
         sync_failure(run, NodeId(0))?;
-        let full = t!("Stalled: no poll reply arrives within half the sync interval");
+        let full = t!("No poll reply arrives within half the sync interval");
         return Some(Text::from(full).or(t!("Stalled: no reply in time")));
     }
     let nodes = followers(run).map(NodeId);
@@ -202,15 +202,15 @@ fn failing(run: &Run<'_>) -> Option<Text> {
     let first = failures.next()??;
     let (full, short) = match first {
         SyncFailure::NoReply => (
-            t!("Stalled: no time reply arrives within the sync interval"),
+            t!("No time reply arrives within the sync interval"),
             t!("Stalled: no reply in time"),
         ),
         SyncFailure::NoMajority => (
-            t!("Stalled: no majority of the time servers replies in time"),
+            t!("No majority of the time servers replies in time"),
             t!("Stalled: no majority"),
         ),
         SyncFailure::Disagreement => (
-            t!("Stalled: no majority of the time servers agrees on the time"),
+            t!("No majority of the time servers agrees on the time"),
             t!("Stalled: no majority"),
         ),
     };
@@ -235,28 +235,22 @@ fn unreachable(run: &Run<'_>) -> Option<Text> {
         let cut_off =
             correct.find(|node| !live(sources(run)).any(|source| exchanges(source, *node)))?;
         let node = run.membership().name(cut_off);
-        return Some(Text::from(t!("Stalled: {node} cannot synchronize", node)).or(t!("Stalled")));
+        return Some(Text::from(t!("{Node} cannot synchronize", node)).or(t!("Stalled")));
     }
     let down = live(sources(run)).next().is_none();
     let (full, short) = match (mode == Mode::Berkeley, down) {
-        (true, true) => (
-            t!("Stalled: the coordinator is down"),
-            t!("Stalled: no coordinator"),
-        ),
+        (true, true) => (t!("The coordinator is down"), t!("Stalled: no coordinator")),
         (true, false) => (
-            t!("Stalled: the coordinator reaches no node"),
+            t!("The coordinator reaches no node"),
             t!("Stalled: no node reached"),
         ),
         (false, true) if sources(run).len() > 1 => (
-            t!("Stalled: all time servers are down"),
+            t!("All time servers are down"),
             t!("Stalled: no time server"),
         ),
-        (false, true) => (
-            t!("Stalled: the time server is down"),
-            t!("Stalled: no time server"),
-        ),
+        (false, true) => (t!("The time server is down"), t!("Stalled: no time server")),
         (false, false) => (
-            t!("Stalled: no node reaches a time server"),
+            t!("No node reaches a time server"),
             t!("Stalled: no time server"),
         ),
     };

@@ -130,7 +130,7 @@ fn headline(run: &Run<'_>) -> Headline {
             Figure::new(measured, detection.observed()),
             Figure::new(counted, count.observed()),
         ],
-        alert: stalled.then(|| t!("Stalled: all nodes are down").into()),
+        alert: stalled.then(|| t!("All nodes are down").into()),
     }
 }
 

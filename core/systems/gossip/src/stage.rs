@@ -85,7 +85,7 @@ fn headline(run: &Run<'_>) -> Headline {
             Figure::new(t!("states sent"), states_sent(run.world).to_string()),
         ],
         alert: is_stalled(run, delivery).then(|| {
-            let full = t!("Stalled: only failed nodes have the update");
+            let full = t!("Only failed nodes have the update");
             Text::from(full).or(t!("Stalled"))
         }),
     }

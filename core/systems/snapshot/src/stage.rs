@@ -115,7 +115,8 @@ fn headline(run: &Run<'_>) -> Headline {
             ),
         ],
         alert: is_stalled.then(|| {
-            Text::from(t!("Stalled: a message of the snapshot was lost")).or(t!("Stalled"))
+            Text::from(t!("The snapshot cannot finish, because a message was lost"))
+                .or(t!("Stalled"))
         }),
     }
 }
@@ -189,7 +190,7 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
             t!("from {sender}: recording, {some} so far", sender, some),
         ),
         (Some(false), true) => (
-            Text::from(t!("empty")).or("∅"),
+            money(0).into(),
             Fill::Solid,
             t!("from {sender}: closed, empty", sender),
         ),

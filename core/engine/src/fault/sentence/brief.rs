@@ -107,8 +107,11 @@ fn short_template(
 
 /// The template of a slowdown or a link failure that affects both directions.
 fn two_way_template(action: &FaultInjection, is_one_link: bool) -> &'static str {
-    if action.fault.name == names::SLOW {
-        "Messages[ from {from}][ to {to}] and back are slowed down."
+    let is_slowdown = action.fault.name == names::SLOW;
+    if is_slowdown && is_one_link {
+        "Messages between {from} and {to} are slowed down."
+    } else if is_slowdown {
+        "Messages to and from [{from}][{to}] are slowed down."
     } else if is_one_link {
         "The link between {from} and {to} fails in both directions[ for some messages{?kinds}]."
     } else {

@@ -28,7 +28,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             "{broadcasts:# broadcast|# broadcasts} led to {count} deliveries, of which at most {all} can be first ones"
         ),
         false => text!(
-            "{broadcasts:# broadcast|# broadcasts} led to {count} of {all} possible deliveries[, and {who} still {who:holds|hold} back a message]"
+            "{broadcasts:# broadcast|# broadcasts} led to {count} of {all} possible deliveries[. {Who} still {who:holds|hold} back a message]"
         ),
     };
     Some(say(template, &fields).text)

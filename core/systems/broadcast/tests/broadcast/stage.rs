@@ -100,7 +100,7 @@ fn the_headline_counts_and_reports_a_stall() {
     let stalled = run(&read(&scripted("lamport", &script)))
         .visuals()
         .headline();
-    assert!(stalled.alert.unwrap().full.starts_with("Stalled"));
+    assert!(stalled.alert.unwrap().full.starts_with("Held-back"));
 }
 
 #[test]

@@ -163,8 +163,8 @@ fn alert(run: &Run<'_>) -> Option<Text> {
     let reached = (1..membership.total()).any(|node| network.connected(ORIGIN, NodeId(node)));
     let full = match (origin.up, membership.count(EDGES)) {
         (true, _) if reached => return None,
-        (true, 0) => t!("Stalled: the origin is unreachable"),
-        (false, 0) => t!("Stalled: the origin is down"),
+        (true, 0) => t!("The origin is unreachable"),
+        (false, 0) => t!("The origin is down"),
         (true, _) => t!("The origin is unreachable: only cached keys can be read"),
         (false, _) => t!("The origin is down: only cached keys can be read"),
     };

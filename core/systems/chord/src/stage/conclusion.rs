@@ -21,15 +21,19 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if let Some(hops) = lookups.max_hops {
         fields = fields.number("hops", hops);
     }
-    if lookups.asked > lookups.answered {
-        fields = fields.number("left", lookups.asked - lookups.answered);
-    }
+    let left = lookups.asked.saturating_sub(lookups.answered);
+    fields = fields.number("left", left).number("asked", lookups.asked);
+    let ring = text!("{right} of {all} live members {right:has|have} the right successor");
+    let ring = say(ring, &fields).text;
     // Joins and fingers need lookups too, but only those of the application count.
-    let template = match lookups.asked {
-        0 => text!("{right} of {all} members {right:has|have} the right successor"),
-        _ => text!(
-            "{count:# lookup was|# lookups were} answered[ within {hops:# hop|# hops}][, {left:# lookup|# lookups} got no answer], and {right} of {all} members {right:has|have} the right successor"
-        ),
+    let template = if lookups.asked == 0 {
+        return Some(ring);
+    } else if left > 0 {
+        text!("{left} of {asked:# lookup|# lookups} got no answer")
+    } else {
+        text!(
+            "{count:The lookup was|Each of the # lookups was} answered[ within {hops:# hop|# hops}]"
+        )
     };
-    Some(say(template, &fields).text)
+    Some(format!("{}. {ring}", say(template, &fields).text))
 }

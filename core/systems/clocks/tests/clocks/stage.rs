@@ -170,24 +170,12 @@ fn the_alert_names_why_no_clock_is_synchronized() {
         alert.unwrap_or_default().full
     };
     let crash = json!({ "at_ms": 200, "do": "crash", "node": 0 });
-    assert_eq!(
-        alert("cristian", &crash),
-        "Stalled: the time server is down"
-    );
-    assert_eq!(
-        alert("berkeley", &crash),
-        "Stalled: the coordinator is down"
-    );
+    assert_eq!(alert("cristian", &crash), "The time server is down");
+    assert_eq!(alert("berkeley", &crash), "The coordinator is down");
     assert_eq!([alert("ntp", &crash), alert("none", &crash)], [""; 2]);
     let split = json!({ "do": "partition", "groups": [[0, 1], [2, 3]] });
-    assert_eq!(
-        alert("ntp", &split),
-        "Stalled: no node reaches a time server"
-    );
-    assert_eq!(
-        alert("berkeley", &split),
-        "Stalled: node 2 cannot synchronize"
-    );
+    assert_eq!(alert("ntp", &split), "No node reaches a time server");
+    assert_eq!(alert("berkeley", &split), "Node 2 cannot synchronize");
 }
 
 #[test]

@@ -18,17 +18,17 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let in_doubt: Vec<NodeId> = in_doubt.map(|(id, _)| id).collect();
     let (committed, aborted) = (count(Phase::Committed), count(Phase::Aborted));
     let template = match (committed, aborted) {
-        (0, 0) => text!("No participant has decided[, and {who} {who:stays|stay} in doubt]"),
+        (0, 0) => text!("No participant has decided[. {Who} {who:stays|stay} in doubt]"),
         (_, 0) => text!(
-            "{committed} of {all:# participant|# participants} committed[, and {who} {who:stays|stay} in doubt]"
+            "{committed} of {all:# participant|# participants} committed[. {Who} {who:stays|stay} in doubt]"
         ),
         (0, _) => {
             text!(
-                "{aborted} of {all:# participant|# participants} aborted[, and {who} {who:stays|stay} in doubt]"
+                "{aborted} of {all:# participant|# participants} aborted[. {Who} {who:stays|stay} in doubt]"
             )
         }
         _ => text!(
-            "{committed} of {all} participants committed, but {aborted} aborted[, and {who} {who:stays|stay} in doubt]"
+            "{committed} of {all} participants committed, but {aborted} aborted[. {Who} {who:stays|stay} in doubt]"
         ),
     };
     let fields = Fields::new(run.membership())

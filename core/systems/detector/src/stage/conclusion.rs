@@ -17,10 +17,10 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
     let template = match suspected.is_empty() {
         true => text!(
-            "No node is suspected at the end, after {count:# false positive|# false positives}"
+            "No node is suspected at the end. There {count:was # false positive|were # false positives}"
         ),
         false => text!(
-            "{Who} {who:is|are} suspected at the end, after {count:# false positive|# false positives}"
+            "{Who} {who:is|are} suspected at the end. There {count:was # false positive|were # false positives}"
         ),
     };
     let fields = Fields::new(run.membership())

@@ -150,7 +150,7 @@ fn the_alert_is_raised_once_no_node_is_left() {
         world.visuals().headline().alert.map(|alert| alert.full)
     };
     assert_eq!(alert(3), None);
-    assert_eq!(alert(4).unwrap(), "Stalled: all nodes are down");
+    assert_eq!(alert(4).unwrap(), "All nodes are down");
 }
 
 #[test]

@@ -51,7 +51,7 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let outcome = say(template, &fields).text;
     Some(
         match is_excused_commander(run, commander.unwrap_or(NodeId(0))) {
-            true => t!("{outcome}; the commander counts as faulty", outcome),
+            true => format!("{outcome}. {}", t!("The commander counts as faulty")),
             false => outcome,
         },
     )

@@ -17,8 +17,13 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     if jobs.asked == 1 && run.nodes.iter().any(is_reading) {
         return Some(t!("The job finished, but the client has not read its output").into());
     }
+    if jobs.asked == 1 && jobs.answered == 1 {
+        return Some(t!("The job was completed").into());
+    } else if jobs.asked == 1 {
+        return Some(t!("The job was not completed").into());
+    }
     Some(t!(
-        "{count} of {all:# job|# jobs} completed",
+        "{count} of {all} jobs {count:was|were} completed",
         count = jobs.answered,
         all = jobs.asked
     ))

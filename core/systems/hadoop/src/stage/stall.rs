@@ -26,8 +26,7 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
 }
 
 fn stalled(cause: &str, short: &str) -> Text {
-    let text = |cause: &str| t!("Stalled: {cause}", cause);
-    Text::from(text(cause)).or(text(short))
+    Text::from(cause).or(t!("Stalled: {cause}", cause = short))
 }
 
 /// Whether a request from one node gets a response from another.
@@ -48,30 +47,30 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
     let Some((node, namenode)) = reached.last() else {
         if active().next().is_some() {
             let client = run.membership().name(client);
-            let cause = t!("{client} cannot reach the active NameNode", client);
+            let cause = t!("{Client} cannot reach the active NameNode", client);
             return Some(stalled(&cause, t!("NameNode unreachable")));
         }
         return match namenodes(run).any(|(node, _)| is_up(run, node)) {
             true => Some(stalled(
-                t!("no NameNode is active until the standby takes over"),
+                t!("No NameNode is active until the standby takes over"),
                 t!("no active NameNode"),
             )),
-            false => Some(stalled(t!("the NameNode is down"), t!("NameNode down"))),
+            false => Some(stalled(t!("The NameNode is down"), t!("NameNode down"))),
         };
     };
     if namenode.safe_mode {
-        return Some(stalled(t!("the NameNode is in safe mode"), t!("safe mode")));
+        return Some(stalled(t!("The NameNode is in safe mode"), t!("safe mode")));
     }
     if namenode.namespace.input_len(operation_id(job.op)) < job.block_index as usize {
         return Some(stalled(
-            t!("the NameNode has lost the file's metadata"),
+            t!("The NameNode has lost the file's metadata"),
             t!("metadata lost"),
         ));
     }
     let datanodes = || run.membership().nodes_of(DATANODES).map(NodeId);
     if !datanodes().any(|datanode| reaches(run, node, datanode)) {
         return Some(stalled(
-            t!("the NameNode cannot reach any DataNode"),
+            t!("The NameNode cannot reach any DataNode"),
             t!("no DataNode"),
         ));
     }
@@ -83,7 +82,10 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
             .filter(|journal| reaches(run, node, *journal))
             .count();
         if count < QUORUM {
-            let cause = t!("{count} of 3 JournalNodes reachable, 2 needed", count);
+            let cause = t!(
+                "Only {count} of 3 JournalNodes {count:is|are} reachable, but a quorum needs 2",
+                count
+            );
             return Some(stalled(&cause, t!("no journal quorum")));
         }
     }
@@ -96,7 +98,7 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
         run.membership().short(awaited),
     );
     let cause = t!(
-        "the job waits for {name}, which is not yet declared dead",
+        "The job waits for {name}, which is not yet declared dead",
         name
     );
     Some(stalled(&cause, &t!("waiting for {node}", node)))
@@ -113,16 +115,16 @@ fn unreadable_block(run: &Run<'_>, namenode: &NameNode, job: &Workflow) -> Optio
         Some(_) => stalled(
             &match task {
                 Some(task) => t!(
-                    "block {block}, the input of map {task}, has no live replica",
+                    "Block {block}, the input of map {task}, has no live replica",
                     block,
                     task = task + 1
                 ),
-                None => t!("block {block} has no live replica", block),
+                None => t!("Block {block} has no live replica", block),
             },
             &t!("{block} is missing", block = block_name(block)),
         ),
         None => stalled(
-            &t!("block {block} has no intact replica", block),
+            &t!("Block {block} has no intact replica", block),
             &t!("{block} is corrupted", block = block_name(block)),
         ),
     })

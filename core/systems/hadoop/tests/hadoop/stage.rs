@@ -132,12 +132,12 @@ fn the_task_list_and_the_figures_are_the_view_of_the_namenode() {
 #[test]
 fn a_stall_names_its_cause() {
     for (preset, ms, cause) in [
-        ("master-falls", 3400, "Stalled: the NameNode is down"),
-        ("master-falls", 20_000, "Stalled: the NameNode is down"),
+        ("master-falls", 3400, "The NameNode is down"),
+        ("master-falls", 20_000, "The NameNode is down"),
         ("master-comes-back", 5500, "safe mode"),
         ("master-loses-its-disk", 9000, "lost the file's metadata"),
-        ("standby-takes-over", 4500, "no NameNode is active"),
-        ("two-masters-and-journals", 5000, "client 9 cannot reach"),
+        ("standby-takes-over", 4500, "No NameNode is active"),
+        ("two-masters-and-journals", 5000, "Client 9 cannot reach"),
         ("three-of-three", 15_000, "has no live replica"),
         ("six-hundred-and-thirty-seconds", 60_000, "DataNode 1"),
     ] {

@@ -54,13 +54,13 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
     if !foremost.is_busy() {
         None
     } else if pacemaker.failures > 0 && foremost.lacks_consecutive_views(&answers) {
-        Some(t!("Stalled: too few working leaders in a row").into())
+        Some(t!("There are too few working leaders in a row").into())
     } else if !world.node_status(leader).up {
-        Some(t!("Stalled: leader {name} has crashed", name))
+        Some(t!("Leader {name} has crashed", name))
     } else if !answers(leader) {
-        Some(t!("Stalled: leader {name} is silent", name))
+        Some(t!("Leader {name} is silent", name))
     } else if Connectivity::of(world).reach(leader, &replicas) < needed {
-        Some(t!("Stalled: leader {name} cannot reach a quorum", name))
+        Some(t!("Leader {name} cannot reach a quorum", name))
     } else {
         None
     }

@@ -27,10 +27,10 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             text!("The critical section was entered {count:once|# times}, and no node waits")
         }
         true => text!(
-            "The critical section was entered {count:once|# times}, and {who} {who:waits|wait} forever"
+            "The critical section was entered {count:once|# times}. {Who} {who:waits|wait} forever"
         ),
         false => text!(
-            "The critical section was entered {count:once|# times}, and {who} still {who:waits|wait}"
+            "The critical section was entered {count:once|# times}. {Who} still {who:waits|wait}"
         ),
     };
     Some(say(template, &fields).text)

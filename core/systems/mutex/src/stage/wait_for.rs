@@ -67,15 +67,15 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
     if !deadlock(run).is_empty() {
         return Some(
             Text::from(t!(
-                "Deadlock: each node in the cycle holds a vote that another needs"
+                "In a deadlock, each node holds a vote that another needs"
             ))
             .or(t!("Deadlock")),
         );
     }
     is_stuck(run).then(|| {
         let reason = match algorithm(run) {
-            Algorithm::TokenRing => t!("Stalled: the token is lost"),
-            _ => t!("Stalled: a permission will never arrive"),
+            Algorithm::TokenRing => t!("The token is lost"),
+            _ => t!("A permission to enter will never arrive"),
         };
         Text::from(reason).or(t!("Stalled"))
     })

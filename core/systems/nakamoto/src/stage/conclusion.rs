@@ -51,17 +51,17 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
                 share = percentage(metrics::attacker_share(world).unwrap_or(0.0))
             ),
             Some(Strategy::DoubleSpend { .. }) if metrics::attacks(world) == 0 => t!(
-                "The longest chain has {height:# block|# blocks}, and no attempt to double-spend has ended",
+                "The longest chain has {height:# block|# blocks}. No attempt to double-spend has ended",
                 height
             ),
             Some(Strategy::DoubleSpend { .. }) if may_have_missed(world) => t!(
-                "The longest chain has {height:# block|# blocks}, and the attacker published a branch in {count} of {all:# attempt|# attempts} to double-spend",
+                "The longest chain has {height:# block|# blocks}. The attacker published a branch in {count} of {all:# attempt|# attempts} to double-spend",
                 height,
                 count = metrics::double_spends(world),
                 all = metrics::attacks(world)
             ),
             Some(Strategy::DoubleSpend { .. }) => t!(
-                "The longest chain has {height:# block|# blocks}, and {count} of {all:# attempt|# attempts} to double-spend succeeded",
+                "The longest chain has {height:# block|# blocks}. The attacker succeeded in {count} of {all:# attempt|# attempts} to double-spend",
                 height,
                 count = metrics::double_spends(world),
                 all = metrics::attacks(world)

@@ -70,5 +70,5 @@ fn a_leader_goes_on_with_a_phase_2_quorum_but_cannot_be_replaced() {
     assert_card(&flexible, 25, 4, &["accepted 0 of 2"]);
     assert!(figures(&flexible, 5)[1].ends_with("3, then 2 of 4"));
     assert_eq!(alert(&flexible, 150), None);
-    assert!(alert(&flexible, 250).unwrap().ends_with("3 needed"));
+    assert!(alert(&flexible, 250).unwrap().ends_with("needs 3"));
 }

@@ -49,7 +49,7 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let title = match (settings.without_pre_prepare, settings.without_commit) {
         (true, _) => without("PRE-PREPARE"),
         (_, true) => without("COMMIT"),
-        _ => t!("pBFT consensus").into(),
+        _ => t(run.world.scenario().spec.title).into(),
     };
     let (needed, all) = (quorums.quorum, quorums.n);
     Headline {
@@ -94,19 +94,19 @@ fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
     let full = if waiting == 0 {
         return None;
     } else if next.is_some() && (world.ended() || correct() < needed) {
-        t!("Stalled: the view change has not ended").into()
+        t!("The view change has not ended").into()
     } else if next.is_some() {
-        t!("Stalled until the view change ends").into()
+        t!("Requests wait until the view change ends").into()
     } else if !world.node_status(id).up {
-        t!("Stalled: primary {name} has crashed", name)
+        t!("Primary {name} has crashed", name)
     } else if Connectivity::of(world).reach(id, &replicas) < needed {
-        t!("Stalled: primary {name} cannot reach a quorum", name)
+        t!("Primary {name} cannot reach a quorum", name)
     } else if retrying < waiting {
         return None;
     } else if primary.last_executed >= primary.log.high_watermark() {
-        t!("Stalled: log full, no stable checkpoint").into()
+        t!("The log is full, because no checkpoint is stable").into()
     } else if !world.node_status(id).honest {
-        t!("Stalled: primary {name} is Byzantine", name)
+        t!("Primary {name} is Byzantine", name)
     } else {
         return None;
     };

@@ -70,10 +70,7 @@ fn no_leader(run: &Run<'_>, members: &Configuration, term: u32) -> Option<Text> 
         if members.has_quorum(|node| network.connected(leader.context.id(), node)) {
             return None;
         }
-        let full = t!(
-            "Stalled: leader {name} cannot reach a quorum",
-            name = name(leader)
-        );
+        let full = t!("Leader {name} cannot reach a quorum", name = name(leader));
         return Some(Text::from(full).or(t!("Leader cut off")));
     }
     // The last term known to have had a leader.
@@ -85,12 +82,12 @@ fn no_leader(run: &Run<'_>, members: &Configuration, term: u32) -> Option<Text> 
         .filter(crashed)
         .find(|server| server.term >= last_log_term)
     {
-        Some(server) => t!("No leader: {name} has crashed", name = name(server)),
+        Some(server) => t!("Leader {name} has crashed", name = name(server)),
         None => {
             let initial =
                 servers(run).map(|server| server.context.settings.term_of(server.context.id()));
             let undecided = term > last_log_term.max(initial.max()?).saturating_add(1);
-            undecided.then(|| t!("No leader elected in term {term}", term))?
+            undecided.then(|| t!("No leader is elected in term {term}", term))?
         }
     };
     Some(Text::from(full).or(t!("No leader")))

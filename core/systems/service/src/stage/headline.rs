@@ -101,15 +101,15 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
     let providers = working(PROVIDERS);
     let needs_provider = membership.count(PROVIDERS) > 0 && !settings.fallback;
     if !settings.by_name && balancers.is_empty() {
-        let full = t!("Stalled: no load balancer is responding");
+        let full = t!("No load balancer is responding");
         return Some((full.into(), t!("Stalled: no load balancer")));
     }
     if servers.is_empty() {
-        let full = t!("Stalled: no server is responding");
+        let full = t!("No server is responding");
         return Some((full.into(), t!("Stalled: no server")));
     }
     if needs_provider && providers.is_empty() {
-        let full = t!("Stalled: no external provider is responding");
+        let full = t!("No external provider is responding");
         return Some((full.into(), t!("Stalled: no provider")));
     }
     let reaches =
@@ -138,9 +138,9 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
         _ => 1,
     };
     let full = match servers.len() {
-        0 => t!("Stalled: no request can get through to a server and back").into(),
+        0 => t!("No request can get through to a server and back").into(),
         count if count < needed && settings.hedge.is_none() => t!(
-            "Stalled: fan-out needs {needed} servers, but reaches only {count}",
+            "The fan-out needs {needed} servers, but reaches only {count}",
             needed,
             count
         ),
@@ -165,13 +165,10 @@ fn overload(run: &Run<'_>, traffic: &Traffic) -> Option<(String, &'static str)> 
     }
     let (full, short) = match traffic.retries > traffic.first {
         true => (
-            t!("Stalled: a retry storm overloads the servers"),
+            t!("A retry storm overloads the servers"),
             t!("Stalled: retry storm"),
         ),
-        false => (
-            t!("Stalled: the servers are overloaded"),
-            t!("Stalled: overload"),
-        ),
+        false => (t!("The servers are overloaded"), t!("Stalled: overload")),
     };
     Some((full.into(), short))
 }

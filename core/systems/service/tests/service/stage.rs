@@ -191,8 +191,8 @@ fn cards_show_speeds_health_breakers_and_autoscaling() {
 fn the_alert_names_the_cause_of_a_stall_and_no_other_preset_raises_it() {
     for preset in SYSTEM.presets {
         let cause = match preset.name {
-            "door-falls" => "no load balancer",
-            "not-my-machine" | "delegation" | "provider" => "no external provider",
+            "door-falls" => "No load balancer",
+            "not-my-machine" | "delegation" | "provider" => "No external provider",
             "retry-storm" | "short-queue" | "one-server-storm" => "retry storm",
             "one-attempt" | "retry-budget" => "overloaded",
             "availability"
@@ -219,7 +219,7 @@ fn the_alert_names_the_cause_of_a_stall_and_no_other_preset_raises_it() {
     let script =
         json!({ "script": [{ "do": "partition", "groups": [[0, 4, 5, 6, 7], [1, 2, 3]] }] });
     let text = alert(modified_at("one-slow-server", &script, 500).as_ref());
-    assert!(text.contains("no request can get through"), "{text}");
+    assert!(text.contains("No request can get through"), "{text}");
 }
 
 #[test]

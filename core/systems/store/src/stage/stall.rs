@@ -8,6 +8,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::model::workload;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::{Fields, say};
 
 /// The maximum number of clients examined, and of operations per client.
 const MAX_EXAMINED: usize = 16;
@@ -29,12 +30,16 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
         all &= cause.is_some();
         alert = alert.or(cause.map(|cause| (node, cause)));
     }
-    let (node, Cause { what, why, short }) = alert?;
-    let what = match all {
-        true => what.to_owned(),
-        false => t!("{what} for {client}", what, client = membership.short(node)),
-    };
-    Some(Text::from(format!("{what}: {why}")).or(format!("{what}: {short}")))
+    let (node, cause) = alert?;
+    let mut fields = Fields::new(membership)
+        .number("count", cause.reachable)
+        .number("all", settings(run).replicas)
+        .number("needed", cause.needed);
+    // The client is named only if other clients are served.
+    if !all {
+        fields = fields.text("client", membership.short(node));
+    }
+    Some(Text::from(say(cause.template, &fields).text).or(cause.short))
 }
 
 /// Which kinds of operation a client has in progress or still to issue.
@@ -44,11 +49,21 @@ struct Demand {
     writes: bool,
 }
 
-/// What is stalled, and why.
+/// Why a client's operations are stalled.
 struct Cause {
-    what: &'static str,
-    why: String,
+    template: &'static str,
     short: &'static str,
+    /// How many replicas can be reached, and how many an operation needs, if too few can.
+    reachable: u16,
+    needed: u16,
+}
+
+/// Which operations lack their quorum.
+#[derive(Clone, Copy)]
+enum Stalled {
+    Reads,
+    Writes,
+    Both,
 }
 
 fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
@@ -80,17 +95,26 @@ fn reachable_replicas(run: &Run<'_>, from: NodeId) -> u16 {
     replicas.filter(|to| reaches(run, from, *to)).count() as u16
 }
 
-fn no_quorum(run: &Run<'_>, what: &'static str, count: u16, needed: u16) -> Cause {
-    let all = settings(run).replicas;
-    Cause {
-        what,
-        why: t!(
-            "{count} of {all} replicas reachable, {needed} needed",
-            count,
-            all,
-            needed
+fn no_quorum(stalled: Stalled, reachable: u16, needed: u16) -> Cause {
+    let (template, short) = match stalled {
+        Stalled::Reads => (
+            "Reads[ of {client}] need {needed} of {all} replicas, but can reach only {count}",
+            t!("Reads stalled: no quorum"),
         ),
-        short: t!("no quorum"),
+        Stalled::Writes => (
+            "Writes[ of {client}] need {needed} of {all} replicas, but can reach only {count}",
+            t!("Writes stalled: no quorum"),
+        ),
+        Stalled::Both => (
+            "Requests[ of {client}] need {needed} of {all} replicas, but can reach only {count}",
+            t!("Stalled: no quorum"),
+        ),
+    };
+    Cause {
+        template,
+        short,
+        reachable,
+        needed,
     }
 }
 
@@ -109,13 +133,13 @@ fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> 
         demand.reads && count < to_read,
         demand.writes && count < to_write,
     );
-    let (what, needed) = match (reads, writes) {
-        (true, true) => (t!("Stalled"), to_read.min(to_write)),
-        (true, false) => (t!("Reads stalled"), to_read),
-        (false, true) => (t!("Writes stalled"), to_write),
+    let (stalled, needed) = match (reads, writes) {
+        (true, true) => (Stalled::Both, to_read.min(to_write)),
+        (true, false) => (Stalled::Reads, to_read),
+        (false, true) => (Stalled::Writes, to_write),
         (false, false) => return None,
     };
-    Some(no_quorum(run, what, count, needed))
+    Some(no_quorum(stalled, count, needed))
 }
 
 fn primary_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
@@ -125,17 +149,18 @@ fn primary_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause>
         .map(|(node, _)| reachable_replicas(run, node))
         .max()
     else {
-        let why = match primaries().map(|(node, _)| is_up(run, node)).max() {
-            Some(true) => t!("the primary is unreachable"),
-            Some(false) => t!("the primary is down"),
-            None => t!("no primary"),
+        let template = match primaries().map(|(node, _)| is_up(run, node)).max() {
+            Some(true) => "The primary is unreachable[ for {client}]",
+            Some(false) => "The primary is down",
+            None => "There is no primary",
         };
         return Some(Cause {
-            what: t!("Stalled"),
-            why: why.into(),
-            short: t!("no primary"),
+            template,
+            short: t!("Stalled: no primary"),
+            reachable: 0,
+            needed: 0,
         });
     };
     let needed = settings(run).required_replicas();
-    (demand.writes && count < needed).then(|| no_quorum(run, t!("Writes stalled"), count, needed))
+    (demand.writes && count < needed).then(|| no_quorum(Stalled::Writes, count, needed))
 }

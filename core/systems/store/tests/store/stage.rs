@@ -185,24 +185,23 @@ fn a_fallback_replica_shows_its_hints() {
 
 #[test]
 fn a_stall_names_its_cause_and_a_healthy_or_finished_run_has_none() {
-    let quorum = "2 of 5 replicas reachable, 3 needed";
     for (preset, ms, cause) in [
         (
             "every-copy-must-have-it",
             1500,
-            "Writes stalled: 2 of 3 replicas reachable, 3 needed",
+            "Writes need 3 of 3 replicas, but can reach only 2",
         ),
         (
             "cut-three-of-four",
             1000,
-            "Stalled: 2 of 4 replicas reachable, 3 needed",
+            "Requests need 3 of 4 replicas, but can reach only 2",
         ),
         (
             "cut-three-of-five",
             1000,
-            &format!("Stalled for C6: {quorum}"),
+            "Requests of C6 need 3 of 5 replicas, but can reach only 2",
         ),
-        ("outlives-the-primary", 1300, "Stalled: the primary is down"),
+        ("outlives-the-primary", 1300, "The primary is down"),
         ("every-copy-must-have-it", 20_000, ""),
     ] {
         assert_eq!(alert(at(preset, ms).as_ref()), cause, "{preset}");

@@ -72,9 +72,9 @@ fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
     {
         return None;
     } else if !world.node_status(proposer).up {
-        t!("Stalled: proposer {name} has crashed", name)
+        t!("Proposer {name} has crashed", name)
     } else if Connectivity::of(world).reach(proposer, &members) < needed {
-        t!("Stalled: proposer {name} cannot reach a quorum", name)
+        t!("Proposer {name} cannot reach a quorum", name)
     } else {
         return None;
     };

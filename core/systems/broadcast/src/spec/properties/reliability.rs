@@ -131,13 +131,13 @@ impl Completeness {
         let ([node, by], some) = (nodes.map(|node| present.membership.name(node)), id.name());
         let says = match self.due {
             Due::DeliveredByCorrect | Due::DeliveredByAny => t!(
-                "{by} delivered {some}, but {node} never did",
+                "{by} delivered message {some}, but {node} never did",
                 by,
                 some,
                 node
             ),
             Due::BroadcastByCorrect => t!(
-                "{by} broadcast {some}, but {node} never delivered it",
+                "{by} broadcast message {some}, but {node} never delivered it",
                 by,
                 some,
                 node
