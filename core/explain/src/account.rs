@@ -2,12 +2,12 @@
 //!
 //! An account is a function of the scenario. It is [`written`] if an author's words fit the run.
 //! A fault of one vote or reply ends on what its recipient has counted (`count`). Otherwise the point is the
-//! first sentence of the outcome's reason, so the two cannot disagree (`ending`). Steps that nobody
+//! outcome's result with its first cause, so the two cannot disagree (`ending`). Steps that nobody
 //! has written are inferred (`lead`): the faults, their detection and the recovery, or the phases of
 //! a run without faults.
 //!
-//! Its sentences number every node, and hide nothing. A reader applies the stage's names to them,
-//! and leaves out what an exercise or a viewpoint hides.
+//! Its sentences number every node, and hide nothing. A reader applies the stage's names and
+//! rounded times to them, and leaves out what an exercise or a viewpoint hides.
 
 mod causes;
 mod count;
@@ -20,7 +20,7 @@ mod showing;
 mod written;
 
 pub use count::is_lie_of;
-pub use ending::result;
+pub use ending::{Ending, result};
 pub use written::written;
 
 use crate::outcome::story;
@@ -60,7 +60,7 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
         false => story::of(scenario).await,
     };
     let mut account = match (point, moment) {
-        (Some(account), _) => account,
+        (Some(account), _) => ending::of_written(account),
         (None, Some(moment)) => ending::at(scenario, &stories, moment).await,
         (None, None) => ending::of(scenario, &stories, added).await,
     };

@@ -19,7 +19,7 @@ pub use compare::factors::without;
 pub(crate) use compare::told as witness;
 pub(crate) use deciding::conclusion;
 pub use deciding::{concluding_event, deciding_event};
-use explainer::{Backlog, Explainer, Reason};
+use explainer::{Backlog, Explainer};
 use figure::Figure;
 pub use grade::{Baseline, Grade, Judgement, Progress, Standing, judge};
 use quorumscope_engine::analysis::situation::Violation;
@@ -37,7 +37,9 @@ use quorumscope_engine::{t, text};
 use serde_json::{Value, json};
 use trials::Trials;
 use word::Dated;
-pub(crate) use word::{clause, in_whole_run};
+
+/// The most characters of a short ending that includes its first cause.
+const MAX_SHORT_LENGTH: usize = 160;
 
 /// What became of a run. The kinds are in order of severity, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -130,8 +132,14 @@ impl OutcomeKind {
 pub struct Outcome {
     kind: OutcomeKind,
     title: String,
-    reason: Reason,
-    brief: String,
+    result: String,
+    /// What the checker has seen, if the result is a violation.
+    witness: Option<String>,
+    cause_sentences: Vec<CauseSentence>,
+    /// The mechanism, the cost, what would have helped, and the caveats.
+    notes: Vec<String>,
+    figure: Option<Figure>,
+    quorums: Option<[Vec<NodeId>; 2]>,
     dated: Dated,
     causes: Vec<Cause>,
     remedy: Vec<Cause>,
@@ -140,6 +148,23 @@ pub struct Outcome {
     is_confirmed: bool,
     bottleneck: Option<Value>,
     past_violation: Option<PastViolation>,
+}
+
+/// The sentence about a cause, or about a fault that was tolerated.
+#[derive(Clone, Debug, PartialEq)]
+struct CauseSentence {
+    text: String,
+    /// Before this instant, the sentence would tell the future.
+    known_from: Time,
+}
+
+impl CauseSentence {
+    const fn timeless(text: String) -> Self {
+        Self {
+            text,
+            known_from: Time::ZERO,
+        }
+    }
 }
 
 /// A violation in the past tense.
@@ -158,7 +183,8 @@ impl Outcome {
         &self.causes
     }
 
-    /// False if the replays exceeded their budget. Then no cause is named.
+    /// False if the replays exceeded their budget. The [causes](Self::causes) are then either none,
+    /// or all faults that acted.
     #[must_use]
     pub const fn is_confirmed(&self) -> bool {
         self.is_confirmed
@@ -201,53 +227,77 @@ impl Outcome {
         }
     }
 
-    /// What happened and why, for a small frame.
-    #[must_use]
-    pub fn brief(&self) -> &str {
-        &self.brief
-    }
-
     /// Its kind.
     #[must_use]
     pub const fn kind(&self) -> OutcomeKind {
         self.kind
     }
 
-    /// What happened and why, in at most three sentences.
+    /// All sentences of the ending.
     #[must_use]
     pub fn says(&self) -> String {
-        word::joined(&self.sentences())
+        self.paragraphs().join(" ")
     }
 
-    /// What happened, and why. The second is empty if there is nothing to explain.
+    /// The same sentences in up to three paragraphs: the result with its witness, the causes, and
+    /// the remaining notes.
     #[must_use]
-    pub fn sentences(&self) -> [&str; 2] {
-        [&self.reason.fact, &self.reason.cause]
+    pub fn paragraphs(&self) -> Vec<String> {
+        let witness = self.witness.as_deref().unwrap_or_default();
+        let causes = Vec::from_iter(self.cause_sentences.iter().map(|cause| &*cause.text));
+        let mut paragraphs = vec![
+            word::joined(&[&self.result, witness]),
+            causes.join(" "),
+            self.notes.join(" "),
+        ];
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
+        paragraphs
     }
 
-    /// The words that close the run at an instant: what happened, and any violation so far. A
-    /// violation that may be over by then is told in the past tense.
+    /// What happened: the witness of a violation, or else the result.
+    #[must_use]
+    pub fn main_sentence(&self) -> &str {
+        self.witness.as_ref().unwrap_or(&self.result)
+    }
+
+    /// The main sentence, and the first cause if both fit a caption.
+    #[must_use]
+    pub fn brief(&self) -> String {
+        self.with_first_cause(self.main_sentence(), "", Time::NEVER)
+    }
+
+    /// The short ending at an instant: what happened, the first cause if it fits, and any other
+    /// violation so far. A witness that may be out of date gives way to the result.
     #[must_use]
     pub fn ending(&self, now: Time) -> String {
-        match &self.past_violation {
-            Some(past) if past.from <= now && self.kind == OutcomeKind::Violated => {
-                past.sentence.clone()
+        let past = (self.past_violation.as_ref()).filter(|past| past.from <= now);
+        match past {
+            Some(past) if self.kind == OutcomeKind::Violated => {
+                self.with_first_cause(&past.sentence, "", now)
             }
-            Some(past) if past.from <= now => word::joined(&[&self.reason.fact, &past.sentence]),
-            _ => self.reason.fact.clone(),
+            Some(past) => self.with_first_cause(&self.result, &past.sentence, now),
+            None => self.with_first_cause(self.main_sentence(), "", now),
         }
+    }
+
+    fn with_first_cause(&self, first: &str, last: &str, now: Time) -> String {
+        let cause = (self.cause_sentences.first()).filter(|cause| cause.known_from <= now);
+        let whole = cause.map(|cause| word::joined(&[first, &cause.text, last]));
+        whole
+            .filter(|whole| whole.chars().count() <= MAX_SHORT_LENGTH)
+            .unwrap_or_else(|| word::joined(&[first, last]))
     }
 
     /// For a violation of agreement, the voters for each of the two conflicting values.
     #[must_use]
     pub const fn quorums(&self) -> Option<&[Vec<NodeId>; 2]> {
-        self.reason.quorums.as_ref()
+        self.quorums.as_ref()
     }
 
     /// The picture of the reason.
     #[must_use]
     pub const fn figure(&self) -> Option<&Figure> {
-        self.reason.figure.as_ref()
+        self.figure.as_ref()
     }
 
     /// The field `outcome` of a report.

@@ -92,8 +92,8 @@ impl Wording {
             replicas executed different ones.",
         neither: "{First} got {more:# vote|# votes} and {second} got {fewer}, so neither reached a \
             quorum of {quorum} in that view.",
-        cause: "Two quorums of {quorum} among {n} replicas share at least {overlap}, hence a \
-            correct one, which never votes for both values.",
+        cause: "Two quorums of {quorum} among {n} replicas share at least {overlap}, so they share \
+            a correct one, which never votes for both values.",
         shown: |name| match name {
             _ if name == crate::stage::forged() => t!("a forged digest").into(),
             "no-op" => t!("a null request (a no-op)").into(),

@@ -64,6 +64,8 @@ pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
         let fields = (fields(world).nodes("who", &nodes))
             .number("weak", sizes.weak())
             .number("quorum", sizes.quorum);
-        (!nodes.is_empty()).then(|| Reason::new(say(fact, &fields).text, say(cause, &fields).text))
+        (!nodes.is_empty()).then(|| {
+            Reason::new(say(fact, &fields).text, say(cause, &fields).text).about_traitors(nodes)
+        })
     })
 }

@@ -73,7 +73,8 @@ fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<Stri
 }
 
 /// What the behaviour of a `corrupt` action needs in order to act, if its system says so.
-fn need(system: &str, action: &FaultInjection) -> Option<&'static str> {
+#[must_use]
+pub fn need(system: &str, action: &FaultInjection) -> Option<&'static str> {
     let needs = deferred::lookup(registry().behaviour_needs, system, |it| it.attacks.needs)?;
     lookup(needs, action.args.name("behaviour")?)
 }

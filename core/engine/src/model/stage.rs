@@ -15,7 +15,7 @@ mod values;
 pub use arrangement::{Arrangement, Flow, Group, Link, Slot};
 pub use card::{Card, Cell, Cells, Dial, Fill, Hue, Row, Text, Tone};
 pub use principal::Principal;
-pub use rings::{Ring, RingSource, Rings};
+pub use rings::{Input, InputSource, Ring, RingSource, Rings};
 pub use spoken::duration;
 pub use values::{NodeDecision, Values};
 
@@ -170,6 +170,7 @@ pub struct Headline {
     /// topic, and the inspector all.
     pub figures: Vec<Figure>,
     /// Why the system currently cannot make progress, derived from global state that no node sees.
+    /// The full text is a whole sentence without its full stop, because an ending may quote it.
     pub alert: Option<Text>,
 }
 

@@ -178,6 +178,9 @@ pub struct Reason {
     pub figure: Option<Figure>,
     /// The voters for each of two conflicting values.
     pub quorums: Option<[Vec<NodeId>; 2]>,
+    /// The traitors whose misdeed the `fact` tells, if it tells one. An ending then has the `fact`
+    /// in place of its general sentence about these traitors.
+    pub traitors: Vec<NodeId>,
 }
 
 impl Reason {
@@ -190,7 +193,14 @@ impl Reason {
             details: String::new(),
             figure: None,
             quorums: None,
+            traitors: Vec::new(),
         }
+    }
+
+    /// Declares that the `fact` tells what these traitors did.
+    #[must_use]
+    pub fn about_traitors(self, traitors: Vec<NodeId>) -> Self {
+        Self { traitors, ..self }
     }
 
     /// Adds a picture.

@@ -49,10 +49,25 @@ pub fn answered(world: &dyn World) -> Option<String> {
         asked,
         ..
     } = requests(world);
-    (asked > 0).then(|| {
+    if asked == 0 {
+        return None;
+    }
+    Some(if count == 0 {
         t!(
-            "{count} of {asked:# request|# requests} got a response.",
+            "{asked:The request was not|None of the # requests was} answered.",
+            asked
+        )
+    } else if count < asked {
+        t!(
+            "{count} of {asked} requests {count:was|were} answered.",
             count,
+            asked
+        )
+    } else if asked == 2 {
+        t!("Both requests were answered.").into()
+    } else {
+        t!(
+            "{asked:The request was|All # requests were} answered.",
             asked
         )
     })
@@ -60,8 +75,7 @@ pub fn answered(world: &dyn World) -> Option<String> {
 
 /// The system's own account of why it makes no progress now, as a sentence.
 pub fn alert(world: &dyn World) -> Option<String> {
-    let what = obstacle(world)?.full;
-    Some(t!("{What}.", what = what.trim_end_matches('.')))
+    Some(sentence(world, obstacle(world)?.full))
 }
 
 /// The result that the stage states at rest, as a sentence.

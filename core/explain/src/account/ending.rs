@@ -1,4 +1,4 @@
-//! The point of a run that nobody has written about.
+//! Chooses the ending of a run, and finds the point of a run that nobody has written about.
 
 use super::recording::Recording;
 use crate::narrator::caption::{fallback, most_severe, violations};
@@ -11,17 +11,67 @@ use crate::outcome::{self, Outcome, OutcomeKind};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::{Violation, trade_off};
 use quorumscope_engine::base::sorted::sorted_by_key;
-use quorumscope_engine::base::time::Time;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::declarations::account::{Account, Callouts, Source, Step};
 use quorumscope_engine::model::schematic::Schematic;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
+use quorumscope_engine::text::times::rounded;
 use quorumscope_engine::world::{World, issued_requests};
 
 /// A run with more events is told as far as it has come.
 const MAX_EVENTS: u64 = 50_000_000;
 /// So many requests are a load.
 const MANY_REQUESTS: usize = 20;
+
+/// The words with which the closing caption, a figure or a still ends.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Ending {
+    /// The sentences.
+    pub text: String,
+    /// The witness of a violation, if the text leaves it out because it may no longer be true.
+    pub witness: Option<String>,
+}
+
+impl Ending {
+    /// Chooses the ending at an instant: the point of a `written` account, or else the sentences of
+    /// the `outcome`, or else, where no replays are loaded, the [bare result](result).
+    pub fn choose(
+        written: Option<&Account>,
+        outcome: Option<&Outcome>,
+        bare_result: impl FnOnce() -> String,
+        now: Time,
+    ) -> Self {
+        let mut witness = None;
+        let text = match (written, outcome) {
+            (Some(account), _) if account.concludes || account.point.at >= now => {
+                account.point.sentence.clone()
+            }
+            // A point about one instant may no longer be true, so it is given with its time.
+            (Some(Account { point, .. }), _) => t!(
+                "At {time}: {some}",
+                time = rounded(Span(point.at.0)),
+                some = point.sentence
+            ),
+            (None, Some(outcome)) => {
+                let text = outcome.ending(now);
+                let main = outcome.main_sentence();
+                witness = (!text.starts_with(main)).then(|| main.into());
+                text
+            }
+            (None, None) => bare_result(),
+        };
+        Self { text, witness }
+    }
+}
+
+/// A written account, with the ending that a figure gives it.
+pub(super) fn of_written(mut account: Account) -> Account {
+    let ending = Ending::choose(Some(&account), None, String::new, account.point.at);
+    account.point.sentence = ending.text;
+    account
+}
 
 /// The outcome's ending, where all that it says has happened. That is never before the story of an
 /// action that the reader has `added`.
@@ -53,7 +103,8 @@ pub(super) async fn of(scenario: &Scenario, stories: &[Story], added: Option<usi
         account.point.nodes.clear();
     }
     if let Some(middle) = under_load(world).filter(|_| outcome.kind() == OutcomeKind::Normal) {
-        account.point.sentence = outcome::in_whole_run(&account.point.sentence);
+        let note = t!("The picture shows the middle of the run.");
+        account.point.sentence = format!("{} {note}", account.point.sentence);
         account.point.at = middle;
     }
     account
@@ -78,7 +129,8 @@ fn of_outcome(outcome: &Outcome, world: &dyn World, at: Time) -> Account {
     let nodes = witness
         .map(|witness| &witness.nodes)
         .filter(|nodes| nodes.len() > 1);
-    let mut point = Step::new(at, outcome.ending(at));
+    let ending = Ending::choose(None, Some(outcome), || result(world), at);
+    let mut point = Step::new(at, ending.text);
     point.title = Some(outcome.heading(world.scenario().spec));
     point.nodes = nodes.cloned().unwrap_or_default();
     let mut account = inferred(point, violated.map_or(Callouts::Off, Callouts::First));
@@ -105,7 +157,7 @@ pub(super) async fn at(scenario: &Scenario, stories: &[Story], moment: Time) -> 
             .find(|beat| beat.during.contains(&moment))?;
         // The phases of an attack go on while nodes wait.
         let is_aside = story.is_attack && matches!(beat.part, Part::Fault | Part::Wait);
-        (!is_aside && beat.about != About::WholeRun).then(|| beat.after_title())
+        (!is_aside && beat.about != About::WholeRun).then(|| beat.says.clone())
     });
     let latest = || {
         let events = world.events() as usize;
@@ -129,8 +181,9 @@ const fn inferred(point: Step, callouts: Callouts) -> Account {
 }
 
 fn so_far(world: &dyn World) -> Step {
-    let what = outcome::clause(&result(world));
-    Step::new(world.now(), t!("So far, {what}", what))
+    let ending = Ending::choose(None, None, || result(world), world.now());
+    let note = t!("The run is not over yet.");
+    Step::new(world.now(), format!("{} {note}", ending.text))
 }
 
 /// What a reason says of a run before any replay: its gravest violation, or else its result. It

@@ -168,7 +168,7 @@ fn in_order(steps: Vec<Step>) -> Vec<Step> {
 pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> Step {
     let (start, end) = (beat.during.start, beat.during.end);
     let delay = world.scenario().latency.sampled_mean();
-    let mut step = Step::new(start, beat.after_title());
+    let mut step = Step::new(start, beat.says.clone());
     step.nodes.clone_from(&beat.nodes);
     step.title = Some(t(beat.part.title()).into());
     step.clearest = Some(start + Span(end.since(start).min(delay).0 / 2));

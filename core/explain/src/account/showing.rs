@@ -42,7 +42,7 @@ pub(super) fn complete_twins(account: &mut Account, worlds: [&dyn World; 2]) {
 
 /// Gives a step its words for readers, and the recipients of its messages.
 pub(super) fn complete(step: &mut Step, world: &dyn World) {
-    step.sentence = with_rounded_times(&Operations::of(world).resolve(&step.sentence));
+    step.sentence = Operations::of(world).resolve(&step.sentence);
     add_recipients(step, &world.event_log().events, world.scenario());
 }
 

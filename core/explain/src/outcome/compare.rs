@@ -23,7 +23,7 @@ use quorumscope_engine::check::property::{Property, Witness};
 use quorumscope_engine::fault::{ActionKind, names};
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 
 /// All that a reason may state.
 pub(crate) struct Evidence {
@@ -64,6 +64,8 @@ pub(crate) struct Seen {
     pub(super) failing_baseline: Option<Record>,
     /// Whether the reason is told at an instant before the last response.
     pub(super) is_ahead: bool,
+    /// Whether the evidence is from the run without the faults and repairs after that instant.
+    pub(super) has_later_faults: bool,
     /// The property that is violated with or without the action which the reason is about.
     pub(super) old_violation: Option<&'static Property>,
     /// The violation that the reason is about, or else the gravest.
@@ -110,6 +112,7 @@ impl Evidence {
             finding: &finding,
             broken: OnceCell::new(),
             baseline: OnceCell::new(),
+            measured: RefCell::default(),
             explainer,
             trials: if finding.kind().is_failure() {
                 trials
@@ -192,10 +195,13 @@ impl Evidence {
         }
         seen.bottleneck = bottleneck::of(world, &run).await;
         if let (Finding::RequestsFailed, Some(first)) = (&finding, run.requests.first_failure) {
-            // Of several faults, the one that shows at that instant may not be the cause.
-            let past = trials.run_until(scenario, Time(first.0.saturating_sub(1)), &|_| false);
-            if run.acted().count() <= 1 {
-                seen.awaited = past.await.and_then(|past| work::alert(&*past));
+            // Of several faults, the one that shows at that instant may not be the cause. An alert is
+            // in the present tense, so it must still stand at the end.
+            if let Some(alert) = work::alert(world).filter(|_| run.acted().count() <= 1) {
+                let before = Time(first.0.saturating_sub(1));
+                let past = trials.run_until(scenario, before, &|_| false).await;
+                let earlier = past.and_then(|past| work::alert(&*past));
+                seen.awaited = earlier.filter(|earlier| *earlier == alert);
             }
         } else if run.is_unfinished {
             seen.awaited = (explainer.awaited)(world);

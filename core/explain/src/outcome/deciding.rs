@@ -9,14 +9,13 @@ use super::measure::violated_at;
 use super::replay::{replay, until};
 use super::story::{Beat, Part, Story};
 use super::trials::Trials;
-use super::word::{self, Dated, clause};
+use super::word::{self, Dated};
 use super::{Grade, Outcome, OutcomeKind, explain_at, explainer, subject};
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::Violation;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::fault::{ActionKind, Family, FaultInjection};
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::t;
 use quorumscope_engine::trace::event_log::RequestRecord;
 use quorumscope_engine::trace::{Event, EventKind};
 use quorumscope_engine::world::{World, issued_requests};
@@ -205,16 +204,11 @@ fn outcome_at(
 ) -> Outcome {
     evidence.seen.given_up.take_if(|_| old.is_some());
     // The stage counts only up to that instant.
-    let what = clause(&evidence.run.achieved);
     evidence.seen.is_ahead = evidence.run.requests.last_response > Some(at);
     if (evidence.run.leaders.changes.last()).is_some_and(|change| change.at > at) {
         evidence.run.leaders.changes.clear();
     }
-    if has_future {
-        evidence.run.achieved = t!("Without the later faults and repairs, {what}", what);
-    } else if evidence.seen.is_ahead {
-        evidence.run.achieved = super::in_whole_run(&evidence.run.achieved);
-    }
+    evidence.seen.has_later_faults = has_future;
     evidence.seen.old_violation = old.map(|old| old.property);
     let mut outcome = word::outcome(&evidence);
     if let Some(old) = old.filter(|old| old.witness.at <= at && !outcome.kind.is_failure()) {

@@ -11,7 +11,6 @@ use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::common_properties::PROGRESS;
-use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::check::property::{Property, PropertyStatus, Witness};
 use quorumscope_engine::declarations::meaning::Meaning;
 use quorumscope_engine::declarations::overview::Bound;
@@ -36,8 +35,6 @@ pub(crate) struct Record {
     pub(super) is_unfinished: bool,
     /// The correct, running nodes that wait for work to finish.
     pub(super) waiting: Vec<NodeId>,
-    /// The servers that are down, silent or paused.
-    pub(super) absent: Vec<NodeId>,
     pub(super) properties: Vec<PropertyStatus>,
     pub(super) assumptions: FaultAssumptions,
     pub(super) bound: Option<Bound>,
@@ -95,13 +92,6 @@ impl Record {
             requests: work::requests(world),
             has_timed_out: scenario.spec.is_programmable() && Requests::of(world).failed > 0,
             is_unfinished: work::is_unfinished(world, explainer),
-            absent: Vec::from_iter((0..scenario.servers()).map(NodeId).filter(|node| {
-                let condition = Condition::of(world, *node);
-                matches!(
-                    condition,
-                    Condition::Down | Condition::Silent | Condition::Paused
-                )
-            })),
             properties: world.properties().to_vec(),
             assumptions: FaultAssumptions::of(world),
             bound: super::bound(world),

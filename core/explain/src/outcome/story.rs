@@ -27,7 +27,6 @@ use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::registry::deferred;
 use quorumscope_engine::scenario::Scenario;
-use quorumscope_engine::text::template::capital;
 use quorumscope_engine::world::{World, issued_requests, open};
 use quorumscope_engine::{t, text};
 use std::ops::Range;
@@ -127,24 +126,7 @@ impl Beat {
     /// Its title and its sentences.
     #[must_use]
     pub fn caption(&self) -> String {
-        format!("{}: {}", t(self.part.title()), self.after_title())
-    }
-
-    /// Its sentences, as they follow the title of its part.
-    #[must_use]
-    pub fn after_title(&self) -> String {
-        match self.part {
-            Part::NoRecovery => without_title(&self.says),
-            _ => self.says.clone(),
-        }
-    }
-}
-
-/// An alert without its own title, such as "Stalled", for a text that gives it another.
-pub(super) fn without_title(alert: &str) -> String {
-    match alert.split_once(": ") {
-        Some((title, rest)) if !title.contains(' ') => capital(rest),
-        _ => alert.into(),
+        format!("{}: {}", t(self.part.title()), self.says)
     }
 }
 

@@ -1,50 +1,76 @@
-//! Words a reason, in at most three sentences: what happened, why, and what it cost.
+//! Words an ending: a short list of whole sentences, in a fixed order.
 //!
-//! Each kind of outcome offers its sentences in the order of their worth, and the first that apply
-//! are told. It gets only records, and neither a simulation nor the script.
+//! First comes the result, with the witness of a violation. Then comes one sentence for each cause or
+//! tolerated fault. The notes come last: the mechanism, the cost, what would have helped, and caveats.
+//! Each sentence is one template, and none is put inside another, so each can be translated alone.
 //!
-//! A sentence that infers something needs a law in `tests/tests/it/laws/`.
+//! This module gets only records, and neither a simulation nor the script. A sentence that infers
+//! something needs a law in `tests/tests/it/laws/`.
 
 mod bottleneck;
 mod contrasts;
 mod failures;
+mod faults;
 mod figures;
 mod held;
-mod naming;
 mod results;
+mod settings;
 
-use super::compare::Evidence;
 use super::compare::causes::Scope;
 use super::compare::diagnosis::Finding;
 use super::compare::factors::Cause;
-use super::explainer::Reason;
+use super::compare::{Breach, Evidence};
 pub(super) use super::explainer::scenario_fields as fields;
-use super::figure::Roll;
+use super::figure::{Figure, Roll};
 use super::measure::voters::Outage;
 use super::measure::{Fault, Record};
-use super::{Grade, Outcome, OutcomeKind, PastViolation};
-pub(crate) use contrasts::{clause, in_whole_run};
+use super::{CauseSentence, Grade, Outcome, OutcomeKind, PastViolation};
+use quorumscope_engine::base::time::Time;
 use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
+use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{Fields, say};
-use quorumscope_engine::text::times::with_rounded_times;
+pub(super) use results::in_whole_run;
 use serde_json::json;
 
-/// How many sentences may follow the first.
-const MAX_FURTHER: usize = 2;
-
-/// A reason before its sentences are chosen.
+/// The sentences and the picture of an ending, while they are gathered.
 struct Draft {
-    /// What happened, and the picture.
-    lead: Reason,
-    /// What may follow, the most telling first.
-    offers: Vec<Option<String>>,
+    result: String,
+    witness: Option<String>,
+    causes: Vec<CauseSentence>,
+    notes: Vec<String>,
+    figure: Option<Figure>,
     dated: Dated,
 }
 
-/// From when on the first sentence of a reason is true.
+impl Draft {
+    const fn new(result: String, causes: Vec<CauseSentence>, dated: Dated) -> Self {
+        Self {
+            result,
+            witness: None,
+            causes,
+            notes: Vec::new(),
+            figure: None,
+            dated,
+        }
+    }
+
+    /// Appends sentences to the notes, except any that is empty or has been said already.
+    fn add(&mut self, sentences: impl IntoIterator<Item = String>) {
+        for sentence in sentences {
+            let is_said = sentence == self.result
+                || self.causes.iter().any(|cause| cause.text == sentence)
+                || self.notes.contains(&sentence);
+            if !sentence.is_empty() && !is_said {
+                self.notes.push(sentence);
+            }
+        }
+    }
+}
+
+/// From when on the result is true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Dated {
     /// From the deciding event.
@@ -58,35 +84,12 @@ pub(super) enum Dated {
 pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     let Evidence { run, finding, .. } = evidence;
     let kind = finding.kind();
-    let Draft {
-        mut lead,
-        offers,
-        dated,
-    } = failures::draft(evidence).unwrap_or_else(|| held::draft(evidence));
-    let mut further = Vec::from_iter(offers.into_iter().flatten());
-    further.retain(|sentence| !sentence.is_empty() && *sentence != lead.fact);
-    // These two warn the reader, so they displace the last sentence.
-    if let Some(caveat) = old_violation(evidence).or_else(|| unconfirmed(evidence)) {
-        further.insert(further.len().min(MAX_FURTHER - 1), caveat);
-    }
-    further.truncate(MAX_FURTHER);
-    for sentence in further.iter_mut().chain([&mut lead.fact]) {
-        *sentence = with_rounded_times(sentence);
-    }
-    lead.cause = further.join(" ");
-    // A small frame has told the story's repair already, but not its cost.
-    let cost = contrasts::delay(evidence).filter(|_| evidence.seen.reaction.is_some());
-    let cost = cost.map(|sentence| with_rounded_times(&sentence));
-    // These name a property in one sentence, and say why in the next.
-    let brief = match finding {
-        Finding::Unchecked(Some(_)) | Finding::Unguaranteed(Some(_))
-            if !evidence.explainer.is_consensus =>
-        {
-            &lead.cause
-        }
-        _ => cost.as_ref().or(further.first()).map_or("", |why| why),
-    };
-    let brief = joined(&[&lead.fact, brief]);
+    let mut draft = failures::draft(evidence).unwrap_or_else(|| held::draft(evidence));
+    draft.add(limit(evidence));
+    draft.add(given_up(evidence));
+    draft.add(old_violation(evidence));
+    draft.add(later_faults(evidence));
+    draft.add(unconfirmed(evidence));
     let remedy = contrasts::chosen(evidence).filter(|_| kind.is_failure());
     let bottleneck = evidence.seen.bottleneck.as_ref().map(|found| {
         let (name, says) = bottleneck::told(&run.setup, found);
@@ -96,14 +99,18 @@ pub(super) fn outcome(evidence: &Evidence) -> Outcome {
     Outcome {
         kind,
         title: title(evidence),
-        brief,
-        dated,
-        reason: lead,
+        result: draft.result,
+        witness: draft.witness,
+        cause_sentences: draft.causes,
+        notes: draft.notes,
+        figure: draft.figure,
+        quorums: (evidence.seen.own.as_ref()).and_then(|own| own.quorums.clone()),
+        dated: draft.dated,
         causes: causes(evidence),
         remedy: remedy.map_or(Vec::new(), |contrast| contrast.removed.clone()),
         grade: Grade::of(finding, run),
         property: finding.property(run),
-        is_confirmed: evidence.is_confirmed,
+        is_confirmed: evidence.is_confirmed && !has_untested_causes(evidence),
         bottleneck,
         past_violation: past_violation(evidence),
     }
@@ -191,9 +198,29 @@ pub(super) fn violation(evidence: &Evidence, property: &Property) -> String {
     )
 }
 
+/// Whether the causes of a failure are all faults that acted, because they were too many to test.
+fn has_untested_causes(evidence: &Evidence) -> bool {
+    evidence.finding.kind().is_failure()
+        && (evidence.contrasts.iter()).any(|contrast| contrast.may_have_bystanders)
+}
+
 fn unconfirmed(evidence: &Evidence) -> Option<String> {
-    (!evidence.is_confirmed)
-        .then(|| t!("The run is too long for the replays that would confirm a reason.").into())
+    if evidence.is_confirmed {
+        has_untested_causes(evidence)
+            .then(|| t!("It would take too many replays to tell which faults mattered.").into())
+    } else {
+        Some(t!("The run is too long for the replays that would confirm a reason.").into())
+    }
+}
+
+/// Says that the ending is about the run without its later faults, unless the count of requests does.
+fn later_faults(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
+    (seen.has_later_faults && run.requests.asked == 0)
+        .then(|| t!("This leaves out the faults and repairs that come later.").into())
+}
+
+fn since_start(time: Time) -> String {
+    duration(time.since(Time::ZERO))
 }
 
 fn old_violation(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
@@ -207,7 +234,7 @@ fn old_violation(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
 fn given_up(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
     let title = run.setup.spec.property_title(seen.given_up?.name);
     Some(t!(
-        "“{title}” is violated, which this design accepts.",
+        "“{title}” was violated, which this design accepts.",
         title
     ))
 }
@@ -253,8 +280,8 @@ fn outage_fields<'a>(run: &'a Record, outage: &Outage) -> Fields<'a> {
         .number("count", outage.votes as u64)
         .number("n", outage.roll.members.len() as u64)
         .number("quorum", outage.roll.needed as u64)
-        .text("time", naming::since_start(outage.from))
-        .text("end", naming::since_start(outage.to))
+        .text("time", since_start(outage.from))
+        .text("end", since_start(outage.to))
 }
 
 /// The run's violation, for an ending that does not tell it as it happens.
@@ -266,19 +293,23 @@ fn past_violation(evidence: &Evidence) -> Option<PastViolation> {
         Finding::Violated(_) => breach.outdated?,
         _ => breach.at,
     };
-    let title = evidence.run.setup.spec.property_title(breach.property.name);
-    let time = naming::since_start(breach.at);
     Some(PastViolation {
         from,
-        sentence: t!("“{title}” was violated at {time}.", title, time),
+        sentence: violation_sentence(&evidence.run, breach),
     })
+}
+
+fn violation_sentence(run: &Record, breach: Breach) -> String {
+    let title = run.setup.spec.property_title(breach.property.name);
+    let time = since_start(breach.at);
+    t!("“{title}” was violated at {time}.", title, time)
 }
 
 /// Says that too few correct voters are left, if the votes of traitors could make up for them.
 fn needs_traitor(run: &Record) -> Option<String> {
     let roll = (run.roll.as_ref()).filter(|roll| roll.is_short() && run.has_votes)?;
-    let template = "In the end {count} of {n} {many} {count:is|are} correct and reachable, so a \
-        quorum of {quorum} needs a traitor's vote.";
+    let template = "In the end, only {count} of {n} {many} {count:is|are} correct and reachable, so \
+        a quorum of {quorum} needs a traitor's vote.";
     Some(say(template, &roll_fields(run, roll)).text)
 }
 

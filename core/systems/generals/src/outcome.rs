@@ -143,11 +143,11 @@ async fn held(world: &dyn World) -> Option<Reason> {
     let cause = why_they_agree(world, settings.algorithm, &counts, &shown, commander);
     let order = first.decision;
     let is_unanimous = counts.all.iter().all(|it| it.decision == order);
-    // The table shows two generals, but the first sentence must not leave out the others.
-    let reason = if is_unanimous && counts.all.len() > shown.len() {
+    // The table shows two generals, but the result must not leave out the others.
+    let reason = if is_unanimous {
         let all = Vec::from_iter(counts.all.iter().map(|it| it.general));
         let fields = fields(world).nodes("who", &all).text("order", order.name());
-        let fact = say("{Who} obey {order}.", &fields).text;
+        let fact = say("{Who} {who:obeys|obey} {order}.", &fields).text;
         Reason::new(fact, cause.into())
     } else {
         Reason::new(decisions(world, &shown), cause.into())

@@ -123,12 +123,12 @@ fn achieved(world: &dyn World) -> String {
     match checker.and_then(|checker| checker.first_value) {
         Some(value) if count == 1 && ballots == 1 => {
             t!(
-                "{some} was chosen in a single ballot.",
+                "The value {some} was chosen in a single ballot.",
                 some = value.shown()
             )
         }
         Some(value) if count == 1 => t!(
-            "{some} was chosen, and no other value in {ballots:# ballot|# ballots}.",
+            "The value {some} was chosen, and no other, although {ballots} ballots began.",
             some = value.shown(),
             ballots
         ),

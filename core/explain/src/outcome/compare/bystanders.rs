@@ -20,15 +20,15 @@ const MAX_REPLAYS: usize = 64;
 /// The most events of those replays.
 const BUDGET: u64 = 2 * LONGEST_RUN;
 
-/// The actions among the `suspects` that have no part in the failure. There are none if the search
-/// exceeds its budget.
-pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Factor {
+/// The actions among the `suspects` that have no part in the failure. `None` if the search exceeds
+/// its budget.
+pub(super) async fn among(inquiry: &Inquiry<'_>, suspects: &[Cause]) -> Option<Factor> {
     let mut search = Search::new(inquiry, suspects);
     let mut bystanders = Vec::new();
-    for index in search.bystanders().await.unwrap_or_default() {
+    for index in search.bystanders().await? {
         bystanders.extend_from_slice(&search.faults[index]);
     }
-    bystanders
+    Some(bystanders)
 }
 
 /// The search for one run's bystanders. Its sets of faults are indices into `faults`.
@@ -40,6 +40,8 @@ struct Search<'a> {
     faults: Vec<Factor>,
     trials: Trials,
     replays_left: usize,
+    /// The sets of absent actions that have been tried, and whether the failure still occurred.
+    tried: Vec<(Factor, bool)>,
 }
 
 impl<'a> Search<'a> {
@@ -63,6 +65,7 @@ impl<'a> Search<'a> {
             faults,
             trials: Trials::with_budget(BUDGET),
             replays_left: MAX_REPLAYS,
+            tried: Vec::new(),
         }
     }
 
@@ -72,7 +75,7 @@ impl<'a> Search<'a> {
         let first = self.needed(&[], &spare).await?;
         // A failure that needs no fault at all says nothing about which of them make it worse.
         if first.is_empty() {
-            return None;
+            return Some(Vec::new());
         }
         spare.retain(|fault| !first.contains(fault));
         let mut sufficient = vec![first];
@@ -112,32 +115,47 @@ impl<'a> Search<'a> {
 
     /// Whether the same failure occurs with only these faults; `None` beyond the budget.
     async fn suffices(&mut self, present: &[usize]) -> Option<bool> {
-        self.replays_left = self.replays_left.checked_sub(1)?;
         let mut absent = Vec::new();
         for (index, fault) in self.faults.iter().enumerate() {
             if !present.contains(&index) {
                 absent.extend_from_slice(fault);
             }
         }
-        let Some(scenario) = factors::lacking(&self.scenario, &absent) else {
-            return Some(false);
+        if let Some((_, occurs)) = self.tried.iter().find(|(known, _)| *known == absent) {
+            return Some(*occurs);
+        }
+        let occurs = match factors::lacking(&self.scenario, &absent) {
+            Some(scenario) => self.has_failure(&scenario).await?,
+            None => false,
         };
+        self.tried.push((absent, occurs));
+        Some(occurs)
+    }
+
+    /// Whether the same failure occurs in a changed scenario; `None` beyond the budget.
+    async fn has_failure(&mut self, scenario: &Scenario) -> Option<bool> {
         let Inquiry {
             run,
             finding,
             explainer,
             ..
         } = *self.inquiry;
+        // The inquiry's own replays lack the shortages that an outage is compared by.
+        let needs_shortages = matches!(finding, Finding::Recovered) || !finding.kind().is_failure();
+        if let Some(replay) = self.inquiry.known(scenario).filter(|_| !needs_shortages) {
+            return Some(has_same_failure(finding, run, &replay));
+        }
+        self.replays_left = self.replays_left.checked_sub(1)?;
         let is_over = |world: &dyn World| match finding {
             Finding::Violated(property) => violated_at(world.properties(), property).is_some(),
             _ => false,
         };
         let trials = &self.trials;
-        let world = trials.run_until(&scenario, Time::NEVER, &is_over).await?;
+        let world = trials.run_until(scenario, Time::NEVER, &is_over).await?;
         let mut replay = Record::of(&*world, explainer);
         if matches!(finding, Finding::TimeoutTooShort) {
             replay.add_history(&*world, explainer, trials).await;
-        } else if matches!(finding, Finding::Recovered) || !finding.kind().is_failure() {
+        } else if needs_shortages {
             replay.add_shortages(&*world, explainer, trials).await;
         }
         (!trials.is_exceeded()).then(|| has_same_failure(finding, run, &replay))

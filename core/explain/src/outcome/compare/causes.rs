@@ -18,7 +18,7 @@ use quorumscope_engine::fault::{ActionKind, FaultInjection, names};
 use quorumscope_engine::model::removable;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 
 /// A figure differs if it changes by more than one part in this many. Jitter does less.
 const PARTS: u64 = 3;
@@ -39,8 +39,8 @@ pub(super) const fn exceeds(more: u64, less: u64) -> bool {
 pub(crate) enum Gain {
     NoViolation,
     NoStall,
-    /// Its result, in a sentence of the system.
-    Achieved(String),
+    /// The replay has done more of the work that the run has left.
+    MoreWork,
     Quorum,
     NoReplacement,
     Failed(usize),
@@ -74,6 +74,8 @@ pub(crate) struct Contrast {
     pub(crate) gain: Gain,
     /// Whether the failure is gone.
     pub(crate) is_cure: bool,
+    /// Whether all faults are blamed because the search for bystanders exceeded its budget.
+    pub(crate) may_have_bystanders: bool,
 }
 
 impl Contrast {
@@ -93,6 +95,9 @@ pub(super) struct Inquiry<'a> {
     pub(super) broken: OnceCell<Vec<&'static str>>,
     /// The run without faults, once it has been replayed. It stays empty if no fault has acted.
     pub(super) baseline: OnceCell<Record>,
+    /// The replays so far. The same one is often needed again: of two faults, the run without the
+    /// first is the run with only the second.
+    pub(super) measured: RefCell<Vec<(Scenario, Record)>>,
 }
 
 impl Inquiry<'_> {
@@ -118,8 +123,8 @@ impl Inquiry<'_> {
 
     /// The replay without the one fault that is to blame, or else without all.
     async fn of_faults(&self) -> Option<Contrast> {
-        let has_no_cost = !self.finding.kind().is_failure() && self.run.requests.asked == 0;
-        if has_no_cost && (self.explainer.is_consensus || self.scenario.spec.is_programmable()) {
+        // Without a failure and without requests, there is no cost that a replay could measure.
+        if !self.finding.kind().is_failure() && self.run.requests.asked == 0 {
             return None;
         }
         let mut calm = self.without_all(|it| !it.is_in_baseline()).await;
@@ -127,7 +132,7 @@ impl Inquiry<'_> {
         if calm.is_none() && self.run.acted().any(|begun| begun.action.is_in_baseline()) {
             calm = self.without_all(|it| it.kind() != ActionKind::Input).await;
         }
-        let calm = calm.filter(|it| !has_no_cost || self.settles_more(&it.replay))?;
+        let calm = calm?;
         let mut partial = Vec::new();
         for factor in factors::faults(self.run) {
             if !calm.removed.contains(&factor[0]) {
@@ -165,9 +170,12 @@ impl Inquiry<'_> {
     async fn of_several(&self, calm: Contrast, mut partial: Vec<Contrast>) -> Contrast {
         let mut blamed = calm.removed.clone();
         let has_failure = self.finding.kind().is_failure() || self.run.voters.holdup.is_some();
+        let mut may_have_bystanders = false;
         if has_failure && !self.trials.is_exceeded() {
-            let bystanders = bystanders::among(self, &blamed).await;
-            blamed.retain(|cause| !bystanders.contains(cause));
+            match bystanders::among(self, &blamed).await {
+                Some(bystanders) => blamed.retain(|cause| !bystanders.contains(cause)),
+                None => may_have_bystanders = true,
+            }
         }
         let is_within = |found: &Contrast| found.removed.iter().all(|cause| blamed.contains(cause));
         // An outage has its own sentence, so only a cost beside it is news.
@@ -197,6 +205,7 @@ impl Inquiry<'_> {
             scope: Scope::AllFaults,
             costliest: costliest(partial).map(Box::new),
             blamed,
+            may_have_bystanders,
             ..calm
         }
     }
@@ -262,21 +271,6 @@ impl Inquiry<'_> {
         found
     }
 
-    /// The results of runs without requests have no order. A replay is better only if it
-    /// establishes a property which the run leaves open.
-    fn settles_more(&self, replay: &Record) -> bool {
-        let mut both = replay.properties.iter().zip(&self.run.properties);
-        both.any(|(new, old)| {
-            let is_open = match self.finding {
-                Finding::Unguaranteed(Some(it)) => it.name == old.promise.name,
-                _ => !old.checked,
-            };
-            is_open
-                && new.is_satisfied()
-                && replay.assumptions.guarantee(new.promise).is_guaranteed()
-        })
-    }
-
     async fn replay(&self, removed: &[Cause]) -> Option<Contrast> {
         if removed.is_empty() || self.trials.is_exceeded() {
             return None;
@@ -298,8 +292,18 @@ impl Inquiry<'_> {
         }
     }
 
+    /// The record of a changed scenario, if it has been replayed already.
+    pub(super) fn known(&self, scenario: &Scenario) -> Option<Record> {
+        let measured = self.measured.borrow();
+        let (_, record) = measured.iter().find(|(known, _)| known == scenario)?;
+        Some(record.clone())
+    }
+
     /// Runs a changed scenario for as long as the finding needs.
     async fn measure(&self, scenario: &Scenario) -> Option<Record> {
+        if let Some(known) = self.known(scenario) {
+            return Some(known);
+        }
         let property = self.violated();
         let is_over = |world: &dyn World| {
             property.is_some_and(|property| violated_at(world.properties(), property).is_some())
@@ -314,6 +318,7 @@ impl Inquiry<'_> {
                 .add_history(&*world, self.explainer, self.trials)
                 .await;
         }
+        (self.measured.borrow_mut()).push((scenario.clone(), replay.clone()));
         Some(replay)
     }
 
@@ -350,6 +355,7 @@ impl Inquiry<'_> {
             costliest: None,
             gain,
             is_cure,
+            may_have_bystanders: false,
         })
     }
 
@@ -405,8 +411,7 @@ fn is_lucky(run: &Record, replay: &Record) -> bool {
 /// How a replay went better than the run, and whether the failure is gone.
 pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
     let (before, after) = (run.requests, replay.requests);
-    let achieved =
-        (replay.achieved != run.achieved).then(|| Gain::Achieved(replay.achieved.clone()));
+    let achieved = (replay.achieved != run.achieved).then_some(Gain::MoreWork);
     let slowest = before
         .slowest
         .zip(after.slowest)
@@ -444,10 +449,7 @@ pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(
             (achieved.or(faster)?, !replay.is_unfinished)
         }
         Finding::NoQuorum if !replay.lacks_quorum() => (Gain::Quorum, true),
-        Finding::Tolerated | Finding::Unguaranteed(_) | Finding::Unchecked(_) => (
-            faster.or(achieved.filter(|_| before.asked == 0 && !replay.is_unfinished))?,
-            false,
-        ),
+        Finding::Tolerated | Finding::Unguaranteed(_) | Finding::Unchecked(_) => (faster?, false),
         _ => return None,
     })
 }

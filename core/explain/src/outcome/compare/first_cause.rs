@@ -12,7 +12,7 @@ use quorumscope_engine::model::parameter::Value;
 use quorumscope_engine::model::workload::RATE;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::world::World;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 
 /// The run without faults, if faults acted and it fails too. With it come its replays in which a
 /// setting helps, unless something is `known` to help the run itself.
@@ -41,6 +41,7 @@ pub(super) async fn of(
         run: &calm,
         broken: OnceCell::new(),
         baseline: OnceCell::new(),
+        measured: RefCell::default(),
         ..*inquiry
     };
     let faults = inquiry.actions(|action| !action.is_in_baseline());

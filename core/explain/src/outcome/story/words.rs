@@ -3,7 +3,7 @@
 use super::Ending;
 use super::watch::{Change, Mark};
 use crate::outcome::measure::work;
-use crate::outcome::word::{fields, joined};
+use crate::outcome::word::{fields, in_whole_run, joined};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::voters::{Presence, Roll};
 use quorumscope_engine::base::time::{Span, Time};
@@ -74,11 +74,10 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
             t!("{count} faults end at once.", count)
         }
         _ if are_all("slow") => t!("Messages on {count} links are slowed down.", count),
-        _ => t!(
-            "{first} That is one of {count} changes at once.",
-            first,
-            count
-        ),
+        _ => joined(&[
+            &first,
+            &t!("That is one of {count} changes at once.", count),
+        ]),
     }
 }
 
@@ -141,10 +140,13 @@ pub(super) fn idle(world: &dyn World, at: Time, lacks_quorum: bool) -> String {
     }
 }
 
+/// How many requests are answered in the end. A run without requests gets here only with work left.
 pub(super) fn whole_run(world: &dyn World) -> String {
-    let answered = work::answered(world).filter(|_| !world.scenario().spec.words.jobs);
-    let result = answered.unwrap_or_else(|| work::conclusion(world));
-    crate::outcome::in_whole_run(&result)
+    let requests = work::requests(world);
+    if requests.asked == 0 {
+        return stalled(world, None, None);
+    }
+    in_whole_run(world.scenario().spec, &requests)
 }
 
 /// [`whole_run`], against the run without faults if requests fail there too.
@@ -245,7 +247,7 @@ pub(super) fn no_quorum(scenario: &Scenario, roll: &Roll) -> String {
         .number("count", roll.answering() as u64)
         .number("n", roll.members.len() as u64)
         .number("quorum", roll.needed as u64);
-    let template = "Only {count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}.";
+    let template = "Only {count} of {n} {many} {count:is|are} correct and reachable, but a quorum needs {quorum}.";
     say(template, &fields).text
 }
 

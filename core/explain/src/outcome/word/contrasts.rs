@@ -1,35 +1,40 @@
-//! The sentence about a replay, and the one about the faults that no replay singles out.
+//! What the replays show: the sentences about the causes, and the one about what would have helped.
 
-use super::{fields, naming};
+use super::faults::{self, ToldFaults};
+use super::{CauseSentence, fields, settings, since_start};
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::causes::{Contrast, Gain, Scope};
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::factors::{Cause, is_among};
 use crate::outcome::figure::Figure;
-use crate::outcome::measure::{Fault, Record};
+use crate::outcome::measure::Fault;
+use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::t;
-use quorumscope_engine::text::template::{list, say};
+use quorumscope_engine::text::template::say;
 
-/// The one replay that a reason tells.
-pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
-    let of_faults = evidence.contrasts.iter().find(|contrast| {
-        // The system's own reason has taken the place of the result that would be compared.
-        let is_comparable =
-            evidence.seen.own.is_none() || !matches!(contrast.gain, Gain::Achieved(_));
-        contrast.is_of_faults() && is_comparable
-    });
+fn of_faults(evidence: &Evidence) -> Option<&Contrast> {
+    (evidence.contrasts.iter()).find(|contrast| contrast.is_of_faults())
+}
+
+/// The replay with other settings that explains a failure best.
+fn best_setting(evidence: &Evidence) -> Option<&Contrast> {
     // What more time does has its own sentence.
     let time_limit = [Cause::Setting("until_ms".into())];
     let settings = evidence.contrasts.iter().filter(|contrast| {
         // A setting that only hastens the run explains no failure.
         !contrast.is_of_faults()
-            && contrast.removed != time_limit
+            && contrast.blamed != time_limit
             && !matches!(contrast.gain, Gain::Slowest(_))
     });
     // Against a timeout, a smaller cluster helps by chance, and a lower latency always.
     let latency = [Cause::Setting("latency".into())];
-    let of_setting = settings.min_by_key(|contrast| contrast.blamed != latency);
+    settings.min_by_key(|contrast| contrast.blamed != latency)
+}
+
+/// The one replay that an ending tells.
+pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
+    let of_faults = of_faults(evidence);
     let has_quorums = evidence.seen.own.iter().any(|own| own.quorums.is_some());
     // A setting comes first if the faults are not the whole cause, or the picture shows them.
     let prefers_setting = of_faults.is_none_or(|contrast| !contrast.is_cure)
@@ -37,26 +42,11 @@ pub(super) fn chosen(evidence: &Evidence) -> Option<&Contrast> {
         || has_quorums
         || shows_all_faults(evidence);
     let named = of_faults.map(|all| all.costliest.as_deref().unwrap_or(all));
-    match prefers_setting {
-        true => of_setting.or(named),
-        false => named,
+    if prefers_setting {
+        best_setting(evidence).or(named)
+    } else {
+        named
     }
-}
-
-/// The name of the fault without which a correct leader stays in office, as it does in a replay
-/// with other settings.
-fn other_cure(evidence: &Evidence, told: &Contrast) -> Option<String> {
-    let other = evidence.contrasts.iter().find(|other| {
-        other.scope == Scope::Fault && other.gain == Gain::NoReplacement && other.gain == told.gain
-    })?;
-    Some(removed_faults(&evidence.run, other))
-}
-
-fn removed_faults(run: &Record, contrast: &Contrast) -> String {
-    let removed = run
-        .acted()
-        .filter(|fault| is_among(fault, &contrast.removed));
-    naming::faults(&run.setup, &Vec::from_iter(removed))
 }
 
 /// Whether the faults are all traitors, whom a table of votes shows.
@@ -65,66 +55,190 @@ fn shows_all_faults(Evidence { run, seen, .. }: &Evidence) -> bool {
     matches!(figure, Some(Figure::Votes(_))) && run.acted().all(Fault::is_traitor)
 }
 
-/// What that replay did.
-pub(super) fn replay(evidence: &Evidence) -> Option<String> {
-    let (run, contrast) = (&evidence.run, chosen(evidence)?);
-    let some = match contrast.scope {
-        Scope::Fault | Scope::AllFaults => removed_faults(run, contrast),
-        _ => naming::settings([run, &contrast.replay], &contrast.removed),
+/// The faults that an ending tells: the causes of a failure, or else all faults that acted.
+fn told_faults(evidence: &Evidence) -> ToldFaults<'_> {
+    let Evidence {
+        run, finding, seen, ..
+    } = evidence;
+    let replayed = chosen(evidence).filter(|contrast| contrast.scope == Scope::Fault);
+    let replayed = replayed.map_or(&[][..], |contrast| &contrast.removed);
+    // A wait for correct voters has causes too, but only the search among several faults finds them.
+    let has_causes = finding.kind().is_failure()
+        || run.voters.holdup.is_some()
+            && of_faults(evidence).is_some_and(|contrast| contrast.scope == Scope::AllFaults);
+    // A fault that is listed beside another explanation would seem to be a cause too.
+    let has_other_cause = seen.failing_baseline.is_some()
+        || best_setting(evidence).is_some()
+        || matches!(finding, Finding::OutOfTime(_));
+    let is_told = |fault: &&Fault| match of_faults(evidence) {
+        _ if !has_causes => true,
+        Some(contrast) => is_among(fault, &contrast.blamed) || is_among(fault, replayed),
+        None => !has_other_cause,
     };
-    if let (Gain::Slowest(usual), Some((own, ..))) = (&contrast.gain, run.requests.slowest) {
-        // Beside an outage, a delay that is mostly due to something else would seem to be its length.
-        let outage = run.voters.last_outage();
-        if matches!(evidence.finding, Finding::Recovered)
-            && (contrast.is_cure || contrast.scope != Scope::Fault)
-            && outage.is_some_and(|outage| *usual + outage.length().times(2) < own)
-        {
-            return None;
-        }
-        let template = match (run.setup.spec.words.jobs, contrast.scope) {
-            (true, Scope::Fault) => {
-                "{asked:The job|The slowest job} took {time}, against {usual} without {some}."
-            }
-            (true, _) => {
-                "{asked:The job|The slowest job} took {time}, against {usual} without any fault."
-            }
-            (_, Scope::Fault) => "The slowest request took {time}, against {usual} without {some}.",
-            _ => "The slowest request took {time}, against {usual} without any fault.",
-        };
-        let fields = fields(&run.setup)
-            .number("asked", run.requests.asked as u64)
-            .text("time", duration(own))
-            .text("usual", duration(*usual))
-            .text("some", some);
-        return Some(say(template, &fields).text);
+    let told = Vec::from_iter(run.acted().filter(is_told));
+    faults::tell(&run.setup, &told, replayed)
+}
+
+/// One sentence for each cause or tolerated fault. Settings come first, since they hold from the start.
+pub(super) fn causes(evidence: &Evidence) -> Vec<CauseSentence> {
+    let Evidence { run, seen, .. } = evidence;
+    let mut all = Vec::new();
+    // A timeout that is too short has a sentence of its own, which gives both numbers.
+    if let Some(contrast) = best_setting(evidence).filter(|_| seen.short_timeout.is_none()) {
+        let paths = settings::paths(&contrast.blamed);
+        all.extend(paths.map(|path| CauseSentence::timeless(settings::sentence(run, path))));
     }
-    // That all nodes are a quorum is no news.
-    if (contrast.scope, &contrast.gain) == (Scope::AllFaults, &Gain::Quorum) {
-        return None;
+    let told = told_faults(evidence);
+    for group in told.groups {
+        let own = (seen.own.as_ref()).filter(|own| {
+            !own.traitors.is_empty() && own.traitors == group.nodes && group.faults[0].is_traitor()
+        });
+        all.push(CauseSentence {
+            text: own.map_or(group.sentence, |own| own.fact.clone()),
+            known_from: group.known_from,
+        });
     }
-    let what = result(evidence, contrast);
-    Some(match contrast.scope {
-        Scope::Fault => t!("Without {some}, {what}", some, what),
-        // They are not all to blame, so none is named.
-        Scope::AllFaults => t!("Without any fault, {what}", what),
-        Scope::Settings => match other_cure(evidence, contrast) {
-            Some(fault) => t!("With {some}, or without {fault}, {what}", some, fault, what),
-            None => t!("With {some}, {what}", some, what),
-        },
-        Scope::SettingsWithoutFaults => t!("With {some} and no fault, {what}", some, what),
+    if !told.rest.is_empty() {
+        all.push(CauseSentence::timeless(t!(
+            "There {count:was one more fault|were # more faults}.",
+            count = told.rest.len()
+        )));
+    }
+    all
+}
+
+/// The words that point to the faults which a replay lacks, among those that the ending has told.
+/// There are none if no short words would be exact.
+fn reference(evidence: &Evidence, contrast: &Contrast) -> Option<String> {
+    // Such a replay also lacks the faults that the ending leaves out, or that come after a violation.
+    if contrast.scope == Scope::AllFaults {
+        return Some(t!("any fault").into());
+    }
+    let ToldFaults { groups, rest } = told_faults(evidence);
+    let is_removed = |fault: &&Fault| is_among(fault, &contrast.removed);
+    let told = groups.iter().flat_map(|group| &group.faults).chain(&rest);
+    let (removed, kept): (Vec<&Fault>, Vec<&Fault>) = told.copied().partition(is_removed);
+    let count = removed.len();
+    let lacks_others = evidence.run.acted().filter(is_removed).count() > count;
+    if kept.is_empty() && count > 0 && !lacks_others {
+        return Some(t!("{count:this fault|these faults}", count));
+    }
+    let place = (groups.iter()).position(|group| group.faults == removed && !lacks_others)?;
+    let at = removed[0].action.at;
+    let time = since_start(at);
+    let has_time = at > Time::ZERO && groups[place].sentence.contains(&time);
+    if has_time && (kept.iter()).all(|fault| since_start(fault.action.at) != time) {
+        Some(t!("the {count:fault|faults} at {time}", count, time))
+    } else if place == 0 {
+        Some(t!("the first {count:fault|# faults}", count))
+    } else if place + 1 == groups.len() && rest.is_empty() {
+        Some(t!("the last {count:fault|# faults}", count))
+    } else {
+        let is_second = place == 1 && count == 1 && groups[0].faults.len() == 1;
+        is_second.then(|| t!("the second fault").into())
+    }
+}
+
+/// What the faults have cost, or else what would have helped, as the chosen replay shows.
+pub(super) fn replay(evidence: &Evidence) -> Option<String> {
+    let contrast = chosen(evidence)?;
+    if let Gain::Slowest(usual) = contrast.gain {
+        return cost(evidence, contrast, usual);
+    }
+    let [without_faults, with_settings] = remedy_templates(evidence, contrast)?;
+    let requests = contrast.replay.requests;
+    let fields = fields(&evidence.run.setup)
+        .number("count", requests.answered as u64)
+        .number("failed", requests.failed as u64);
+    if contrast.is_of_faults() {
+        let fields = fields.text("which", reference(evidence, contrast)?);
+        return Some(say(without_faults, &fields).text);
+    }
+    let lacks_faults = contrast.scope == Scope::SettingsWithoutFaults;
+    let fields = fields
+        .text(
+            "some",
+            settings::values(&contrast.replay, &contrast.removed),
+        )
+        .maybe("calm", lacks_faults.then_some(""));
+    Some(say(with_settings, &fields).text)
+}
+
+/// The templates for a replay's gain: one for a replay without faults, and one for other settings.
+fn remedy_templates(evidence: &Evidence, contrast: &Contrast) -> Option<[&'static str; 2]> {
+    let requests = contrast.replay.requests;
+    let counts_jobs = evidence.run.setup.spec.words.jobs;
+    let counts_requests = requests.asked > 0 && !counts_jobs;
+    Some(match contrast.gain {
+        Gain::NoViolation => [
+            "Without {which}, the violation would not have occurred.",
+            "With {some}[{?calm} and no faults], the violation would not have occurred.",
+        ],
+        Gain::MoreWork if counts_jobs && contrast.replay.is_unfinished => return None,
+        // The replay may have another number of requests, so its total is not given.
+        Gain::MoreWork if counts_requests && requests.answered == requests.asked => [
+            "Without {which}, every request would have been answered.",
+            "With {some}[{?calm} and no faults], every request would have been answered.",
+        ],
+        Gain::MoreWork if counts_requests => [
+            "Without {which}, {count:one request|# requests} would have been answered.",
+            "With {some}[{?calm} and no faults], {count:one request|# requests} would have been \
+                answered.",
+        ],
+        Gain::MoreWork | Gain::NoStall => [
+            "Without {which}, the run would have finished.",
+            "With {some}[{?calm} and no faults], the run would have finished.",
+        ],
+        // That all nodes are a quorum is no news.
+        Gain::Quorum if contrast.scope == Scope::AllFaults => return None,
+        Gain::Quorum => [
+            "Without {which}, there would have been a quorum.",
+            "With {some}[{?calm} and no faults], there would have been a quorum.",
+        ],
+        Gain::NoReplacement if evidence.explainer.collects_votes => [
+            "Without {which}, no correct {leader} would have had to start again.",
+            "With {some}[{?calm} and no faults], no correct {leader} would have had to start again.",
+        ],
+        Gain::NoReplacement => [
+            "Without {which}, no correct {leader} would have been replaced.",
+            "With {some}[{?calm} and no faults], no correct {leader} would have been replaced.",
+        ],
+        Gain::Failed(0) => [
+            "Without {which}, no request would have failed.",
+            "With {some}[{?calm} and no faults], no request would have failed.",
+        ],
+        Gain::Failed(_) => [
+            "Without {which}, only {failed:one request|# requests} would have failed.",
+            "With {some}[{?calm} and no faults], only {failed:one request|# requests} would have \
+                failed.",
+        ],
+        Gain::Slowest(_) => return None,
     })
 }
 
-/// The name of the one fault without which the failure is gone.
-pub(super) fn sole_cause(evidence: &Evidence) -> Option<String> {
-    let told = chosen(evidence).filter(|told| told.scope == Scope::Fault && told.is_cure)?;
-    (!is_blame_shared(evidence)).then(|| removed_faults(&evidence.run, told))
-}
-
-/// That sentence, if it tells by how much the faults have delayed the work.
-pub(super) fn delay(evidence: &Evidence) -> Option<String> {
-    replay(evidence)
-        .filter(|_| chosen(evidence).is_some_and(|told| matches!(told.gain, Gain::Slowest(_))))
+/// How long the slowest request took, against the `usual` time in a replay without faults.
+fn cost(evidence: &Evidence, contrast: &Contrast, usual: Span) -> Option<String> {
+    let run = &evidence.run;
+    let (own, ..) = run.requests.slowest?;
+    // Beside an outage, a delay that is mostly due to something else would seem to be its length.
+    let outage = run.voters.last_outage();
+    if matches!(evidence.finding, Finding::Recovered)
+        && (contrast.is_cure || contrast.scope != Scope::Fault)
+        && outage.is_some_and(|outage| usual + outage.length().times(2) < own)
+    {
+        return None;
+    }
+    let template = if run.setup.spec.words.jobs {
+        "{asked:The job|The slowest job} took {time}, compared with {usual} without {which}."
+    } else {
+        "The slowest request took {time}, compared with {usual} without {which}."
+    };
+    let fields = fields(&run.setup)
+        .number("asked", run.requests.asked as u64)
+        .text("time", duration(own))
+        .text("usual", duration(usual))
+        .text("which", reference(evidence, contrast)?);
+    Some(say(template, &fields).text)
 }
 
 /// Says that the faults are not the first cause.
@@ -132,98 +246,5 @@ pub(super) fn fails_anyway(evidence: &Evidence) -> Option<String> {
     // A replay without them has said it with a figure.
     let is_told = chosen(evidence).is_some_and(Contrast::is_of_faults);
     (evidence.seen.failing_baseline.is_some() && !is_told)
-        .then(|| t!("The run fails without any fault too.").into())
-}
-
-/// Lists the faults that acted, without any that replays have cleared. It is silent where the
-/// replay's sentence or the picture names them.
-pub(super) fn faults(evidence: &Evidence) -> Option<String> {
-    let run = &evidence.run;
-    let is_named = chosen(evidence).is_some_and(|contrast| contrast.scope == Scope::Fault)
-        && !is_blame_shared(evidence)
-        && replay(evidence).is_some();
-    if is_named || shows_all_faults(evidence) {
-        return None;
-    }
-    let mut contrasts = evidence.contrasts.iter();
-    let Some(contrast) = contrasts.find(|contrast| contrast.is_of_faults()) else {
-        return all_faults(run);
-    };
-    let blamed = (run.faults.iter()).filter(|fault| is_among(fault, &contrast.blamed));
-    let blamed = Vec::from_iter(blamed);
-    let has_cleared =
-        (run.acted()).any(|fault| fault.action.is_failure() && !blamed.contains(&fault));
-    let has_failure = evidence.finding.kind().is_failure() || run.voters.holdup.is_some();
-    if has_failure && has_cleared && !blamed.is_empty() {
-        let some = naming::faults(&run.setup, &blamed);
-        return Some(t!("The failure is due to {some}.", some));
-    }
-    all_faults(run)
-}
-
-fn is_blame_shared(evidence: &Evidence) -> bool {
-    (evidence.contrasts.iter()).any(|contrast| contrast.scope == Scope::AllFaults)
-}
-
-/// To name only some of many faults would seem to blame those, and to count them explains nothing.
-pub(super) fn all_faults(run: &Record) -> Option<String> {
-    let acted = Vec::from_iter(run.acted());
-    let phrases = naming::phrases(&run.setup, &acted);
-    (1..=naming::MAX_PHRASES)
-        .contains(&phrases.len())
-        .then(|| t!("The run had {some}.", some = list(&phrases)))
-}
-
-/// The two last sentences for a lost quorum. The result gives way to a `change` of leader, and both to
-/// the faults that share the blame.
-pub(super) fn with_causes(evidence: &Evidence, change: Option<String>) -> Vec<Option<String>> {
-    let result = Some(evidence.run.achieved.clone());
-    match chosen(evidence).map(|contrast| contrast.scope) {
-        Some(Scope::AllFaults) => vec![faults(evidence), change, replay(evidence), result],
-        Some(Scope::Fault) if is_blame_shared(evidence) || replay(evidence).is_none() => {
-            vec![faults(evidence), replay(evidence), change, result]
-        }
-        _ => with_replay(evidence, change.or(result)),
-    }
-}
-
-/// The two last sentences of a reason: `why`, and the replay. The faults fill a place that is left.
-pub(super) fn with_replay(evidence: &Evidence, why: Option<String>) -> Vec<Option<String>> {
-    match why.filter(|why| !why.is_empty()) {
-        Some(why) => vec![Some(why), replay(evidence), faults(evidence)],
-        None => vec![faults(evidence), replay(evidence)],
-    }
-}
-
-fn result(evidence: &Evidence, contrast: &Contrast) -> String {
-    let leader = contrast.replay.setup.spec.words.leads.unwrap_or_default();
-    clause(&match contrast.gain {
-        Gain::NoViolation => t!("This violation does not occur.").into(),
-        Gain::NoStall => t!("The run does not stall.").into(),
-        Gain::Achieved(ref result) => result.clone(),
-        Gain::Quorum => t!("There is a quorum.").into(),
-        Gain::NoReplacement if evidence.explainer.collects_votes => {
-            t!("No correct {leader} has to start again.", leader)
-        }
-        Gain::NoReplacement => t!("No correct {leader} is replaced.", leader),
-        Gain::Failed(0) => t!("No request fails.").into(),
-        Gain::Failed(count) => t!("Only {count:# request fails|# requests fail}.", count),
-        // It has a sentence of its own.
-        Gain::Slowest(_) => String::new(),
-    })
-}
-
-/// A result that is told before all of it has happened.
-pub(crate) fn in_whole_run(result: &str) -> String {
-    t!("In the whole run, {what}", what = clause(result))
-}
-
-/// A sentence as the end of another. A name such as "A" keeps its capital.
-pub(crate) fn clause(sentence: &str) -> String {
-    match sentence.split_at_checked(1) {
-        Some((first, rest)) if rest.starts_with(char::is_lowercase) => {
-            first.to_ascii_lowercase() + rest
-        }
-        _ => sentence.into(),
-    }
+        .then(|| t!("The run would have failed without any fault too.").into())
 }

@@ -1,19 +1,17 @@
 //! The sentences for a run that has violated a property, stalled or lost requests.
 
-use super::contrasts::{fails_anyway, faults, replay, sole_cause, with_causes, with_replay};
+use super::contrasts::{causes, fails_anyway, replay};
 use super::figures::{late_messages, stall_figure};
-use super::naming::{setting, since_start};
 use super::{
-    Dated, Draft, broken_assumption, broken_client, clause, fields, given_up, held, limit,
-    needs_traitor, outage_fields, roll_fields,
+    CauseSentence, Dated, Draft, broken_assumption, broken_client, fields, held, limit,
+    needs_traitor, outage_fields, results, roll_fields, settings, since_start, violation_sentence,
 };
 use crate::outcome::compare::Evidence;
 use crate::outcome::compare::diagnosis::Finding;
 use crate::outcome::compare::sequel::Sequel;
-use crate::outcome::explainer::Reason;
 use crate::outcome::figure::{Figure, Presence};
 use crate::outcome::measure::Record;
-use crate::outcome::story::without_title;
+use crate::outcome::measure::leaders::Suspicion;
 use quorumscope_engine::check::assumptions::FaultEffect;
 use quorumscope_engine::check::property::Property;
 use quorumscope_engine::model::stage::duration;
@@ -22,124 +20,141 @@ use quorumscope_engine::text::template::say;
 
 /// `None` if nothing went wrong.
 pub(super) fn draft(evidence: &Evidence) -> Option<Draft> {
-    let mut draft = match evidence.finding {
-        Finding::Violated(property) => violated(evidence, property)?,
-        Finding::NoQuorum => no_quorum(evidence)?,
-        Finding::TimeoutTooShort => timeout_too_short(evidence),
-        Finding::OutOfTime(_) if evidence.seen.is_staged => staged(evidence),
-        Finding::OutOfTime(sequel) | Finding::Stuck(sequel) => unfinished(evidence, sequel),
-        Finding::RequestsFailed => requests_failed(evidence)?,
-        Finding::Recovered => recovered(evidence)?,
-        _ => return None,
-    };
-    // Once the timeout is mended, the load would still be too much.
-    let load = overload(evidence)
-        .filter(|_| evidence.seen.fails_under_light_load && evidence.seen.short_timeout.is_some());
-    draft
-        .offers
-        .extend([load, limit(evidence), given_up(evidence)]);
-    Some(draft)
+    match evidence.finding {
+        Finding::Violated(property) => violated(evidence, property),
+        Finding::NoQuorum => no_quorum(evidence),
+        Finding::TimeoutTooShort => Some(match &evidence.run.leaders.first_needless {
+            Some(suspicion) => needless_changes(evidence, suspicion),
+            None => timeouts_too_short(evidence),
+        }),
+        Finding::OutOfTime(_) if evidence.seen.is_staged => Some(staged(evidence)),
+        Finding::OutOfTime(sequel) | Finding::Stuck(sequel) => Some(unfinished(evidence, sequel)),
+        Finding::RequestsFailed => requests_failed(evidence),
+        Finding::Recovered => recovered(evidence),
+        _ => None,
+    }
 }
 
-/// A lead without a picture.
-const fn plain(fact: String) -> Reason {
-    Reason::new(fact, String::new())
-}
-
-/// The capacity and the load, if that is too much even without faults.
-fn overload(Evidence { run, seen, .. }: &Evidence) -> Option<String> {
-    let bound = run.overload()?;
-    (seen.failing_baseline.is_some() || run.is_calm()).then(|| bound.description.clone())
-}
-
-/// The setting that makes the run fail before any fault does: the load, or a timeout.
-fn first_cause(evidence: &Evidence) -> Option<String> {
+/// Adds the causes that are a mismatch of two numbers: a timeout below the round trip, and a load
+/// above the capacity. Returns whether there is one.
+fn add_mismatches(draft: &mut Draft, evidence: &Evidence) -> bool {
     let Evidence { run, seen, .. } = evidence;
-    let short_timeout = || {
-        let (trip, name) = seen.short_timeout?;
-        let some = setting(run, &format!("settings.{name}"));
+    let timeout = seen.short_timeout.and_then(|(trip, name)| {
+        let path = format!("settings.{name}");
         Some(t!(
-            "A round trip can take {time}, but {some}.",
+            "A round trip can take {time}, but the setting “{title}” is only {some}.",
             time = duration(trip),
-            some
+            title = settings::title(&run.setup, &path),
+            some = settings::value(run, &path)?
         ))
-    };
-    overload(evidence)
-        .filter(|_| !seen.fails_under_light_load)
-        .or_else(short_timeout)
-        .or_else(|| fails_anyway(evidence))
+    });
+    // If a light load fails too, the load is told only beside the timeout that explains this.
+    let overload = run.overload().filter(|_| {
+        (seen.failing_baseline.is_some() || run.is_calm())
+            && (!seen.fails_under_light_load || timeout.is_some())
+    });
+    let has_mismatch = timeout.is_some() || overload.is_some();
+    draft.causes.extend(timeout.map(CauseSentence::timeless));
+    if let Some(bound) = overload {
+        let sentence = t!("The load exceeded the capacity.").into();
+        draft.causes.push(CauseSentence::timeless(sentence));
+        draft.add([bound.description.clone()]);
+    }
+    has_mismatch
 }
 
 fn violated(evidence: &Evidence, property: &Property) -> Option<Draft> {
     let Evidence { run, seen, .. } = evidence;
-    let lead = seen.own.clone().unwrap_or(plain(seen.witness.clone()?));
-    let unexpected = match run.setup.spec.is_programmable() {
-        true => t!("A correct program keeps this property in this run."),
-        false => t!("Theory guarantees this property here, so this should not have happened."),
+    let result = violation_sentence(run, seen.violation?);
+    let mut draft = Draft::new(result, causes(evidence), Dated::Turn);
+    let own = seen.own.as_ref();
+    draft.witness = own.map(|own| own.fact.clone()).or(seen.witness.clone());
+    draft.figure = own.and_then(|own| own.figure.clone());
+    let unexpected = if run.setup.spec.is_programmable() {
+        t!("A correct program keeps this property in this run.")
+    } else {
+        t!("Theory guarantees this property here, so this should not have happened.")
     };
     // A bystander may break another assumption than the fault or the setting that is to blame.
-    let alone = evidence
-        .contrasts
-        .iter()
-        .find_map(|contrast| contrast.alone.as_ref());
-    let why = Some(lead.cause.clone())
+    let alone = (evidence.contrasts.iter()).find_map(|contrast| contrast.alone.as_ref());
+    let why = (own.map(|own| own.cause.clone()))
         .filter(|cause| !cause.is_empty())
         .or_else(|| broken_assumption(alone.or(seen.failing_baseline.as_ref())?, property))
         .or_else(|| broken_assumption(run, property))
         .unwrap_or_else(|| unexpected.into());
-    Some(Draft {
-        lead,
-        offers: vec![Some(why), replay(evidence), fails_anyway(evidence)],
-        dated: Dated::Turn,
-    })
+    draft.add([why]);
+    draft.add(replay(evidence));
+    draft.add(fails_anyway(evidence));
+    Some(draft)
 }
 
 fn requests_failed(evidence: &Evidence) -> Option<Draft> {
-    let awaited = evidence.seen.awaited.as_deref().map(without_title);
-    let why =
-        first_cause(evidence).or_else(|| awaited.map(|some| t!("At that time: {some}", some)));
-    let (run, counted) = (&evidence.run, failed_requests(&evidence.run)?);
-    let (what, is_overloaded) = (clause(&counted), why.is_some() && why == overload(evidence));
-    let (fact, offers) = match sole_cause(evidence) {
-        Some(some) => (t!("Because of {some}, {what}", some, what), vec![why]),
-        None if is_overloaded => (
-            t!("The load exceeds the capacity: {some}", some = what),
-            with_replay(evidence, why),
-        ),
-        None => (counted, with_replay(evidence, why)),
+    let Evidence { run, seen, .. } = evidence;
+    let requests = &run.requests;
+    let lost = requests.failed - requests.degraded;
+    let asked = requests.sent();
+    let time = since_start(requests.first_failure?);
+    let more = requests.degraded;
+    let result = if lost == 0 {
+        t!(
+            "{count} of {asked:# request|# requests} got only a fallback response, starting at {time}.",
+            count = more,
+            asked,
+            time
+        )
+    } else {
+        t!(
+            "{count} of {asked:# request|# requests} failed, {count:at|starting at} {time}.",
+            count = lost,
+            asked,
+            time
+        )
     };
-    Some(Draft {
-        lead: plain(fact),
-        offers,
-        dated: if run.requests.open() > 0 {
-            Dated::End
-        } else {
-            Dated::Work
-        },
-    })
+    let dated = if requests.open() > 0 {
+        Dated::End
+    } else {
+        Dated::Work
+    };
+    let mut draft = Draft::new(result, causes(evidence), dated);
+    if !add_mismatches(&mut draft, evidence) {
+        draft.add(seen.awaited.clone());
+    }
+    draft.add((lost > 0 && more > 0).then(|| {
+        t!(
+            "{more:One other request|# other requests} got only a fallback response.",
+            more
+        )
+    }));
+    // The time limit cuts any steady load off in the middle of some requests.
+    draft.add(results::open_requests(run).filter(|_| !run.waiting.is_empty()));
+    draft.add(replay(evidence));
+    draft.add(fails_anyway(evidence));
+    Some(draft)
 }
 
 /// What more time does, in a sentence.
 fn more_time(run: &Record, sequel: Sequel) -> String {
     let now = since_start(run.end);
     match sequel {
-        Sequel::Idle => t!("At the end, no message or timer is pending.").into(),
+        Sequel::Idle => {
+            t!("Nothing more can happen, because no message or timer is pending.").into()
+        }
         Sequel::Finishes(limit) => t!(
-            "With a time limit of {limit} instead of {now}, the run finishes.",
+            "With a time limit of {limit} instead of {now}, the run would have finished.",
             limit = since_start(limit),
             now
         ),
         Sequel::GivesUp(limit) => t!(
-            "With a time limit of {limit} instead of {now}, the open requests fail.",
+            "With a time limit of {limit} instead of {now}, the open requests would have failed.",
             limit = since_start(limit),
             now
         ),
         Sequel::Advances(limit) => t!(
-            "A replay of {limit} got more responses, but did not finish.",
+            "A longer run of {limit} would have answered more requests, but not all.",
             limit = since_start(limit)
         ),
         Sequel::Stalls(limit) => t!(
-            "A replay of {limit} did not finish either.",
+            "Even a longer run of {limit} would not have finished.",
             limit = since_start(limit)
         ),
         Sequel::Unknown => t!("The run ended at its time limit of {now}.", now),
@@ -149,28 +164,27 @@ fn more_time(run: &Record, sequel: Sequel) -> String {
 fn no_quorum(evidence: &Evidence) -> Option<Draft> {
     let run = &evidence.run;
     let roll = run.roll.clone()?;
-    let template = match run.assumptions.active_byzantine {
-        _ if run.cut_off.is_some() && roll.count(Presence::Traitor) == 0 => {
-            "{Asker} reaches {count} of {n} {many}, and a quorum is {quorum}."
-        }
-        _ if run.cut_off.is_some() => {
-            "{Asker} reaches {count} correct {count:one|ones} of {n} {many}, and a quorum is {quorum}."
-        }
-        0 => "{count} of {n} {many} {count:answers|answer}, and a quorum is {quorum}.",
-        _ => {
-            "{count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}."
-        }
+    let template = if run.cut_off.is_some() && roll.count(Presence::Traitor) == 0 {
+        "{Asker} reaches only {count} of {n} {many}, but a quorum needs {quorum}."
+    } else if run.cut_off.is_some() {
+        "{Asker} reaches only {count} of {n} {many}, not counting traitors; a quorum needs {quorum}."
+    } else if run.assumptions.active_byzantine == 0 {
+        "Only {count} of {n} {many} {count:answers|answer}, but a quorum needs {quorum}."
+    } else {
+        "Only {count} of {n} {many} {count:is|are} correct and reachable, but a quorum needs {quorum}."
     };
     let fields = roll_fields(run, &roll).nodes("asker", run.cut_off.as_slice());
-    // The others may have gone on without the node that is cut off.
-    let elsewhere = held::failover(run).filter(|_| run.cut_off.is_some());
+    let mut draft = Draft::new(say(template, &fields).text, causes(evidence), Dated::Turn);
+    draft.figure = Some(Figure::Roll(roll));
     let outages = run.voters.outages.len() + 1;
-    let counted = (outages > 1).then(|| t!("This is the last of {outages} outages.", outages));
-    Some(Draft {
-        lead: plain(say(template, &fields).text).showing(Figure::Roll(roll)),
-        offers: with_causes(evidence, counted.or(elsewhere)),
-        dated: Dated::Turn,
-    })
+    draft.add((outages > 1).then(|| t!("This is the last of {outages} outages.", outages)));
+    // The others may have gone on without the node that is cut off.
+    if run.cut_off.is_some() {
+        draft.add(held::failover(run));
+    }
+    draft.add([results::achieved(evidence)]);
+    draft.add(replay(evidence));
+    Some(draft)
 }
 
 fn recovered(evidence: &Evidence) -> Option<Draft> {
@@ -179,202 +193,117 @@ fn recovered(evidence: &Evidence) -> Option<Draft> {
     let outages = run.voters.outages.len() as u64;
     let fields = outage_fields(run, outage).number("outages", outages);
     let template = if outages > 1 {
-        "The last of {outages} outages lasted from {time} to {end}: at worst, {count} of {n} {many} \
-            could vote, and a quorum is {quorum}."
+        "The last of {outages} outages lasted from {time} to {end}."
     } else {
-        "From {time} to {end} there was no quorum of {quorum}: at worst, {count} of {n} \
-            {many} could vote."
+        "There was no quorum from {time} to {end}."
     };
-    Some(Draft {
-        lead: plain(say(template, &fields).text).showing(Figure::Roll(outage.roll.clone())),
-        offers: with_causes(evidence, held::leader_changes(run).into_iter().next()),
-        dated: Dated::Turn,
-    })
+    let mut draft = Draft::new(say(template, &fields).text, causes(evidence), Dated::Turn);
+    draft.figure = Some(Figure::Roll(outage.roll.clone()));
+    let shortage = "At worst, only {count} of {n} {many} could vote, but a quorum needs {quorum}.";
+    draft.add([say(shortage, &fields).text]);
+    draft.add(held::leader_change(run));
+    draft.add([results::achieved(evidence)]);
+    draft.add(replay(evidence));
+    Some(draft)
 }
 
-fn failed_requests(run: &Record) -> Option<String> {
-    let requests = &run.requests;
-    let (template, count) = match requests.failed - requests.degraded {
-        0 => (
-            "{count} of {asked:# request|# requests} got only a fallback response, the first at \
-                {time}[, and {open} still waited at the end].",
-            requests.degraded,
-        ),
-        lost if requests.degraded == 0 => (
-            "{count} of {asked:# request|# requests} failed, the first at {time}[, and {open} still \
-                waited at the end].",
-            lost,
-        ),
-        lost => (
-            "{count} of {asked:# request|# requests} failed and {more} got only a fallback response, \
-                the first at {time}[, and {open} still waited at the end].",
-            lost,
-        ),
-    };
-    let mut fields = fields(&run.setup)
-        .number("count", count as u64)
-        .number("asked", requests.sent() as u64)
-        .number("more", requests.degraded as u64)
-        .text("time", since_start(requests.first_failure?));
-    // The time limit cuts any steady load off in the middle of some requests.
-    if !run.waiting.is_empty() && requests.open() > 0 {
-        fields = fields.number("open", requests.open() as u64);
-    }
-    Some(say(template, &fields).text)
+/// The ending of a run that longer timeouts would finish, although no working leader was replaced.
+fn timeouts_too_short(evidence: &Evidence) -> Draft {
+    let mut draft = Draft::new(results::achieved(evidence), causes(evidence), Dated::End);
+    draft.figure = stall_figure(&evidence.run);
+    let cause = t!("The timeouts were too short for the work to finish.").into();
+    draft.causes.push(CauseSentence::timeless(cause));
+    draft.add(evidence.seen.awaited.clone());
+    draft.add(replay(evidence));
+    draft
 }
 
-fn timeout_too_short(evidence: &Evidence) -> Draft {
+/// The ending of a run in which timeouts have replaced working leaders.
+fn needless_changes(evidence: &Evidence, suspicion: &Suspicion) -> Draft {
     let Evidence { run, explainer, .. } = evidence;
-    let Some(suspicion) = &run.leaders.first_needless else {
-        return Draft {
-            lead: Reason {
-                figure: stall_figure(run),
-                ..plain(t!(
-                    "The timeouts are too short: {some}",
-                    some = super::results::achievement(run)
-                ))
-            },
-            dated: Dated::End,
-            offers: {
-                let cure = Some(t!("With longer timeouts, the run finishes.").into());
-                match evidence.seen.awaited.clone() {
-                    Some(awaited) => vec![Some(awaited), replay(evidence), cure],
-                    None => with_replay(evidence, cure),
-                }
-            },
-        };
-    };
     let (set, expired) = suspicion.timer;
-    let left = run.is_unfinished.then(|| super::results::achievement(run));
     let fields = (fields(&run.setup).node("who", suspicion.node))
         .node("old", suspicion.leader)
         .number("count", run.leaders.needless)
-        .maybe(
-            "some",
-            left.as_deref().map(|result| result.trim_end_matches('.')),
-        )
         .text("timeout", duration(expired.since(set)));
-    let fact = match explainer.collects_votes {
-        true => {
-            "A correct, reachable {leader} had to start again {count:once|# times}[, and {some}]."
-        }
-        false => "A correct, reachable {leader} was replaced {count:once|# times}[, and {some}].",
+    let result = if explainer.collects_votes {
+        "A correct, reachable {leader} had to start again {count:once|# times}."
+    } else {
+        "A correct, reachable {leader} was replaced {count:once|# times}."
     };
-    let why = match suspicion.node == suspicion.leader {
-        true if !explainer.collects_votes => None,
-        true => {
-            Some("{Who} gave up its own {term} after {timeout}, before enough replies had arrived.")
-        }
-        false if run.assumptions.may_have(FaultEffect::Loss) => Some(
-            "{Who} gave up on {old} after {timeout}: to a timer, a late or lost message looks like a crash.",
-        ),
-        false => Some("{Who} gave up on {old} after {timeout}: to a timer, slow looks like dead."),
+    let why = if suspicion.node == suspicion.leader {
+        let template =
+            "{Who} gave up its own {term} after {timeout}, before enough replies had arrived.";
+        explainer.collects_votes.then_some(template)
+    } else if run.assumptions.may_have(FaultEffect::Loss) {
+        Some(
+            "{Who} gave up on {old} after {timeout}, because a late or lost message looks like a crash.",
+        )
+    } else {
+        Some(
+            "{Who} gave up on {old} after {timeout}, because a slow node looks like a crashed one.",
+        )
     };
-    let result = left.is_none().then(|| run.achieved.clone());
-    let why = why.map(|why| say(why, &fields).text).or(result);
-    let figure = Figure::Timeline(late_messages(run, suspicion));
-    Draft {
-        lead: plain(say(fact, &fields).text).showing(figure),
-        offers: vec![
-            why,
-            replay(evidence),
-            fails_anyway(evidence),
-            faults(evidence),
-        ],
-        // Its count includes rounds that replace no leader.
-        dated: match run.is_unfinished || run.leaders.needless as usize > run.leaders.deposed.len()
-        {
-            true => Dated::End,
-            false => Dated::Turn,
-        },
-    }
+    // The count includes rounds that replace no leader, and those may go on until the end.
+    let dated = if run.is_unfinished || run.leaders.needless as usize > run.leaders.deposed.len() {
+        Dated::End
+    } else {
+        Dated::Turn
+    };
+    let mut draft = Draft::new(say(result, &fields).text, causes(evidence), dated);
+    draft.figure = Some(Figure::Timeline(late_messages(run, suspicion)));
+    draft.add(why.map(|why| say(why, &fields).text));
+    draft.add([results::achieved(evidence)]);
+    draft.add(replay(evidence));
+    draft.add(fails_anyway(evidence));
+    draft
 }
 
-/// The reason for a run that only shows one schedule, and is not meant to finish.
-fn staged(Evidence { run, seen, .. }: &Evidence) -> Draft {
+/// The ending of a run that only shows one schedule, and is not meant to finish.
+fn staged(evidence: &Evidence) -> Draft {
+    let Evidence { run, seen, .. } = evidence;
     let kept = seen.kept.map(|property| {
         let title = run.setup.spec.property_title(property.name);
         t!("“{title}” holds in the whole run.", title)
     });
+    let result = kept.unwrap_or_else(|| results::achieved(evidence));
+    let mut draft = Draft::new(result, Vec::new(), Dated::End);
+    draft.figure = stall_figure(run);
     let why = t!("The script sets the schedule, and no timer expires by itself.");
-    Draft {
-        dated: Dated::End,
-        offers: vec![
-            Some(why.into()),
-            kept.as_ref().map(|_| run.achieved.clone()),
-        ],
-        lead: Reason {
-            figure: stall_figure(run),
-            ..plain(kept.unwrap_or_else(|| run.achieved.clone()))
-        },
-    }
+    draft.add([why.into(), results::achieved(evidence)]);
+    draft
 }
 
-/// The reason for work that is left although enough nodes may vote.
+/// The ending of a run with work left, although enough nodes may vote.
 fn unfinished(evidence: &Evidence, sequel: Sequel) -> Draft {
     let Evidence { run, seen, .. } = evidence;
-    let late = seen.witness.clone();
-    let what = super::results::achievement(run);
-    let (mut fact, awaited) = match run.requests.asked {
-        0 if late.is_some() || !sequel.is_stuck() => (
-            late.unwrap_or_else(|| run.achieved.clone()),
-            seen.awaited.clone(),
-        ),
-        _ if sequel.is_stuck() => (
-            t!("The work stalled: {some}", some = what),
-            seen.awaited.clone().or(late),
-        ),
-        _ => (
-            t!("The time limit came first: {some}", some = what),
-            seen.awaited.clone().or(late),
-        ),
-    };
-    let client = run
-        .broken_client
-        .map(|client| broken_client(&run.setup, client));
-    let saturated = seen
-        .bottleneck
-        .as_ref()
-        .filter(|found| found.node.is_some());
-    let why = client
-        .or_else(|| saturated?.overload.clone().or_else(|| limit(evidence)))
-        .or_else(|| first_cause(evidence));
-    if let (None, Some(fact), true) = (&why, &seen.obstacle, sequel.is_stuck()) {
-        return Draft {
-            lead: plain(fact.clone()),
-            offers: with_causes(evidence, None),
-            dated: Dated::End,
-        };
+    let is_stuck = sequel.is_stuck();
+    // A run without requests has no count to give, so the checker's witness is its result.
+    let result = (seen.witness.clone())
+        .filter(|_| run.requests.asked == 0)
+        .unwrap_or_else(|| results::unfinished(evidence, is_stuck));
+    let mut draft = Draft::new(result, causes(evidence), Dated::End);
+    draft.figure = stall_figure(run);
+    let saturated = (seen.bottleneck.as_ref()).filter(|found| found.node.is_some());
+    let limited = saturated.and_then(|found| found.overload.clone().or_else(|| limit(evidence)));
+    let client = (run.broken_client).map(|client| broken_client(&run.setup, client));
+    if let Some(why) = client.or(limited) {
+        draft.add([why]);
+    } else if !add_mismatches(&mut draft, evidence) {
+        let obstacle = seen.obstacle.clone().filter(|_| is_stuck);
+        let shortage = needs_traitor(run).filter(|_| obstacle.is_none());
+        if shortage.is_some() && is_stuck {
+            draft.figure = run.roll.clone().map(Figure::Roll);
+        }
+        let awaited = seen.awaited.clone().or(seen.witness.clone());
+        draft.add(obstacle.or(shortage).or(awaited));
     }
-    let shortage = needs_traitor(run);
-    if let (None, Some(fact), true) = (&why, &shortage, sequel.is_stuck()) {
-        return Draft {
-            lead: Reason {
-                figure: run.roll.clone().map(Figure::Roll),
-                ..plain(fact.clone())
-            },
-            offers: with_causes(evidence, None),
-            dated: Dated::End,
-        };
+    let remedy = replay(evidence);
+    // Without requests, only this sentence says that work is left.
+    if !is_stuck || remedy.is_none() || draft.notes.is_empty() {
+        draft.add([more_time(run, sequel)]);
     }
-    let why = why.or(shortage).or(awaited);
-    // The others' work has not stalled.
-    if let Some(client) = run.broken_client.filter(|_| sequel.is_stuck()) {
-        fact = super::results::without_client(run, client);
-    }
-    let more_time = Some(more_time(run, sequel));
-    let offers = match (sequel.is_stuck(), why) {
-        (true, why) => [with_replay(evidence, why), vec![more_time]].concat(),
-        (false, why @ Some(_)) => vec![why, more_time],
-        // Beside the time limit, a list of faults would seem to blame them.
-        (false, None) => vec![more_time, replay(evidence)],
-    };
-    Draft {
-        lead: Reason {
-            figure: stall_figure(run),
-            ..plain(fact)
-        },
-        offers,
-        dated: Dated::End,
-    }
+    draft.add(remedy);
+    draft.add(fails_anyway(evidence));
+    draft
 }

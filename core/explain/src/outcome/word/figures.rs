@@ -1,7 +1,6 @@
 //! The timelines that go with a reason.
 
-use super::fields;
-use super::naming::since_start;
+use super::{fields, since_start};
 use crate::outcome::figure::{Bar, Figure, Timeline};
 use crate::outcome::measure::Record;
 use crate::outcome::measure::leaders::Suspicion;

@@ -22,10 +22,11 @@ pub(crate) const ATTACKS: Attacks = Attacks {
 };
 
 const UNSIGNED: &str = text!(
-    "He must send an order that he can change. With signed messages, he cannot change a loyal general's."
+    "This attack needs an order that the traitor can change. He cannot change one that a loyal general has signed."
 );
-const OTHER_ORDER: &str =
-    text!("He must receive another order, without a loyal general's signature.");
+const OTHER_ORDER: &str = text!(
+    "This attack is possible only if the traitor receives another order that no loyal general has signed."
+);
 
 const OCCASIONS: &[Occasion] = &[
     Occasion {

@@ -21,7 +21,7 @@ pub(crate) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-const AS_LEADER: &str = text!("It acts only when it leads a view.");
+const AS_LEADER: &str = text!("This attack is possible only for the leader of a view.");
 
 /// The first leader and the last replicas, so that a correct leader comes second.
 const FIRST_AND_LAST: Traitors = Traitors::LedBy(|_| 0);

@@ -159,20 +159,14 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         defence
     };
     let sizes = scenario.votes();
+    let traitors = Vec::from_iter(senders);
     let fields = fields(world)
-        .nodes("who", &Vec::from_iter(senders.iter().copied()))
+        .nodes("who", &traitors)
         .number("count", count)
         .number("replies", FaultAssumptions::of(world).accepted_replies())
         .number("weak", sizes.weak())
         .number("quorum", sizes.quorum);
-    let of_lie = argue(world, defence, &fields);
-    Some(match of_read {
-        Some(reason) => Reason {
-            details: of_lie.fact,
-            ..reason
-        },
-        None => of_lie,
-    })
+    Some(of_read.unwrap_or_else(|| argue(world, defence, &fields).about_traitors(traitors)))
 }
 
 /// Why a read-only request took longer than any other request.

@@ -22,7 +22,7 @@ pub(crate) const ATTACKS: Attacks = Attacks {
         ("skipped-numbers", AS_PRIMARY),
         (
             "ignored-client",
-            text!("It acts only when that client's request reaches it."),
+            text!("This attack is possible only when that client's request reaches the traitor."),
         ),
         (
             "hiding-view-change",
@@ -40,7 +40,7 @@ pub(crate) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-const AS_PRIMARY: &str = text!("It acts only as primary.");
+const AS_PRIMARY: &str = text!("This attack is possible only for the primary.");
 
 /// The primary and the last replicas: one view change then brings a correct primary.
 const PRIMARY_AND_LAST: Traitors = Traitors::LedBy(|_| 0);

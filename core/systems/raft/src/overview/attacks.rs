@@ -19,7 +19,7 @@ pub(crate) const ATTACKS: Attacks = Attacks {
     ],
 };
 
-const AS_LEADER: &str = text!("It acts only as leader.");
+const AS_LEADER: &str = text!("This attack is possible only for the leader.");
 
 const OCCASIONS: &[Occasion] = &[
     Occasion {

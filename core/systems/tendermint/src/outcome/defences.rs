@@ -27,8 +27,8 @@ const WORDING: Wording = Wording {
         validators decided different ones.",
     neither: "{First} got {more:# prevote|# prevotes} and {second} got {fewer}, so neither reached \
         a quorum of {quorum} in that round.",
-    cause: "Two quorums of {quorum} among {n} validators share at least {overlap}, hence a \
-        correct one, which never prevotes twice in one round.",
+    cause: "Two quorums of {quorum} among {n} validators share at least {overlap}, so they share \
+        a correct one, which never prevotes twice in one round.",
     shown: |name| match name {
         "no-op" => t!("a no-op").into(),
         _ => (Wording::REPLICAS.shown)(name),
@@ -46,7 +46,7 @@ const GUARDS: &[Guard] = &[
     (
         REJECT_BLOCKS.name,
         "{Who} rejected every block, and prevoted nil.",
-        "A polka needs only {quorum} prevotes, and the other validators supplied them.",
+        "A block needs only {quorum} prevotes, and the other validators supplied them.",
         Premise::FewTraitors,
     ),
 ];
@@ -87,7 +87,8 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     let amnesic = Vec::from_iter(amnesic.map(|it| it.context.id()));
     if !amnesic.is_empty() {
         let fact = "{Who} ignored {who:its lock|their locks}, and prevoted for another value.";
-        return Some(by_locks(world, fact, fields(world).nodes("who", &amnesic)));
+        let reason = by_locks(world, fact, fields(world).nodes("who", &amnesic));
+        return Some(reason.about_traitors(amnesic));
     }
     let (scenario, now) = (world.scenario(), world.now());
     let mut traitors = scenario.byzantine_by(now);

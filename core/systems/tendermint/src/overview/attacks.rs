@@ -20,11 +20,17 @@ pub(crate) const ATTACKS: Attacks = Attacks {
             "two-faced",
             text!("It needs a two-faced proposer, and two correct validators to deceive."),
         ),
-        ("equivocate", text!("It acts only as proposer.")),
-        ("invalid-block", text!("It acts only as proposer.")),
+        (
+            "equivocate",
+            text!("This attack is possible only for the proposer."),
+        ),
+        (
+            "invalid-block",
+            text!("This attack is possible only for the proposer."),
+        ),
         (
             "false-polka",
-            text!("It acts only as proposer of a round after the first."),
+            text!("This attack is possible only for the proposer of a round after the first."),
         ),
         (
             "amnesia",

@@ -1,0 +1,150 @@
+//! Words the settings of a run in the terms in which the user entered them.
+
+use crate::outcome::compare::factors::{Cause, role_at};
+use crate::outcome::measure::Record;
+use quorumscope_engine::model::parameter::{ParameterType, Value};
+use quorumscope_engine::model::removable;
+use quorumscope_engine::model::stage::duration;
+use quorumscope_engine::network::latency::Latency;
+use quorumscope_engine::registry::linked::registry;
+use quorumscope_engine::scenario::costs;
+use quorumscope_engine::scenario::{Scenario, top_level};
+use quorumscope_engine::t;
+use quorumscope_engine::text::language::decimal;
+use quorumscope_engine::text::template::list;
+
+pub(super) fn percent(per_mille: i64) -> String {
+    format!(
+        "{} %",
+        decimal(per_mille as f64 / 10.0, (per_mille % 10 != 0).into())
+    )
+}
+
+/// The paths of the settings among some causes.
+pub(super) fn paths(causes: &[Cause]) -> impl Iterator<Item = &str> {
+    causes.iter().filter_map(|cause| match cause {
+        Cause::Setting(path) => Some(path.as_str()),
+        Cause::Action(_) => None,
+    })
+}
+
+/// The sentence that names a setting of the run as a cause.
+pub(super) fn sentence(run: &Record, path: &str) -> String {
+    let setup = &run.setup;
+    if let Some(role) = role_at(setup, path) {
+        let some = size(setup, role);
+        return if setup.membership.count(role) < setup.spec.roles[role].default_count {
+            t!("The system had only {some}.", some)
+        } else {
+            t!("The system had {some}.", some)
+        };
+    }
+    let title = title(setup, path);
+    match (name(path), value(run, path)) {
+        ("latency", Some(time)) => t!("The latency was {time}.", time),
+        (costs::PROCESSING, _) => t!("Each message took time to process.").into(),
+        (costs::BANDWIDTH, _) => t!("The bandwidth was limited.").into(),
+        (removable::SETTING, _) if let Some(title) = removed_rule(setup) => {
+            t!("The rule “{title}” was removed.", title)
+        }
+        (_, Some(some)) => t!("The setting “{title}” was {some}.", title, some),
+        (_, None) => t!("The setting “{title}” differed from its default.", title),
+    }
+}
+
+/// The values that these settings have in a replay, as a list that can follow the word "with".
+pub(super) fn values(replay: &Record, causes: &[Cause]) -> String {
+    let setup = &replay.setup;
+    list(&Vec::from_iter(paths(causes).map(|path| {
+        if let Some(role) = role_at(setup, path) {
+            return size(setup, role);
+        }
+        let title = title(setup, path);
+        match (name(path), value(replay, path)) {
+            ("latency", Some(time)) => t!("the default latency of {time}", time),
+            ("quorum", Some(quorum)) => t!("a quorum of {quorum}", quorum),
+            (costs::PROCESSING, _) => t!("no processing time").into(),
+            (costs::BANDWIDTH, _) => t!("unlimited bandwidth").into(),
+            (removable::SETTING, _) => t!("the rule in place").into(),
+            (_, Some(some)) => t!("“{title}” set to {some}", title, some),
+            (_, None) => t!("the default of “{title}”", title),
+        }
+    })))
+}
+
+/// The literature's term for the rule that a scenario removes.
+fn removed_rule(setup: &Scenario) -> Option<&'static str> {
+    let removed = removable::removed(&setup.settings)?;
+    let mut parameters = setup.spec.parameters.iter();
+    let setting = parameters.find(|parameter| parameter.name == removable::SETTING)?;
+    let ParameterType::Choice([_none, rules @ ..]) = setting.value_type else {
+        return None;
+    };
+    let place = rules.iter().position(|rule| *rule == removed)?;
+    let mut systems = registry().removable_terms.iter();
+    let (_, terms) = systems.find(|(system, _)| *system == setup.spec.name)?;
+    terms.get(place).copied()
+}
+
+fn size(setup: &Scenario, role: usize) -> String {
+    let count = setup.membership.count(role);
+    let role = &setup.spec.roles[role];
+    let noun = if count == 1 {
+        role.noun()
+    } else {
+        role.nouns()
+    };
+    format!("{count} {}", t(noun))
+}
+
+/// The last part of a setting's path.
+fn name(path: &str) -> &str {
+    path.split_once('.').map_or(path, |(_, name)| name)
+}
+
+/// The English title of a setting, or else its name.
+pub(super) fn title<'a>(setup: &Scenario, path: &'a str) -> &'a str {
+    let parameters = if path.starts_with("workload.") {
+        setup.spec.workload
+    } else {
+        setup.spec.parameters
+    };
+    let own = (parameters.iter()).find(|parameter| parameter.name == name(path));
+    let title = top_level::find(path).map(|field| field.title);
+    let title = title.or(own.map(|parameter| parameter.title));
+    title
+        .filter(|title| !title.is_empty())
+        .unwrap_or(name(path))
+}
+
+/// The value of a setting, if it is short.
+pub(super) fn value(run: &Record, path: &str) -> Option<String> {
+    let setup = &run.setup;
+    let flag = |is_on| String::from(if is_on { t!("on") } else { t!("off") });
+    let Some((section, name)) = path.split_once('.') else {
+        return match (path, &setup.latency) {
+            ("latency", Latency::Constant(span)) => Some(duration(*span)),
+            ("latency", Latency::Uniform { min, max }) => Some(t!(
+                "{time} to {end}",
+                time = duration(*min),
+                end = duration(*max)
+            )),
+            ("quorum", _) => Some(run.roll.as_ref()?.needed.to_string()),
+            ("fifo", _) => Some(flag(setup.is_fifo())),
+            _ => None,
+        };
+    };
+    let values = if section == "workload" {
+        &setup.workload
+    } else {
+        &setup.settings
+    };
+    Some(match values.0.get(name)? {
+        Value::Span(span) => span.to_string(),
+        Value::Flag(is_on) => flag(*is_on),
+        Value::Name(choice) if name != removable::SETTING => setup.spec.choice_label(name, choice),
+        Value::Number(share) if name.ends_with("per_mille") => percent(*share),
+        Value::Number(number) => number.to_string(),
+        _ => return None,
+    })
+}
