@@ -1,4 +1,4 @@
-//! The reason for a run's outcome as a figure: its title, its picture and its two sentences.
+//! The reason for a run's outcome as a figure: its title, its picture and its sentences.
 
 mod pictures;
 
@@ -81,14 +81,10 @@ fn draw(
         Some(Figure::Timeline(timeline)) => pictures::timeline(&mut sheet, timeline),
         None => {}
     }
-    for sentence in outcome
-        .sentences()
-        .into_iter()
-        .filter(|sentence| !sentence.is_empty())
-    {
+    for paragraph in outcome.paragraphs() {
         sheet.y += 6.0;
-        let named = names.map(|names| names.sentence(sentence));
-        sheet.paragraph(named.as_deref().unwrap_or(sentence), Ink::Ink);
+        let named = names.map(|names| names.sentence(&paragraph));
+        sheet.paragraph(&named.unwrap_or(paragraph), Ink::Ink);
     }
     (sheet.scene, sheet.y)
 }

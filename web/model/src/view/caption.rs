@@ -13,7 +13,7 @@ use quorumscope_engine::declarations::overview::Occurs;
 use quorumscope_engine::fault::names;
 use quorumscope_engine::model::workload::REQUESTS;
 use quorumscope_engine::t;
-use quorumscope_engine::text::times::{rounded, with_rounded_times};
+use quorumscope_engine::text::times::rounded;
 use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::OutcomeKind;
 use quorumscope_explain::phases::Progress;
@@ -67,16 +67,17 @@ fn reason(view: &View) -> Option<ShownCaption> {
     let is_told = (view.caption.as_ref()).is_some_and(|line| line.beat.is_some());
     let outcome = view.outcome_in_caption().filter(|_| !is_told)?;
     let has_sliders = view.ui.mode.has_sliders;
-    let text = match view.ui.viewport.narrow || has_sliders {
-        true => outcome.sentences()[0],
-        false => outcome.brief(),
+    let text = if view.ui.viewport.narrow || has_sliders {
+        outcome.main_sentence().into()
+    } else {
+        outcome.brief()
     };
     Some(ShownCaption {
         kind: match has_sliders {
             true => CaptionKind::ReasonAboveSliders,
             false => CaptionKind::ReasonAtRest,
         },
-        text: view.present.names().sentence(text),
+        text: view.present.names().sentence(&text),
         is_violation: outcome.kind() == OutcomeKind::Violated,
         offers_reason: offers_reason(view),
         ..ShownCaption::default()
@@ -92,7 +93,7 @@ fn narration(view: &View) -> ShownCaption {
     // A beat tells of a stall by itself, and nothing distracts from a violation.
     let stall = view.stall().filter(|_| !is_beat);
     let warning = view.action_warning.as_deref().filter(|_| !is_violation);
-    let effect = stall.as_deref().or(warning).map(with_rounded_times);
+    let effect = stall.as_deref().or(warning).map(String::from);
     // There is room for the effect or the reason, but not for both.
     let why = line
         .filter(|_| effect.is_none())

@@ -47,7 +47,7 @@ fn tile(view: &View, exhibit: &Exhibit, all: &[Exhibit]) -> Html {
         _ => view.comparison.as_ref().map(|other| &other.present),
     };
     let value = stage
-        .map(|present| present.names().sentence(&value))
+        .map(|present| present.names().sentence_with_exact_times(&value))
         .unwrap_or(value);
     let has_unit = exhibit.value.is_some() && !exhibit.unit.is_empty();
     let bar = share(exhibit, all)

@@ -1,13 +1,16 @@
 //! Replaces the numbered names in a finished text with those of the stage.
 //!
-//! The same witness or reason also goes into reports, which keep the numbers, so the text is changed
-//! where it is shown. Every such name has a number, and the search starts from the digits.
+//! The same witness or reason also goes into reports, which keep the numbers and the exact times,
+//! so the text is changed where it is shown. Every such name has a number, and the search starts from
+//! the digits. The words around a name stay as they are, so a language in which articles change with
+//! case or gender gives these names without articles.
 
-use super::{Identity, Names, grammar};
+use super::{Identity, Names};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_engine::text::template::{capital, list};
+use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_explain::narrator::Line;
 
 /// Stands for a field, to find the words of a translated template around it.
@@ -39,9 +42,15 @@ type Replacement<'t> = (String, usize, &'t str);
 
 impl Names<'_> {
     /// A sentence in the words of the stage: `The client gives up on a request.` for
-    /// `Client 4 gives up on request 3 of C4.`
+    /// `Client 4 gives up on request 3 of C4.` Its times are rounded to three digits.
     #[must_use]
     pub fn sentence(&self, text: &str) -> String {
+        with_rounded_times(&self.sentence_with_exact_times(text))
+    }
+
+    /// The same without the rounding, for a text that stands beside exact figures, as in a lesson.
+    #[must_use]
+    pub fn sentence_with_exact_times(&self, text: &str) -> String {
         let mut first_request = None;
         let mut first_client = None;
         replace(text, &mut |before, rest| {
@@ -49,7 +58,11 @@ impl Names<'_> {
             let (phrase, start, rest) =
                 request.or_else(|| self.nodes(before, rest, &mut first_client))?;
             let old = before.split_off(start);
-            grammar::append(before, &phrase, self.is_sentence_start(before, &old));
+            if self.is_sentence_start(before, &old) {
+                before.push_str(&capital(&phrase));
+            } else {
+                before.push_str(&phrase);
+            }
             Some(rest)
         })
     }
@@ -59,6 +72,15 @@ impl Names<'_> {
         Line {
             text: self.sentence(&line.text),
             why: line.why.as_ref().map(|why| self.sentence(why)),
+            ..line.clone()
+        }
+    }
+
+    /// The same without the rounding of times.
+    pub(crate) fn line_with_exact_times(&self, line: &Line) -> Line {
+        Line {
+            text: self.sentence_with_exact_times(&line.text),
+            why: (line.why.as_ref()).map(|why| self.sentence_with_exact_times(why)),
             ..line.clone()
         }
     }

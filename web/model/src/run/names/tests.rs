@@ -1,6 +1,5 @@
 //! Tests of the names in sentences.
 
-use super::grammar::append_with;
 use super::*;
 use quorumscope_engine::world::open;
 
@@ -103,17 +102,10 @@ fn caches_and_their_readers_are_called_by_their_regions() {
 }
 
 #[test]
-fn a_translation_corrects_its_articles() {
-    let corrections = "el réplica → la réplica; de el → del; von der → vom; : der → : Der";
-    for (before, phrase, whole) in [
-        ("el reloj de ", "el cliente", "el reloj del cliente"),
-        ("el reloj de ", "el réplica", "el reloj de la réplica"),
-        ("Von ", "der Client", "Vom Client"),
-        ("davon ", "der Client", "davon der Client"),
-        ("Antwort: ", "der Client", "Antwort: Der Client"),
-    ] {
-        let mut text = String::from(before);
-        append_with(&mut text, phrase, false, corrections);
-        assert_eq!(text, whole);
-    }
+fn a_sentence_has_rounded_times() {
+    let cases = [(
+        "Client 4 waited until 3796.667 ms.",
+        "The client waited until 3.8 s.",
+    )];
+    assert_says("{}", &cases);
 }

@@ -1,18 +1,17 @@
-//! The caption of a run that is over: the point of its account.
+//! The closing caption, which stands below the stage once the run is over.
 //!
-//! An inferred point is the ending of the outcome, which the feature `outcome` works out. A
-//! lesson, a small frame and a user's program go without its replays, and state the bare result.
+//! [`Ending::choose`] picks its words, as it does for a figure. The feature `outcome` supplies the
+//! outcome. A lesson, a small frame and a user's program go without its replays, and so state the
+//! bare result.
 
 use super::accounts;
 use crate::state::{State, follow};
 use crate::visibility::Fact;
 use quorumscope_engine::analysis::requests::Requests;
 use quorumscope_engine::analysis::situation::{Violation, trade_off};
-use quorumscope_engine::base::time::Span;
-use quorumscope_engine::t;
-use quorumscope_engine::text::times::rounded;
+use quorumscope_engine::declarations::account::Account;
 use quorumscope_engine::world::World;
-use quorumscope_explain::account;
+use quorumscope_explain::account::{self, Ending};
 use quorumscope_explain::narrator::{Line, Tone};
 use quorumscope_explain::outcome::Outcome;
 use quorumscope_systems::Presentation;
@@ -20,41 +19,39 @@ use std::task::Poll;
 
 /// The closing caption, as far as it is known without the outcome.
 pub(super) struct Closing {
-    line: Line,
-    is_written: bool,
-    /// Its tone if the outcome accepts the run's violations.
+    /// The line with the bare result.
+    bare: Line,
+    written: Option<Account>,
+    /// The tone of the line if the outcome accepts the run's violations.
     calm: Tone,
 }
 
 impl Closing {
-    /// Its line. There is none while the outcome that it needs is being worked out.
+    /// Returns the line to show. There is none while an outcome that it needs is being worked out.
     pub(super) fn line(&self, outcome: Poll<Option<&Outcome>>) -> Option<Line> {
-        let mut line = self.line.clone();
-        if matches!(outcome, Poll::Ready(Some(outcome)) if outcome.property().is_none()) {
-            line.tone = self.calm;
-        }
-        match outcome {
-            _ if self.is_written => {}
+        let outcome = match outcome {
+            Poll::Ready(outcome) => outcome,
+            Poll::Pending if self.written.is_some() => None,
             Poll::Pending => return None,
-            Poll::Ready(Some(outcome)) => {
-                let fact = outcome.sentences()[0];
-                line.text = outcome.ending(line.at);
-                // A violation in the past tense keeps its details.
-                if !line.text.starts_with(fact) {
-                    line.why = Some(t!("At that time: {some}", some = fact));
-                }
-            }
-            Poll::Ready(None) => {}
+        };
+        let mut line = self.bare.clone();
+        let bare_result = || self.bare.text.clone();
+        let ending = Ending::choose(self.written.as_ref(), outcome, bare_result, line.at);
+        line.text = ending.text;
+        line.why = ending.witness;
+        if outcome.is_some_and(|outcome| outcome.property().is_none()) {
+            line.tone = self.calm;
         }
         Some(line)
     }
 }
 
-/// That of the present instant. A step or an action that the user has just made keeps its own
-/// caption, and so does a rest that `has_beat`, unless the run plays whole.
-pub(super) fn of(state: &State, has_beat: bool) -> Option<Closing> {
+/// Returns the closing caption, if the run is over. A step or an action that the user has just made
+/// keeps its own caption. So does a rest that has a story's beat, unless the run plays whole.
+pub(super) fn closing_caption(state: &State, has_beat: bool) -> Option<Closing> {
     let State { track, ui, .. } = state;
-    let (present, now) = (&track.present, track.session.now());
+    let present = &track.present;
+    let now = track.session.now();
     let is_resting = follow::is_resting(state);
     let rests_whole = is_resting && Presentation::of(&track.scenario).plays_whole();
     let is_asking = present.awaited.iter().any(|held| held.transit.sent == now);
@@ -64,26 +61,19 @@ pub(super) fn of(state: &State, has_beat: bool) -> Option<Closing> {
     if !follow::is_over(state) || present.events == 0 || !is_known || is_asking || is_users {
         return None;
     }
-    // Such a run rests early on a violation, which has its own caption.
-    if rests_whole && accounts::closing(state).is_some_and(|account| account.point.at > now) {
+    let written = accounts::closing(state);
+    // A run that plays whole rests early on a violation, which has its own caption.
+    if rests_whole && written.is_some_and(|account| account.point.at > now) {
         return None;
     }
-    let written = accounts::closing(state).map(|account| {
-        let (time, some) = (rounded(Span(account.point.at.0)), &account.point.sentence);
-        // A point about one instant may no longer be true.
-        match account.concludes || account.point.at >= now {
-            true => some.clone(),
-            false => t!("At {time}: {some}", time, some),
-        }
-    });
     Some(track.session.reader().with_world(|world| Closing {
-        is_written: written.is_some(),
-        calm: calm_tone(world),
-        line: Line::summary(
+        bare: Line::summary(
             (present.events - 1, now),
             tone(world),
-            written.unwrap_or_else(|| account::result(world)),
+            account::result(world),
         ),
+        written: written.cloned(),
+        calm: calm_tone(world),
     }))
 }
 

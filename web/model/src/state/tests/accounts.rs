@@ -108,7 +108,7 @@ fn an_account_is_shown_whole_or_not_at_all() {
     assert!((account.endings[0])(&*world).is_some());
     assert_eq!(account.prove(&*world), None);
     let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
-    assert_eq!(ending(&run), outcome.sentences()[0]);
+    assert!(ending(&run).starts_with(outcome.main_sentence()));
     assert!(!figure(&run).contains("was down during"));
 }
 
@@ -128,7 +128,7 @@ fn the_inference_names_all_faults_of_a_failure() {
         { "at_ms": 1000, "do": "crash", "node": 2 },
     ] }));
     let mut told = strip(&run, false);
-    assert!(told.pop().unwrap().starts_with("No quorum: 2 of 4"));
+    assert!(told.pop().unwrap().starts_with("No quorum: Only 2 of 4"));
     told.retain(|caption| caption.starts_with("Fault"));
     assert_eq!(
         told,

@@ -74,17 +74,15 @@ fn three_faults_and_a_repair_end_on_exactly_the_faults_that_matter() {
             .iter()
             .map(|fault| format!("{} {}", fault.fault.name, fault.subjects()[0].0));
         let found = Vec::from_iter(found).join(", ");
-        let script = world.scenario().script.iter();
-        let mut faults = script.filter(|own| own.is_failure() && own.fault.name != names::RESTART);
-        // A fault that did not cause the outage may still be named for the delay that it costs.
-        let (blame, _) = says
-            .split_once("The slowest request")
-            .unwrap_or((&says, ""));
-        let is_worded = faults.all(|fault| {
-            let is_of_kind = blamed
-                .iter()
-                .any(|other| other.fault.name == fault.fault.name);
-            blame.contains(fault.fault.noun) == is_of_kind
+        let sentences = [
+            (names::CRASH, " crashed at "),
+            (names::PAUSE, " was paused "),
+            (names::ISOLATE, " was cut off "),
+        ];
+        // The slowdown is left out: it causes no outage, but may be named for the delay that it costs.
+        let is_worded = sentences.iter().all(|(name, words)| {
+            let of_kind = blamed.iter().filter(|fault| fault.fault.name == *name);
+            says.matches(words).count() == of_kind.count()
         });
         if found != expected || !is_worded {
             wrong.push(format!("{buttons}: {found}: {says}"));
@@ -183,5 +181,5 @@ fn the_closing_caption_tells_a_violation_that_is_over_in_the_past_tense() {
     page.finish(Navigation::End);
     let line = page.state.view.caption.clone().unwrap();
     assert!(line.text.contains("” was violated at 2."), "{}", line.text);
-    assert!(line.why.as_ref().unwrap().starts_with("At that time: "));
+    assert!(line.why.as_ref().unwrap().contains("suspect"));
 }

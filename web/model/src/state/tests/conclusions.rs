@@ -27,6 +27,9 @@ const OF_REQUESTS: (&str, &str) = (
     "{{count(response)}} of {{ALL}} request",
 );
 
+/// What a figure adds to the ending of a service that it shows under load.
+const MIDDLE: &str = " The picture shows the middle of the run.";
+
 fn caption(page: &Page) -> &str {
     page.state
         .view
@@ -80,6 +83,23 @@ fn has_phrase(text: &str, phrase: &str) -> bool {
     })
 }
 
+/// A result with its count of responses as "3 of 5 requests", also where it says "all" or "none".
+fn in_figures(result: &str) -> String {
+    let asked = result.split(' ').find(|word| word.parse::<u64>().is_ok());
+    match (result, asked) {
+        ("The request was answered.", _) => "1 of 1 request".into(),
+        ("The request was not answered.", _) => "0 of 1 request".into(),
+        ("Both requests were answered.", _) => "2 of 2 requests".into(),
+        (_, Some(asked)) if result == format!("All {asked} requests were answered.") => {
+            format!("{asked} of {asked} requests")
+        }
+        (_, Some(asked)) if result == format!("None of the {asked} requests was answered.") => {
+            format!("0 of {asked} requests")
+        }
+        _ => result.into(),
+    }
+}
+
 /// What is wrong with the caption at the end of a run, and with its bare result.
 fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let (mut page, world, mut faults) = (paused(scenario), finished(scenario), Vec::new());
@@ -96,8 +116,13 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     let is_of_pair = page.state.has_comparison() && told.source == Source::Preset;
     // A violation that is over has its details after the caption.
     let details = view.caption.as_ref().and_then(|line| line.why.as_deref());
-    let closing = details.unwrap_or(caption(&page));
-    if !(closing.ends_with(&told.point.sentence) || is_bare || has_notes || is_of_pair) {
+    // A figure may rest before the end of the first cause, and then leaves that cause out.
+    let point = &told.point.sentence;
+    let is_alike = details.map_or_else(
+        || caption(&page).contains(point.trim_end_matches(MIDDLE)),
+        |witness| point.starts_with(witness),
+    );
+    if !(is_alike || is_bare || has_notes || is_of_pair) {
         faults.push(format!(
             "{name}: {:?} is not {:?}",
             caption(&page),
@@ -111,7 +136,7 @@ fn faults(name: &str, scenario: &Scenario) -> Vec<String> {
     }
     let (text, phrases) = match demo_phrase(&*world) {
         Some(phrase) => (told.point.sentence, vec![phrase]),
-        None => (work::conclusion(&*world), phrases(&*world)),
+        None => (in_figures(&work::conclusion(&*world)), phrases(&*world)),
     };
     let is_stated = |phrase: &String| {
         has_phrase(&text.to_lowercase(), &phrase.to_lowercase())
@@ -146,7 +171,7 @@ fn every_preset_ends_on_its_outcome() {
 fn a_step_and_a_local_view_keep_the_caption_of_the_last_event() {
     let mut page = Page::open("?autoplay=0");
     page.finish(Navigation::End);
-    let outcome = "5 of 5 requests got a response, each within 191 ms.";
+    let outcome = "Each of the 5 requests was answered within 191 ms.";
     assert_eq!(caption(&page), outcome);
     page.finish(UiAction::Viewpoint(Some(NodeId(1))));
     assert_ne!(caption(&page), outcome);

@@ -154,7 +154,7 @@ fn a_preset_rests_on_its_point_and_any_other_run_on_its_result() {
     // Its checkpoints are unusual too, but are not its subject.
     let inferred = super::findings::open_alike("heavy-tail").1.sentence;
     assert!(
-        inferred.ends_with("12 of 12 requests got a response, each within 577 ms."),
+        inferred.ends_with("Each of the 12 requests was answered within 577 ms."),
         "{inferred}"
     );
 }

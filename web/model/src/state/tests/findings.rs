@@ -90,11 +90,11 @@ fn contradictions(preset: &str) -> Vec<String> {
     let requests = view.reader.with_world(Requests::of);
     for (verb, shown) in [
         ("failed", requests.failed),
-        ("got a response", requests.answered),
+        ("were answered", requests.answered),
     ] {
         let stated = count_of(sentence, verb).filter(|stated| *stated != shown as u64);
         // Such a sentence says itself that it counts the responses beyond the picture.
-        let counts_ahead = verb != "failed" && sentence.contains("In the whole run");
+        let counts_ahead = verb != "failed" && sentence.contains("the middle of the run");
         if stated.is_some() && !counts_ahead {
             found.push(format!("only {shown} {verb}"));
         }
@@ -148,8 +148,8 @@ fn a_count_of_the_whole_run_rests_where_it_is_complete() {
 #[test]
 fn a_run_without_damage_states_what_sets_it_apart() {
     for (preset, says) in [
-        ("two-choices", "got a response, each within 246 ms."),
-        ("own-anti-entropy", "the run satisfies “Convergence”."),
+        ("two-choices", "within 246 ms."),
+        ("own-anti-entropy", "The run satisfies “Convergence”."),
         ("a-loyal-king", "Generals 1, 2 and 3 obey ATTACK."),
     ] {
         let sentence = open_alike(preset).1.sentence.replace('\u{a0}', " ");
@@ -229,8 +229,12 @@ fn a_plain_run_of_a_service_rests_while_its_queues_are_in_use() {
     let actors = page.state.view.present.actors.iter();
     let queues = actors.filter(|actor| !actor.client && actor.summary.waiting > 0);
     assert!(queues.count() >= 10);
-    let begins = "The power of two choices. In the whole run, ";
-    assert!(instant.sentence.starts_with(begins), "{}", instant.sentence);
+    let sentence = &instant.sentence;
+    assert!(
+        sentence.starts_with("The power of two choices. "),
+        "{sentence}"
+    );
+    assert!(sentence.ends_with("the middle of the run."), "{sentence}");
 }
 
 #[test]

@@ -323,11 +323,14 @@ fn a_named_fault_is_necessary_and_sufficient_and_its_figure_is_that_of_its_repla
         let slowest = requests.slowest.map(|(span, ..)| duration(span));
         for (words, figure) in [
             (
-                "got a response",
-                format!(", {} of {}", requests.answered, requests.asked),
+                "requests would have been answered",
+                format!(", {} requests", requests.answered),
             ),
             ("slowest request", slowest.unwrap_or_default()),
-            ("requests fail", format!(" {} requests", requests.failed)),
+            (
+                "requests would have failed",
+                format!(" {} requests", requests.failed),
+            ),
         ] {
             breaches.require(
                 !told.contains(words) || told.contains(&figure),

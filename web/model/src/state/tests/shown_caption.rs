@@ -78,6 +78,6 @@ fn above_sliders_a_violation_has_its_reason_and_offers_the_rest() {
     let caption = shown(&page);
     let outcome = &page.state.view.explanation.as_ref().unwrap().outcome;
     assert_eq!(caption.kind, CaptionKind::ReasonAboveSliders);
-    assert_eq!(caption.text, outcome.sentences()[0]);
+    assert_eq!(caption.text, outcome.main_sentence());
     assert!(caption.is_violation && caption.offers_reason, "{caption:?}");
 }

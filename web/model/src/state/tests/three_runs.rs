@@ -253,5 +253,8 @@ fn a_traitor_that_cannot_act_in_a_system_is_reported() {
     let view = &page.state.view;
     assert!(!is_unattacked(view, None) && is_unattacked(view, Some(&pbft(view))));
     let why = without_effect(view, &pbft(view), 0).expect("a reason");
-    assert!(why.contains("It acts only as primary."), "{why}");
+    assert!(
+        why.contains("This attack is possible only for the primary."),
+        "{why}"
+    );
 }

@@ -238,7 +238,7 @@ fn the_headline_and_the_violation_name_the_same_lost_block() {
     let mut violated = world.properties().iter().filter(|status| !status.holds());
     let block = violated.next().unwrap().witnesses[0].sequence;
     let headline = quorumscope_engine::analysis::situation::obstacle(&*world).unwrap();
-    let named = format!("block {block}, the input of map 3,");
+    let named = format!("Block {block}, the input of map 3,");
     assert!(headline.full.contains(&named), "{}", headline.full);
 }
 

@@ -16,7 +16,7 @@ fn a_fallback_is_no_failure_and_a_failure_is_not_green() {
         &presets::find("with-a-default").unwrap().scenario(),
     );
     let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
-    let [text, _] = outcome.sentences();
+    let text = outcome.main_sentence();
     assert!(
         text.contains("got only a fallback") && !text.contains("failed"),
         "{text}"
