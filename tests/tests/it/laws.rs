@@ -5,11 +5,13 @@
 //! inference. `LAW_SEEDS=200` tries more random runs, and `LAW_PRINT=1` shows their reasons.
 
 mod accounts;
+mod causes;
 mod cells;
 mod generals;
 mod protocols;
 mod quorums;
 mod quotes;
+mod remedies;
 mod results;
 mod run;
 mod runs;
@@ -44,6 +46,8 @@ use templates::{Template, sentences};
 
 const LAWS: &[&[Law]] = &[
     results::LAWS,
+    causes::LAWS,
+    remedies::LAWS,
     quorums::LAWS,
     protocols::VOTES,
     protocols::LIES,
@@ -63,13 +67,21 @@ const COPIES: &[&str] = &[
     "No property could be checked",
     "holds in the whole run",
     "with or without this action",
-    "was violated at {time}",
     "Without the later faults and repairs",
-    "At that time",
+    "leaves out the faults and repairs",
+    "which faults mattered",
+    "does not guarantee such a result",
     "ended at its time limit",
-    "The run had {some}",
-    "does not test",
-    "fault never begins",
+    "script never began",
+    "The script had the action",
+    "of the kind “{title}”",
+    "was asked to hand over",
+    "was asked to change the membership",
+    "differed from its default",
+    "took time to process",
+    "bandwidth was limited",
+    "The system had {some}",
+    "The system had only {some}",
     "No processor or uplink",
     "No request was sent",
     "The generals are in round",
@@ -135,6 +147,9 @@ impl Court {
 
     fn law(&self, template: &Template) -> Option<&'static Law> {
         let text = template.text.as_str();
+        if template.file == templates::MISDEEDS {
+            return Some(&causes::MISDEED);
+        }
         let own = laws().find(|law| self.has(law.templates, template));
         own.or_else(|| {
             let scenarios = systems::ALL.iter().map(|system| Scenario::of(system.spec));
@@ -186,12 +201,10 @@ impl Court {
     fn hear(&self, run: &Run, place: Place<'_>, sentence: &str) {
         let statement = Statement {
             run,
-            original: run,
             place,
             sentence,
             template: "",
             fields: Vec::new(),
-            check: &|part| self.holds(part),
         };
         let when = match place {
             Place::Story(beat, ..) => format!(" {:?}", beat.during),
@@ -215,11 +228,7 @@ impl Court {
         if std::env::var_os("LAW_PRINT").is_some() {
             println!("{}\n{}. {says}\n", scenario.canonical(), outcome.title());
         }
-        self.require(
-            sentences(&says).len() <= 3,
-            &format!("too long: {says}"),
-            &run,
-        );
+        self.require(is_short(&run, &outcome), &format!("too long: {says}"), &run);
         self.require(has_its_title(&run, &outcome), outcome.title(), &run);
         for sentence in sentences(&says) {
             self.hear(&run, Place::Reason(&outcome), sentence);
@@ -284,6 +293,18 @@ impl Court {
             }
         }
     }
+}
+
+/// Whether an ending is a short list that begins with a short result. A checker's witness may be longer.
+fn is_short(run: &Run, outcome: &Outcome) -> bool {
+    const MAX_SENTENCES: usize = 12;
+    const MAX_RESULT_WORDS: usize = 15;
+    let says = outcome.says();
+    let all = sentences(&says);
+    let is_witness = outcome.kind() != OutcomeKind::Violated
+        && outcome.property().is_some()
+        && quotes::has_text(run, Place::Reason(outcome), all[0]);
+    all.len() <= MAX_SENTENCES && (is_witness || all[0].split(' ').count() <= MAX_RESULT_WORDS)
 }
 
 /// Whether a title names the violated property, unless that is the agreement of a consensus protocol.

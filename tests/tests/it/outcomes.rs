@@ -115,7 +115,11 @@ fn the_title_does_not_take_a_lying_leader_for_the_one_that_was_wronged() {
     );
     let outcome = outcome::of(&*run(&scenario)).unwrap();
     assert_eq!(outcome.title(), "Honest leader replaced");
-    assert!(outcome.says().contains("Replica 1 lost its office"));
+    assert!(
+        outcome
+            .says()
+            .contains("Replica 1 was replaced as the primary, although")
+    );
 }
 
 #[test]
@@ -127,7 +131,7 @@ fn every_preset_has_an_outcome() {
         let is_violated = outcome.kind() == OutcomeKind::Violated;
         let is_by_design = outcome.says().contains("which this design accepts");
         assert_eq!(is_violated != is_by_design, is_unsafe, "{}", preset.name);
-        for sentence in [outcome.sentences()[0], &outcome.says()] {
+        for sentence in [outcome.main_sentence(), &outcome.says()] {
             let is_whole = sentence.ends_with('.')
                 && !["{w", "[ ", "# "].iter().any(|it| sentence.contains(it));
             assert!(is_whole && !sentence.contains("  "), "{sentence}");
@@ -171,7 +175,7 @@ fn pbft_has_each_kind_with_its_reason() {
         (
             silent(40, 26..40),
             "no-quorum",
-            "26 of 40 replicas answer, and a quorum is 27.",
+            "Only 26 of 40 replicas answer, but a quorum needs 27.",
         ),
         (
             json!({ "latency": slow }),
@@ -187,9 +191,9 @@ fn pbft_has_each_kind_with_its_reason() {
         (
             json!({ "script": idle }),
             "not-attacked",
-            "Replica 3 is Byzantine",
+            "Replica 3 was a traitor, but never deviated",
         ),
-        (silent(6, 4..6), "tolerated", "5 of 5"),
+        (silent(6, 4..6), "tolerated", "All 5 requests"),
         (
             attacked("pbft", 6, 2, "replay"),
             "unguaranteed",
@@ -215,7 +219,7 @@ fn pbft_has_each_kind_with_its_reason() {
             "tolerated",
             "neither reached a quorum of 4",
         ),
-        (json!({}), "normal", "5 of 5 requests"),
+        (json!({}), "normal", "Each of the 5 requests"),
     ]);
 }
 
@@ -259,7 +263,7 @@ fn the_other_systems_have_their_own_reasons() {
         (
             attacked("generals", 4, 1, "flip"),
             "tolerated",
-            "(2 of 3 votes)",
+            "Generals 1 and 2 obey ATTACK.",
         ),
     ]);
 }

@@ -31,7 +31,7 @@ const LAWS: &[(&str, Law)] = &[
     ("future", no_step_tells_the_future),
     ("placeholder", no_step_is_a_placeholder),
     ("twice", nothing_is_said_twice),
-    ("ending", the_ending_is_the_first_sentence_of_the_reason),
+    ("ending", the_ending_is_the_result_and_its_first_cause),
 ];
 
 /// The steps of a run, unless an author has written them.
@@ -233,7 +233,7 @@ fn no_step_tells_the_future(run: &Run, steps: &[Told]) -> Vec<String> {
         });
         let repeated = (lies.count() + past.claims().count()) as u64;
         dates(sentence).iter().all(|date| date <= at)
-            && share("got a response").is_none_or(|count| count <= past.answered())
+            && share("were answered").is_none_or(|count| count <= past.answered())
             && share("failed").is_none_or(|count| count <= past.failed())
             && [" times.", " times,"]
                 .iter()
@@ -282,12 +282,17 @@ fn nothing_is_said_twice(run: &Run, steps: &[Told]) -> Vec<String> {
     wrong
 }
 
-fn the_ending_is_the_first_sentence_of_the_reason(run: &Run, steps: &[Told]) -> Vec<String> {
+fn the_ending_is_the_result_and_its_first_cause(run: &Run, steps: &[Told]) -> Vec<String> {
     let (outcome, (at, told)) = (outcome::of(&*run.world).unwrap(), ending(steps));
     let own = under_load(run, told).unwrap_or(told);
+    let rest = own.strip_prefix(outcome.main_sentence()).unwrap_or(own);
+    let is_same = own.starts_with(outcome.main_sentence());
+    let paragraphs = outcome.paragraphs();
+    let first_cause = paragraphs.get(1).map(|causes| sentences(causes)[0]);
+    let rest = first_cause
+        .and_then(|cause| rest.strip_prefix(&format!(" {cause}")))
+        .unwrap_or(rest);
     // A violation that the reason is not about follows in a sentence of its own.
-    let (first, rest) = own.split_at(outcome.sentences()[0].len().min(own.len()));
-    let is_same = outcome.sentences()[0].eq_ignore_ascii_case(first);
     let is_violated = |title: &String| rest.starts_with(&format!(" “{title}” was violated at"));
     let properties = run.world.properties().iter();
     let mut violations = properties.filter(|status| status.promise.name != "progress");
@@ -311,7 +316,7 @@ fn under_load<'a>(run: &Run, sentence: &'a str) -> Option<&'a str> {
     let is_plain =
         run.scenario().spec.name == "service" && !outcome::story::is_possible(run.scenario());
     sentence
-        .strip_prefix("In the whole run, ")
+        .strip_suffix(" The picture shows the middle of the run.")
         .filter(|_| is_plain)
 }
 
@@ -409,7 +414,11 @@ fn a_run_of_a_hundred_nodes_has_its_ending() {
             };
             let world = outcome::finished(&scenario, u64::MAX).unwrap();
             let outcome = outcome::of(&*world).unwrap();
-            assert_eq!(ending(&steps).1, outcome.sentences()[0], "{query}");
+            assert_eq!(
+                ending(&steps).1,
+                outcome.ending(ending(&steps).0),
+                "{query}"
+            );
             assert!(steps.len() > 1, "{query}");
         }
     }

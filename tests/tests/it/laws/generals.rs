@@ -7,7 +7,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use std::collections::BTreeSet;
 
 pub(super) const LAWS: &[Law] = &[
-    law(&["{Who} obey {order}"], |said| {
+    law(&["{who:obeys|obey} {order}"], |said| {
         said.each("who", |node| obeys(said.run, node, said.text("order")))
     }),
     law(&["vector: {vector}"], |said| {

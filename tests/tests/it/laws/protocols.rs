@@ -123,7 +123,7 @@ pub(super) const LIES: &[Law] = &[
     law(&["delayed every proposal"], |said| {
         behaves(said, "slow-primary") && said.run.offices().iter().all(|(round, ..)| *round == 0)
     }),
-    law(&["only withheld messages"], |said| {
+    law(&["but only withheld messages"], |said| {
         said.each("who", |node| {
             let sent = said
                 .run
@@ -143,20 +143,20 @@ pub(super) const LIES: &[Law] = &[
             !said.run.is_honest(node) && votes.windows(2).all(|pair| pair[0].0 != pair[1].0)
         })
     }),
-    law(&["with one timestamp"], |said| {
+    law(&["{Who} sent different requests"], |said| {
         behaves(said, "two-requests")
     }),
-    law(&["no client had signed"], |said| {
+    law(&["{Who} proposed requests that"], |said| {
         behaves(said, "invalid-block")
     }),
-    law(&["proposed out of turn"], |said| {
+    law(&["{Who} proposed out of turn"], |said| {
         behaves(said, "out-of-turn")
     }),
     law(&["messages a second time"], |said| behaves(said, "replay")),
     law(&["claimed a polka without"], |said| {
         behaves(said, "false-polka")
     }),
-    law(&["rejected every block"], |said| {
+    law(&["{Who} rejected every block"], |said| {
         behaves(said, "reject-blocks")
     }),
     law(&["and prevoted for another"], |said| {
@@ -220,7 +220,7 @@ pub(super) const LIES: &[Law] = &[
             "checks every request",
             "computes whose turn",
             "A claimed polka",
-            "A polka needs only",
+            "A block needs only",
         ],
         |said| {
             let weak = (said.run.voters().len() as u64 - 1) / 3 + 1;

@@ -5,16 +5,16 @@ use super::statement::{Law, Statement, law};
 use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::protocol::{Claim, NodeId};
+use quorumscope_engine::model::stage::duration;
 use quorumscope_engine::trace::{Event, EventKind};
 
 pub(super) const LAWS: &[Law] = &[
     law(
         &[
-            "{Asker} reaches {count} of",
-            "{Asker} reaches {count} correct",
+            "{Asker} reaches only {count} of {n} {many}, but",
+            "not counting traitors",
             "{count:answers|answer}",
-            "{count} of {n} {many} {count:is|are} correct and reachable, and a quorum is {quorum}.",
-            "Only {count} of {n} {many}",
+            "Only {count} of {n} {many} {count:is|are} correct",
         ],
         |said| {
             is_short_at_the_end(said)
@@ -24,27 +24,30 @@ pub(super) const LAWS: &[Law] = &[
         },
     ),
     law(&["further work would lack"], is_short_at_the_end),
-    law(
-        &["In the end {count} of {n} {many} {count:is|are} correct and reachable, so a quorum"],
-        |said| {
-            let state = said.run.state(said.end());
-            is_short_at_the_end(said)
-                && askers(said.run)
-                    .any(|asker| count(said.run, state, asker).1 >= said.number("quorum"))
-        },
-    ),
+    law(&["correct and reachable, so a quorum"], |said| {
+        let state = said.run.state(said.end());
+        is_short_at_the_end(said)
+            && askers(said.run)
+                .any(|asker| count(said.run, state, asker).1 >= said.number("quorum"))
+    }),
     law(
         &["At worst, {count}"],
         the_worst_instant_has_the_fewest_voters,
     ),
-    law(&["there was no quorum of"], |said| {
+    law(&["There was no quorum from"], |said| {
         an_outage_has_its_votes(said, |(_, all)| all)
     }),
     law(&["outages lasted from"], |said| {
         an_outage_has_its_votes(said, |(_, all)| all) && outages_are_counted(said)
     }),
+    law(&["could vote, but a quorum needs"], |said| {
+        an_outage_has_its_votes(said, |(_, all)| all)
+    }),
+    law(&["{count:was|were} correct and reachable, but"], |said| {
+        an_outage_has_its_votes(said, |(correct, _)| correct)
+    }),
     law(&["This is the last of"], outages_are_counted),
-    law(&["The work waited from"], |said| {
+    law(&["The work had to wait from"], |said| {
         let mut ends = said.run.states().iter().map(|state| state.at);
         let is_awaited = |at: Time| {
             said.run.scenario().clients() == 0
@@ -52,10 +55,6 @@ pub(super) const LAWS: &[Law] = &[
         };
         an_outage_has_its_votes(said, |(correct, _)| correct)
             && ends.any(|at| said.is_time("end", at) && is_awaited(at))
-    }),
-    law(&["There is a quorum."], |said| {
-        let last = said.run.states().last().unwrap();
-        2 * count(said.run, last, None).1 > said.run.voters().len() as u64
     }),
     law(&["the other {count:one is", "of the other {n}"], |said| {
         let mut others = said.run.voters();
@@ -94,36 +93,41 @@ pub(super) const LAWS: &[Law] = &[
             .iter()
             .map(|event| event.at)
             .filter(|at| said.is_time("time", *at));
-        // Each change of leader follows a timeout, or is entered by a correct node.
-        let mut attempts =
-            Vec::from_iter(said.run.claims().filter_map(|(event, claim)| match claim {
-                Claim::Entered { .. } | Claim::RoundChangeRequested { .. } => Some(event.at),
-                _ => None,
-            }));
-        attempts.dedup();
-        let is_counted = said.field("count").is_none()
-            || (2..=attempts.len() as u64).contains(&said.number("count"));
-        is_counted
-            && instants.any(|at| {
-                let mut states = said.run.states().iter();
-                let old = said.node("old");
-                took_office(at)
-                    && old == predecessor(said, at)
-                    && (states.any(|state| state.at <= at && !all_can_lead(said.run, state))
-                        || has_lost_a_proposal(said.run, old, at))
-            })
+        instants.any(|at| {
+            let mut states = said.run.states().iter();
+            let old = said.node("old");
+            took_office(at)
+                && old == predecessor(said, at)
+                && (states.any(|state| state.at <= at && !all_can_lead(said.run, state))
+                    || has_lost_a_proposal(said.run, old, at))
+        })
     }),
-    law(&["changed {count} times, last to"], |said| {
-        let entered = said.run.claims().filter_map(|(event, claim)| match claim {
-            Claim::Entered { round, .. } => Some((event.at, *round)),
-            _ => None,
-        });
-        let mut attempts = Vec::from_iter(entered);
-        attempts.dedup();
-        let is_told = |(at, round): &(Time, u32)| {
-            said.is_time("time", *at) && said.agrees("round", (*round).into())
-        };
-        (2..=attempts.len() as u64).contains(&said.number("count")) && attempts.iter().any(is_told)
+    law(
+        &["was replaced {count} times.", "was replaced twice."],
+        |said| {
+            // Each change of leader follows a timeout, or is entered by a correct node.
+            let mut attempts =
+                Vec::from_iter(said.run.claims().filter_map(|(event, claim)| match claim {
+                    Claim::Entered { .. } | Claim::RoundChangeRequested { .. } => Some(event.at),
+                    _ => None,
+                }));
+            attempts.dedup();
+            let count = said.field("count").map_or(2, |_| said.number("count"));
+            (2..=attempts.len() as u64).contains(&count)
+        },
+    ),
+    law(&["The last to take over was"], |said| {
+        said.run.events().iter().any(|event| {
+            let is_of_round = match event.kind {
+                EventKind::Claimed(Claim::Entered { round, leader }) => {
+                    said.agrees("round", round.into()) && leader == Some(said.node("new"))
+                }
+                EventKind::Claimed(Claim::Reached { label, .. })
+                | EventKind::RuleApplied(_, label) => said.agrees("round", label.view.into()),
+                _ => false,
+            };
+            is_of_round && said.is_time("time", event.at)
+        })
     }),
     law(&["while out of touch with"], |said| {
         steps_down(said).is_some_and(|at| {
@@ -133,7 +137,7 @@ pub(super) const LAWS: &[Law] = &[
         })
     }),
     law(
-        &["was replaced {count:once", "had to start again"],
+        &["was replaced {count:once", "had to start again {count"],
         |said| {
             // Each time takes a timeout at an instant at which some correct node could lead.
             let timeouts = said
@@ -147,44 +151,25 @@ pub(super) const LAWS: &[Law] = &[
                     .nodes()
                     .any(|node| can_lead(said.run, said.run.state(*at), node))
             });
-            let result = said.field("some").map(|result| format!("{result}."));
             (1..=changes(said.run).min(instants.len() as u64)).contains(&said.number("count"))
                 && needless_changes(said.run).is_none_or(|count| count == said.number("count"))
-                && result.is_none_or(|sentence| {
-                    (said.check)(&Statement {
-                        sentence: &sentence,
-                        ..said.clone()
-                    })
-                })
         },
     ),
     law(
         &[
-            "slow looks like dead",
-            "looks like a crash",
+            "looks like a crashed one",
+            "looks like a crash.",
             "gave up its own",
         ],
         a_timer_expired_on_a_working_leader,
     ),
-    law(&["{leader} is replaced.", "has to start again."], |said| {
-        let has_faulty = |state: &State| {
-            said.run
-                .voters()
-                .iter()
-                .any(|node| !can_lead(said.run, state, *node))
-        };
-        // Faulty leaders may still be replaced, and more often in a run that gets further.
-        let is_excused = said.run.states().iter().any(has_faulty)
-            && said.run.answered() >= said.original.answered();
-        said.run.is_done() && (changes(said.run) < changes(said.original) || is_excused)
-    }),
     law(&["took office {count} times"], |said| {
         let elected = leaders(said.run)
             .into_iter()
             .filter(|(_, at, _)| *at > Time::ZERO);
         elected.count() as u64 == said.number("count")
     }),
-    law(&["lost its office"], |said| {
+    law(&["although it was running"], |said| {
         is_replaced_while_up(said.run, said.node("old"))
     }),
     law(&["could fool it"], |said| {
@@ -240,7 +225,7 @@ fn askers(run: &Run) -> impl Iterator<Item = Option<NodeId>> {
 }
 
 /// The most correct voters, and the most votes, that can work for an asker.
-fn count(run: &Run, state: &State, asker: Option<NodeId>) -> (u64, u64) {
+pub(super) fn count(run: &Run, state: &State, asker: Option<NodeId>) -> (u64, u64) {
     let voters = run.voters();
     let collectors = match asker {
         Some(proposer) if !run.scenario().membership.is_client(proposer) => vec![proposer],
@@ -307,30 +292,34 @@ fn outages_are_counted(said: &Statement<'_>) -> bool {
 /// `counted` chooses between the correct voters and all votes.
 fn an_outage_has_its_votes(said: &Statement<'_>, counted: fn((u64, u64)) -> u64) -> bool {
     let states = said.run.states();
-    let needed = said.number("quorum");
+    let needed = quorum(said.run);
+    // The result gives the interval, and a later sentence gives the votes.
+    let is_told = |from: Time, to: Time| {
+        let [from, to] = [from, to].map(|at| duration(at.since(Time::ZERO)));
+        (said.outcome().main_sentence()).ends_with(&format!("from {from} to {to}."))
+    };
     let fits = |asker| {
         let votes = Vec::from_iter(
             states
                 .iter()
                 .map(|state| counted(count(said.run, state, asker))),
         );
-        (0..states.len())
-            .filter(|first| said.is_time("time", states[*first].at))
-            .any(|first| {
-                let length = votes[first..]
-                    .iter()
-                    .take_while(|votes| **votes < needed)
-                    .count();
-                states
-                    .get(first + length)
-                    .is_some_and(|after| said.is_time("end", after.at))
-                    && votes[first..first + length].iter().min() == Some(&said.number("count"))
-            })
+        (0..states.len()).any(|first| {
+            let length = votes[first..]
+                .iter()
+                .take_while(|votes| **votes < needed)
+                .count();
+            states
+                .get(first + length)
+                .is_some_and(|after| is_told(states[first].at, after.at))
+                && (votes[first..first + length].iter().min())
+                    .is_some_and(|fewest| said.agrees("count", *fewest))
+        })
     };
     has_its_sizes(said) && (changes_members(said.run) || askers(said.run).any(fits))
 }
 
-fn can_lead(run: &Run, state: &State, node: NodeId) -> bool {
+pub(super) fn can_lead(run: &Run, state: &State, node: NodeId) -> bool {
     state.nodes[node.index()].honest
         && (changes_members(run) && state.nodes[node.index()].up
             || state.reach(node, &run.voters()).1 >= quorum(run))
@@ -417,7 +406,7 @@ pub(super) fn steps_down(said: &Statement<'_>) -> Option<Time> {
 }
 
 /// An upper bound on how often leaders were given up: the distinct rounds that nodes turned to.
-fn changes(run: &Run) -> u64 {
+pub(super) fn changes(run: &Run) -> u64 {
     // A replica of HotStuff may time out in order to enter the view that it is in.
     let is_current = |event: &Event, round| {
         let mut timeouts = run.uses("time-out");

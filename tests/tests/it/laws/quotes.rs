@@ -8,10 +8,10 @@ use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::analysis::verdict::verdicts;
 use quorumscope_engine::base::time::{Span, Time};
-use quorumscope_engine::text::times::with_rounded_times;
 use quorumscope_engine::world::{World, open};
 use quorumscope_explain::outcome;
-use quorumscope_explain::outcome::Cause;
+use quorumscope_explain::outcome::slices::finish;
+use quorumscope_explain::outcome::{Cause, story};
 
 pub(super) fn has(statement: &Statement<'_>) -> bool {
     let Statement {
@@ -22,6 +22,14 @@ pub(super) fn has(statement: &Statement<'_>) -> bool {
     } = *statement;
     has_text(run, place, sentence)
         || alone(run, place).is_some_and(|alone| has_text(&alone, place, sentence))
+        || is_reaction(run, place, sentence)
+}
+
+/// Whether a reason quotes a story's beat as the system's reaction.
+fn is_reaction(run: &Run, place: Place<'_>, sentence: &str) -> bool {
+    matches!(place, Place::Reason(outcome) if outcome.says().contains("The system reacted"))
+        && (finish(story::of(run.scenario())).iter())
+            .any(|story| story.beats.iter().any(|beat| beat.says.contains(sentence)))
 }
 
 /// The run that has only the fault to which a reason gives the blame, and so breaks its assumption.
@@ -45,8 +53,9 @@ pub(super) fn has_text(run: &Run, place: Place<'_>, text: &str) -> bool {
     let wanted = plain(text);
     let is_in = |world: &dyn World| {
         let quotes = texts(world);
-        let mut sentences = quotes.iter().flat_map(|quote| super::sentences(quote));
-        sentences.any(|sentence| plain(sentence) == wanted)
+        let sentences = quotes.iter().flat_map(|quote| super::sentences(quote));
+        let wholes = quotes.iter().map(String::as_str);
+        sentences.chain(wholes).any(|quote| plain(quote) == wanted)
     };
     // A violation is told as of its instant, and a story as of its last decision or its end.
     let mut instants = match place {
@@ -96,7 +105,5 @@ fn texts(world: &dyn World) -> Vec<String> {
     all.extend(load::overload(world));
     all.extend(world.visuals().conclusion());
     all.extend(world.visuals().headline().alert.map(|alert| alert.full));
-    // A reason rounds the times that it quotes, and a table does not.
-    let rounded = Vec::from_iter(all.iter().map(|text| with_rounded_times(text)));
-    [all, rounded].concat()
+    all
 }

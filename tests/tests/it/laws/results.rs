@@ -1,32 +1,66 @@
-//! The laws of the sentences about requests, replays and bottlenecks.
+//! The laws of the sentences about requests, time limits and bottlenecks.
 
-use super::quorums::quorum;
-use super::quotes;
-use super::run::{Run, State};
+use super::run::Run;
 use super::statement::{Law, Statement, law};
-use crate::outcomes::replays::without;
+use quorumscope_engine::analysis::no_effect;
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::parameter::Value;
-use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::network::latency::Latency;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::{DropReason, EventKind};
-use quorumscope_explain::outcome::{self, Cause, timeouts};
+use quorumscope_explain::outcome::{self, timeouts};
 use quorumscope_systems::declared;
 use quorumscope_testkit::read;
 
 pub(super) const LAWS: &[Law] = &[
-    law(&["got a response."], |said| {
-        said.number("count") == said.run.answered()
-            && said.number("asked") >= said.run.requests().count() as u64
+    law(
+        &["requests {count:was|were} answered."],
+        responses_are_counted,
+    ),
+    law(&["None of the # requests"], |said| {
+        said.run.answered() == 0 && said.number("asked") >= said.run.requests().count() as u64
+    }),
+    law(&["All # requests were", "Both requests were"], |said| {
+        let asked = said.field("asked").map_or(2, |_| said.number("asked"));
+        said.run.answered() == asked && said.run.requests().count() as u64 == asked
     }),
     law(
-        &["got a response, {count:after", "completed, {count:after"],
+        &[
+            "Each of the # requests",
+            "Each of the # jobs",
+            "were answered, each}",
+        ],
         |said| {
+            let is_whole = said.run.answered() == said.run.requests().count() as u64;
             said.number("count") == said.run.answered()
+                && (is_whole || said.field("asked").is_some())
                 && said.is_span("time", said.run.latencies().max().unwrap())
         },
     ),
+    law(&["still open when the run ended"], |said| {
+        let open = said
+            .run
+            .requests()
+            .filter(|request| request.end().is_none());
+        said.number("open") == open.count() as u64
+    }),
+    law(&["was violated at {time}"], |said| {
+        let spec = said.run.scenario().spec;
+        said.run.world.properties().iter().any(|status| {
+            spec.property_title(status.promise.name) == said.text("title")
+                && (status.witnesses.first()).is_some_and(|first| said.is_time("time", first.at))
+        })
+    }),
+    law(&["faults had any effect"], |said| {
+        said.number("count") <= no_effect::warnings(&*said.run.world).len() as u64
+    }),
+    law(&["at {time} had no effect"], |said| {
+        let mut warnings = no_effect::warnings(&*said.run.world).into_iter();
+        warnings.any(|(index, _)| {
+            let action = &said.run.world.scenario().script[index as usize];
+            action.fault.title == said.text("title") && said.is_time("time", action.at)
+        })
+    }),
     law(&["The run satisfies"], |said| {
         let spec = said.run.scenario().spec;
         let mut kept = said
@@ -37,110 +71,27 @@ pub(super) const LAWS: &[Law] = &[
             .filter(|status| status.is_satisfied());
         kept.any(|status| spec.property_title(status.promise.name) == said.text("title"))
     }),
-    law(&["Despite {some}, {what}"], |said| {
-        let script = &said.run.scenario().script;
-        let names_one = (0..script.len()).any(|index| is_named(said, index));
-        let is_served = said.run.failed() == 0 || said.run.scenario().spec.is_programmable();
-        names_one && is_served && said.ends_truly(said.run)
+    law(&["exceeded the capacity"], |said| {
+        outcome::bound(&*said.run.world).is_some_and(|bound| !bound.holds) && said.run.failed() > 0
     }),
-    law(&["Because of {some}, {what}"], |said| {
-        names_its_replay(said) && remedied(said).failed() == 0 && said.ends_truly(said.run)
+    law(&["reached its time limit with"], |said| {
+        said.run.world.now() == said.run.scenario().until && responses_are_counted(said)
     }),
-    law(&["The failure is due to"], |said| {
-        // Without the faults that it does not name, the run still goes worse than without any.
-        let mut named = said.run.scenario().clone();
-        for (index, action) in named.script.iter_mut().enumerate() {
-            if action.is_failure() && !is_named(said, index) {
-                (action.at, action.until) = (named.until + Span(1), None);
-            }
-        }
-        let (named, calm) = (Run::of(&named), said.run.baseline());
-        let is_short = |state: &State| {
-            let voters = named.voters();
-            (voters.iter()).all(|voter| state.reach(*voter, &voters).0 < quorum(&named))
-        };
-        named.violated().len() > calm.violated().len()
-            || named.failed() > calm.failed()
-            || !named.is_done()
-            || named.latencies().max() > calm.latencies().max()
-            || named.states().iter().any(is_short)
+    law(&["The run stalled with"], |said| {
+        !said.run.longer(4).is_done() && responses_are_counted(said)
     }),
-    law(&["exceeds the capacity: "], |said| {
-        outcome::bound(&*said.run.world).is_some_and(|bound| !bound.holds)
-            && said.ends_truly(said.run)
-    }),
-    law(&["out of service at the end"], |said| {
-        let state = said.run.state(said.end());
-        let is_out = |node: NodeId| {
-            let status = &state.nodes[node.index()];
-            !status.up || status.silent || state.paused[node.index()]
-        };
-        said.each("who", is_out) && said.ends_truly(said.run)
-    }),
-    law(&["is cut off at the end"], |said| {
-        let (state, client) = (said.run.state(said.end()), said.node("who"));
-        let mut servers = said.run.nodes().take(said.run.scenario().servers().into());
-        !servers.any(|server| state.joins(client, server)) && said.ends_truly(said.run)
-    }),
-    law(&["The time limit came first"], |said| {
-        said.run.world.now() == said.run.scenario().until && said.ends_truly(said.run)
-    }),
-    law(&["The work stalled"], |said| {
-        let longer = said.run.longer(4);
-        let is_unchanged = || longer.requests().count() == 0 && said.ends_truly(&longer);
-        (!longer.is_done() || is_unchanged()) && said.ends_truly(said.run)
-    }),
-    law(&["The timeouts are too short"], |said| {
-        is_done_with_patience(said) && said.ends_truly(said.run)
-    }),
-    law(&["is not guaranteed: {some}"], |said| {
-        quotes::has_text(said.run, said.place, said.text("some"))
-    }),
+    law(&["timeouts were too short"], is_done_with_patience),
     law(
         &[
-            "failed, the first at",
-            "requests} got only a fallback",
-            "failed and {more} got",
+            "requests} failed, {count:at",
+            "requests} got only a fallback response, starting",
         ],
         failures_are_counted,
     ),
-    law(
-        &[
-            "Without {some}, {what}",
-            "Without any fault, {what}",
-            "With {some}, {what}",
-            "With {some} and no fault",
-        ],
-        |said| names_its_replay(said) && said.ends_truly(&remedied(said)),
-    ),
-    law(&["or without {fault}, {what}"], |said| {
-        said.ends_truly(&remedied(said)) && candidates(said).any(|replay| said.ends_truly(&replay))
+    law(&["# other requests} got only"], |said| {
+        said.number("more") == fallbacks(said.run)
     }),
-    law(
-        &[
-            "request took {time}, against {usual} without {some}",
-            "request took {time}, against {usual} without any fault",
-            "job} took {time}, against {usual} without {some}",
-            "job} took {time}, against {usual} without any fault",
-        ],
-        |said| {
-            let slowest = |run: &Run| run.latencies().max().unwrap_or_default();
-            said.is_span("time", slowest(said.run)) && said.is_span("usual", slowest(&usual(said)))
-        },
-    ),
-    law(&["This violation does not occur"], |said| {
-        said.run.world.properties()[said.outcome().property().unwrap()]
-            .witnesses
-            .is_empty()
-    }),
-    law(&["The run does not stall"], |said| said.run.is_done()),
-    law(&["No request fails"], |said| {
-        said.run.failed() == 0 && said.run.answered() > 0
-    }),
-    law(&["Only {count:# request fails"], |said| {
-        said.number("count") == said.run.failed()
-    }),
-    law(&["fails without any fault too"], |said| {
+    law(&["failed without any fault too"], |said| {
         let calm = said.run.baseline();
         calm.failed() > 0 || !calm.violated().is_empty() || !calm.is_done() || has_alarm(calm)
     }),
@@ -148,20 +99,19 @@ pub(super) const LAWS: &[Law] = &[
         &["A round trip can take"],
         a_timeout_is_below_the_round_trip,
     ),
-    law(&["With longer timeouts"], is_done_with_patience),
-    law(&["{now}, the run finishes"], |said| {
+    law(&["{now}, the run would have finished"], |said| {
         let longer = with_limit(said);
         longer.is_done() && (longer.failed() == 0 || longer.answered() > said.run.answered())
     }),
-    law(&["the open requests fail"], |said| {
+    law(&["the open requests would have failed"], |said| {
         let longer = with_limit(said);
         longer.answered() == said.run.answered() && longer.failed() > said.run.failed()
     }),
-    law(&["got more responses, but"], |said| {
+    law(&["answered more requests, but"], |said| {
         let longer = with_limit(said);
         longer.answered() > said.run.answered() && !longer.is_done()
     }),
-    law(&["did not finish either"], |said| {
+    law(&["would not have finished"], |said| {
         let longer = with_limit(said);
         !longer.is_done() || longer.decisions().count() == said.run.decisions().count()
     }),
@@ -259,120 +209,27 @@ fn is_done_with_patience(said: &Statement<'_>) -> bool {
     })
 }
 
+pub(super) fn responses_are_counted(said: &Statement<'_>) -> bool {
+    said.number("count") == said.run.answered()
+        && said.number("asked") >= said.run.requests().count() as u64
+}
+
+fn fallbacks(run: &Run) -> u64 {
+    let failures = run.requests().filter_map(|request| request.failed);
+    failures.filter(|(_, is_fallback)| *is_fallback).count() as u64
+}
+
 fn failures_are_counted(said: &Statement<'_>) -> bool {
-    let failures = Vec::from_iter(said.run.requests().filter_map(|request| request.failed));
-    let fallbacks = failures
-        .iter()
-        .filter(|(_, is_fallback)| *is_fallback)
-        .count() as u64;
-    let lost = failures.len() as u64 - fallbacks;
-    said.number("count")
-        == if said.says(" failed") {
-            lost
-        } else {
-            fallbacks
-        }
-        && said.agrees("more", fallbacks)
-        && said.agrees(
-            "open",
-            said.number("asked") - said.run.answered() - said.run.failed(),
-        )
+    let failures = said.run.requests().filter_map(|request| request.failed);
+    let first = failures.map(|(at, _)| at).min().unwrap();
+    let count = if said.says(" failed") {
+        said.run.failed() - fallbacks(said.run)
+    } else {
+        fallbacks(said.run)
+    };
+    said.number("count") == count
         && said.number("asked") == said.run.requests().count() as u64
-        && said.is_time("time", failures.iter().map(|(at, _)| *at).min().unwrap())
-}
-
-/// The replay that a reason tells. Only a failure has a remedy, so for another run it is the one
-/// without some faults that has the figure.
-fn remedied(said: &Statement<'_>) -> Run {
-    match said.outcome().remedy() {
-        [] => candidates(said)
-            .find(|replay| said.ends_truly(replay))
-            .unwrap_or_else(|| Run::of(said.run.scenario())),
-        remedy => Run::of(&without(said.run.scenario(), remedy)),
-    }
-}
-
-fn usual(said: &Statement<'_>) -> Run {
-    let fits = |replay: &Run| said.is_span("usual", replay.latencies().max().unwrap_or_default());
-    match said.outcome().remedy() {
-        [] => candidates(said)
-            .find(fits)
-            .unwrap_or_else(|| Run::of(said.run.scenario())),
-        _ => remedied(said),
-    }
-}
-
-/// The runs without the faults that a sentence may mean by the kinds that it names.
-fn candidates<'a>(said: &'a Statement<'_>) -> impl Iterator<Item = Run> + 'a {
-    let script = &said.run.scenario().script;
-    let all = |test: &dyn Fn(usize) -> bool| {
-        Vec::from_iter(
-            (0..script.len())
-                .filter(|index| test(*index))
-                .map(Cause::Action),
-        )
-    };
-    let mut sets = vec![
-        all(&|index| !script[index].is_in_baseline()),
-        all(&|index| script[index].fault.name != "request"),
-    ];
-    if !said.says("any fault") {
-        sets.clear();
-        for first in (0..script.len()).filter(|index| is_named(said, *index)) {
-            let is_repair = |index: usize| {
-                script[index].fault.name == "restart"
-                    && script[index].subjects() == script[first].subjects()
-            };
-            sets.push(all(&|index| index == first || is_repair(index)));
-            sets.push(all(&|index| {
-                is_named(said, index) && script[index].at == script[first].at
-            }));
-        }
-        sets.push(all(&|index| {
-            is_named(said, index) || script[index].fault.name == "restart"
-        }));
-    }
-    sets.into_iter()
-        .map(|causes| Run::of(&without(said.run.scenario(), &causes)))
-}
-
-/// Whether the sentence has the noun of a script action.
-fn is_named(said: &Statement<'_>, index: usize) -> bool {
-    let action = &said.run.scenario().script[index];
-    said.says(action.noun())
-        || match action.fault.name {
-            "corrupt" | "dictate" => said.says("traitor"),
-            "omit" => said.says("limited queue") || said.says("undetected corruption"),
-            "restart" => said.says("crash"),
-            _ => false,
-        }
-}
-
-/// Whether the replay lacks what the sentence says that it lacks, and nothing else.
-fn names_its_replay(said: &Statement<'_>) -> bool {
-    let remedy = said.outcome().remedy();
-    let has_setting = remedy
-        .iter()
-        .any(|cause| matches!(cause, Cause::Setting(_)));
-    let is_calm = || {
-        without(said.run.scenario(), remedy)
-            .script
-            .iter()
-            .all(|action| !action.is_failure())
-    };
-    match remedy.first() {
-        None => !said.says("With "),
-        Some(_) if said.says("any fault") || said.says("no fault") => {
-            is_calm() && has_setting == said.says("With ")
-        }
-        Some(Cause::Action(index)) => !has_setting && is_named(said, *index),
-        Some(_) => {
-            said.says("With ")
-                && remedy
-                    .iter()
-                    .all(|cause| matches!(cause, Cause::Setting(_)))
-        }
-    }
+        && said.is_time("time", first)
 }
 
 /// Without the faults of the named nodes, the same messages arrive, and the property is violated.
@@ -428,7 +285,8 @@ fn a_timeout_is_below_the_round_trip(said: &Statement<'_>) -> bool {
                 .span(setting.name)
                 .filter(|span| span.0 > 0)
             {
-                is_short |= span < trip && said.says(&format!("“{}” = {span}", setting.title));
+                is_short |=
+                    span < trip && said.says(&format!("“{}” is only {span}", setting.title));
                 patient
                     .settings
                     .0

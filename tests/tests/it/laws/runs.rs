@@ -49,6 +49,20 @@ const RARE: &[(&str, &str)] = &[
     ),
     ("?gap=0&requests=96&concurrency=2&latency=5", ""),
     ("?preset=delegation&call_timeout_ms=100", ""),
+    (
+        "?preset=with-a-default",
+        r#"{"at_ms": 3000, "do": "isolate", "node": 0}"#,
+    ),
+    (
+        "?protocol=service&arrivals=even&rate_per_s=10",
+        r#"{"at_ms": 200, "until_ms": 600, "do": "surge", "per_mille": 2000}"#,
+    ),
+    (
+        "?latency=40&requests=1",
+        r#"{"until_ms": 300, "do": "cut", "from": 0, "to": 1, "hold": true},
+            {"at_ms": 50, "do": "tamper", "from": 0, "to": 2, "kinds": ["pre-prepare"], "how": "drop"},
+            {"do": "duplicate", "from": 3, "both": true}"#,
+    ),
     ("?preset=scaling&rate_per_s=25", ""),
     ("?preset=scaling&latency=150", ""),
     ("?preset=tendermint-unlock&until_ms=1500", ""),
@@ -178,7 +192,10 @@ pub(super) const TABLES: &[&str] = &[
 ];
 
 pub(super) fn rare() -> Vec<Scenario> {
-    Vec::from_iter(RARE.iter().map(|(query, actions)| of_link(query, actions)))
+    let mut all = Vec::from_iter(RARE.iter().map(|(query, actions)| of_link(query, actions)));
+    let rule = &systems::removable_rules(systems::first().name)[0];
+    all.push(Scenario::parse(rule.counterexample).unwrap());
+    all
 }
 
 /// The run of a link, with further script actions.

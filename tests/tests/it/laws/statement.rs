@@ -37,16 +37,11 @@ pub(super) enum Place<'a> {
 
 #[derive(Clone)]
 pub(super) struct Statement<'a> {
-    /// The run that it is about. For a part of a sentence, that may be a replay.
     pub(super) run: &'a Run,
-    /// The run that the user sees.
-    pub(super) original: &'a Run,
     pub(super) place: Place<'a>,
     pub(super) sentence: &'a str,
     pub(super) template: &'a str,
     pub(super) fields: Fields,
-    /// Tests a part of the sentence.
-    pub(super) check: &'a dyn Fn(&Statement<'_>) -> bool,
 }
 
 impl Statement<'_> {
@@ -163,18 +158,5 @@ impl Statement<'_> {
     /// The last instant of its span.
     pub(super) fn end(&self) -> Time {
         Time(self.span().end.0 - 1).min(self.run.world.now())
-    }
-
-    /// Whether the sentence ends in a clause that is true of another run.
-    pub(super) fn ends_truly(&self, run: &Run) -> bool {
-        let mut commas =
-            (self.sentence.match_indices(", ")).chain(self.sentence.match_indices(": "));
-        commas.any(|(comma, _)| {
-            (self.check)(&Statement {
-                run,
-                sentence: &self.sentence[comma + 2..],
-                ..self.clone()
-            })
-        })
     }
 }

@@ -143,12 +143,13 @@ pub(super) const LAWS: &[Law] = &[
         steps_down(said)
             .is_some_and(|at| (said.span().start..=said.beat().during.start).contains(&at))
     }),
-    law(&["At {time}: {some}"], |said| {
+    law(&["The system reacted at"], |said| {
         let stories = finish(story::of(said.run.scenario()));
         let mut beats = stories.iter().flat_map(|story| &story.beats[1..]);
-        beats.any(|beat| {
-            said.is_time("time", beat.during.start) && beat.says.contains(said.text("some"))
-        })
+        let says = said.outcome().says();
+        let (_, later) = says.split_once(said.sentence).unwrap();
+        let reaction = super::sentences(later.trim_start())[0];
+        beats.any(|beat| said.is_time("time", beat.during.start) && beat.says.contains(reaction))
     }),
     law(&["enough other replicas answer"], |said| {
         said.requests().any(|request| {
@@ -202,9 +203,13 @@ pub(super) const LAWS: &[Law] = &[
     law(&["No request is open", "The work is done."], |said| {
         said.run.requests().all(|request| request.end().is_some())
     }),
-    law(&["In the whole run, {what}"], |said| {
-        said.ends_truly(said.run)
-    }),
+    law(
+        &[
+            "In the whole run, {count} of {asked:# request",
+            "In the whole run, {count} of {asked:# job",
+        ],
+        super::results::responses_are_counted,
+    ),
     law(&["against {usual} without faults"], |said| {
         said.agrees("count", said.run.failed())
             && said.agrees("usual", said.run.baseline().failed())

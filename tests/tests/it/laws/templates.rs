@@ -14,9 +14,13 @@ const CELLS: &str = "web/model/src/failure_table/verdict.rs";
 /// What stands for the file of a cue, which is part of a declaration.
 pub(super) const CUES: &str = "the cues";
 
+/// What stands for the file of a behaviour's sentence.
+pub(super) const MISDEEDS: &str = "the behaviours";
+
 /// Only digits can fill these fields, which keeps a match from taking words for them.
 const NUMBERS: &[&str] = &[
-    "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open", "outages",
+    "count", "n", "quorum", "asked", "round", "slot", "more", "fewer", "open", "outages", "failed",
+    "links", "number",
 ];
 
 /// The values of a sentence's fields, by their names in lower case.
@@ -37,6 +41,8 @@ pub(super) struct Template {
     pub(super) file: String,
     /// One for each choice of its plural forms and optional parts.
     variants: Vec<Vec<Piece>>,
+    /// The longest words that every variant has. Most sentences lack them, which spares the search.
+    fixed_words: String,
 }
 
 impl Template {
@@ -45,11 +51,13 @@ impl Template {
             text: text.into(),
             file: file.into(),
             variants: variants(text),
+            fixed_words: fixed_words(text),
         }
     }
 
     /// The fields with which it gives this sentence, and how many letters are its own.
     fn read(&self, sentence: &str) -> Option<(usize, Fields)> {
+        sentence.contains(&self.fixed_words).then_some(())?;
         let matches = self.variants.iter().filter_map(|pieces| {
             let fields = fill(pieces, sentence, true)?;
             let filled: usize = fields.iter().map(|(_, value)| value.len()).sum();
@@ -79,12 +87,13 @@ pub(super) fn all() -> Vec<Template> {
                 }
             }
         }
-        // A sentence that ends in another has no full stop of its own.
         for (literal, _) in literals(&code) {
             let is_frame = literal.ends_with(", {what}") || literal.ends_with(": {some}");
-            if is_frame && all.iter().all(|known| known.text != literal) {
-                all.push(Template::new(&literal, &file.path));
-            }
+            assert!(
+                !is_frame,
+                "{}: a sentence ends in another: {literal}",
+                file.path
+            );
         }
     }
     let cues = quorumscope_systems::ALL
@@ -99,6 +108,13 @@ pub(super) fn all() -> Vec<Template> {
             cue.means,
         ]
     });
+    let systems = quorumscope_systems::ALL.iter();
+    for behaviour in systems.flat_map(|system| system.spec.behaviours) {
+        assert!(!behaviour.misdeed.is_empty(), "{}", behaviour.name);
+        if all.iter().all(|known| known.text != behaviour.misdeed) {
+            all.push(Template::new(behaviour.misdeed, MISDEEDS));
+        }
+    }
     for text in texts.flat_map(sentences) {
         if all.iter().all(|known| known.text != text) {
             all.push(Template::new(text, CUES));
@@ -153,6 +169,25 @@ fn literals(code: &str) -> Vec<(String, bool)> {
     Vec::from_iter(pairs.map(|pair| (unbroken(pair[1]), is_marked(pair[0]))))
 }
 
+/// The longest text outside all fields and optional parts. The first letter is left out, since a
+/// sentence may have it in either case.
+fn fixed_words(template: &str) -> String {
+    let mut depth = 0;
+    let mut texts = vec![String::new()];
+    for (index, letter) in template.char_indices() {
+        match letter {
+            '{' | '[' => depth += 1,
+            '}' | ']' => {
+                depth -= 1;
+                texts.push(String::new());
+            }
+            _ if depth == 0 && index > 0 => texts.last_mut().unwrap().push(letter),
+            _ => {}
+        }
+    }
+    texts.into_iter().max_by_key(String::len).unwrap()
+}
+
 fn variants(template: &str) -> Vec<Vec<Piece>> {
     let Some(start) = template.find(['{', '[']) else {
         return vec![vec![Piece::Text(template.into())]];
@@ -167,7 +202,14 @@ fn variants(template: &str) -> Vec<Vec<Piece>> {
         Some((name, forms)) => {
             Vec::from_iter(forms.split('|').map(|form| plural(name, form, forms)))
         }
-        None => vec![vec![Piece::Field(inner.to_lowercase())]],
+        None if inner.starts_with('?') => vec![Vec::new()],
+        None => match inner.split_once('|') {
+            Some((name, fallback)) => vec![
+                vec![Piece::Field(name.to_lowercase())],
+                vec![Piece::Text(fallback.into())],
+            ],
+            None => vec![vec![Piece::Field(inner.to_lowercase())]],
+        },
     };
     let mut all = Vec::new();
     for tail in variants(after) {

@@ -27,7 +27,7 @@ fn a_crash_that_was_repaired_is_no_cause_of_a_later_outage() {
     let says = outcome.says();
     assert!(outcome.is_confirmed() && !says.contains("crash"), "{says}");
     assert!(
-        says.contains("pause of replica 2") && says.contains("of replica 3"),
+        says.contains("Replica 2 was paused from 4.5 s on. Replica 3 was cut off"),
         "{says}"
     );
 }
@@ -72,9 +72,9 @@ fn a_wait_for_a_quorum_of_correct_replicas_names_its_faults() {
     for part in [
         "from 750 ms to 5.",
         "5 of 8",
-        "a quorum is 6",
-        "crash of replica 5",
-        "cuts off replica 3",
+        "a quorum needs 6",
+        "Replica 5 crashed",
+        "separated replica 3 from",
     ] {
         assert!(says.contains(part), "{says}");
     }
@@ -193,7 +193,7 @@ fn the_causes_of_random_outages_are_those_that_counting_gives() {
             // The reason may be about an earlier outage, if no request has felt the last.
             let is_told = |outage: &&(u64, u64)| {
                 let end = duration(Span::from_ms(outage.1));
-                outcome.sentences()[0].contains(&format!(" to {end}"))
+                outcome.main_sentence().contains(&format!(" to {end}"))
             };
             let (from, to) = match outcome.kind() {
                 OutcomeKind::NoQuorum => (NEVER - 1, NEVER),

@@ -41,7 +41,7 @@ fn a_crash_can_cost_the_quorum_and_an_omission_is_an_effect() {
         &document,
         "stuck",
         &json!([0, 1]),
-        "and the crash of replica 1. Without any fault",
+        "Replica 1 was down from the start.",
     );
     assert_eq!(report_on(&document)["no_effect"], json!([]));
     let holds = |value: &Value| outcome::bound(&*run(&read(value))).unwrap().holds;
@@ -66,7 +66,7 @@ fn no_cure_is_claimed_that_another_fault_would_spoil() {
         &three,
         "no-quorum",
         &json!([0, 1, 2]),
-        "the crash of replicas 0, 1 and 2",
+        "Replicas 0, 1 and 2 were down from the start.",
     );
 }
 
@@ -111,7 +111,7 @@ fn an_outage_has_its_interval_in_every_system_with_quorums() {
             &document,
             "recovered",
             &(0..lost).collect(),
-            "From 10 ms to 3 s",
+            "from 10 ms to 3 s",
         );
     }
 }
@@ -119,7 +119,7 @@ fn an_outage_has_its_interval_in_every_system_with_quorums() {
 #[test]
 fn nothing_is_tolerated_if_work_is_undone_or_was_done_before() {
     let paxos = json!({ "protocol": "paxos", "script": [crash(3, 50)] });
-    assert_outcome(&paxos, "stuck", &json!([0]), "stalled: no value was chosen");
+    assert_outcome(&paxos, "stuck", &json!([0]), "No value was chosen");
     assert_outcome(
         &json!({ "until_ms": 1600 }),
         "out-of-time",
@@ -137,8 +137,8 @@ fn nothing_is_tolerated_if_work_is_undone_or_was_done_before() {
 #[test]
 fn a_silent_traitor_does_not_take_over() {
     for (protocol, part) in [
-        ("pbft", "Replica 2 took"),
-        ("tendermint", "last to validator 2"),
+        ("pbft", "eplica 2"),
+        ("tendermint", "last to take over was validator 2"),
         ("hotstuff", "view 9"),
     ] {
         assert_outcome(
@@ -159,7 +159,7 @@ fn beyond_the_budget_no_cause_is_named() {
         !outcome.is_confirmed() && outcome.causes().is_empty(),
         "{outcome:?}"
     );
-    assert!(!outcome.says().contains("did not finish"), "{outcome:?}");
+    assert!(!outcome.says().contains("not have finished"), "{outcome:?}");
 }
 
 #[test]
@@ -178,11 +178,11 @@ fn a_link_failure_that_met_no_message_voids_no_guarantee() {
 #[test]
 fn a_tolerated_fault_states_its_cost_and_a_plain_run_only_its_result() {
     let script = json!([crash(0, 741), { "do": "restart", "node": 0, "at_ms": 2166 }]);
-    let cost = "took 1.2 s, against 191 ms without the crash of replica 0 (741 ms to 2.2 s).";
+    let cost = "took 1.2 s, compared with 191 ms without this fault.";
     assert_outcome(&json!({ "script": script }), "tolerated", &json!([]), cost);
     assert_eq!(
         report_on(&json!({}))["outcome"]["says"],
-        "5 of 5 requests got a response, each within 191 ms."
+        "Each of the 5 requests was answered within 191 ms."
     );
 }
 
@@ -198,7 +198,12 @@ fn a_fault_that_only_hastens_a_violation_is_not_blamed() {
 fn a_setting_that_helps_by_luck_is_no_cause() {
     let partition = json!({ "at_ms": 311, "do": "partition", "groups": [[3, 4], [0, 1, 2]] });
     let election = json!({ "protocol": "election", "nodes": 5, "script": [partition] });
-    assert_outcome(&election, "violated", &json!([0]), "cuts off nodes 3 and 4");
+    assert_outcome(
+        &election,
+        "violated",
+        &json!([0]),
+        "separated nodes 3 and 4",
+    );
     let mut service = preset("one-slow-server");
     service["workload"]["rate_per_s"] = 250.into();
     assert_outcome(

@@ -55,7 +55,7 @@ fn a_leader_that_a_deaf_follower_deposes_was_not_slow() {
         "?protocol=raft&seed=53",
         &[deaf],
         "tolerated",
-        "link failure",
+        "were lost",
         &["gave up"],
     );
 }
@@ -79,7 +79,10 @@ fn a_fault_is_not_blamed_for_the_draws_of_another() {
         let script = json!([{ "do": "slow", "from": 1, "to": 2, "extra_ms": 0.001 }, loss]);
         let world = run(&read(&json!({ "seed": seed, "script": script })));
         let says = outcome::of(&*world).unwrap().says();
-        assert!(!says.contains("Without the slowdown"), "{seed}: {says}");
+        assert!(
+            !(says.contains("delayed") && says.contains("ithout the first fault")),
+            "{seed}: {says}"
+        );
     }
 }
 
@@ -98,7 +101,7 @@ fn counts_include_only_what_took_part() {
         "?protocol=raft&n=6&seed=224",
         &[at(44, "crash", 2), lossy, nobody],
         "tolerated",
-        "5 of 5",
+        "All 5 requests",
         &["reachable", "6553"],
     );
 }
@@ -110,7 +113,7 @@ fn longer_timeouts_must_help_against_the_same_fault() {
         "?protocol=raft&requests=10",
         &[deaf],
         "stuck",
-        "link failure",
+        "were lost",
         &["timeouts"],
     );
     let slow = json!({ "at_ms": 1500, "do": "slow", "from": "leader", "extra_ms": 1000 });
@@ -118,7 +121,7 @@ fn longer_timeouts_must_help_against_the_same_fault() {
         "?protocol=raft",
         &[slow],
         "timeout-too-short",
-        "the slowdown",
+        "were delayed by 1 s",
         &[],
     );
 }
@@ -160,7 +163,7 @@ fn an_outage_must_delay_a_request() {
         "?n=4&f=1&attack=lying-state&latency=120",
         &[],
         "tolerated",
-        "5 of 5",
+        "All 5 requests",
         &["no quorum"],
     );
 }
@@ -173,8 +176,8 @@ fn no_single_fault_is_blamed_for_an_outage_that_needs_two() {
         query,
         &crash,
         "recovered",
-        "and the crash of server 2",
-        &["ithout the crash"],
+        "Server 2 crashed at 987 ms.",
+        &["ithout the fault at", "ithout this fault"],
     );
 }
 
@@ -185,14 +188,14 @@ fn no_bystander_is_blamed_and_no_fault_is_hidden() {
         "?preset=commit-blocked",
         &[slow],
         "tolerated",
-        "600 ms), 3 of 3 participants committed",
+        "3 of 3 participants aborted. Coordinator 0 crashed at 15 ms",
         &[],
     );
     check(
         "?n=7",
         &[at(0, "crash", 0), at(0, "crash", 5)],
         "tolerated",
-        "without the crash of replica 0.",
+        "without the first fault.",
         &[],
     );
     check(
@@ -232,7 +235,7 @@ fn a_replay_that_is_worse_or_only_differs_is_not_told() {
         "?preset=four-slow-links&latency=5&seed=395",
         &[loss],
         "tolerated",
-        "on 4 links and the message loss",
+        "on 4 links were delayed by 20 ms. 10 % of the messages were lost",
         &["Without"],
     );
     check(
@@ -289,7 +292,7 @@ fn six_replicas_tolerate_a_crash_beside_a_traitor_or_another_crash() {
         "?n=6&f=1&attack=corrupt-reply",
         &[at(0, "crash", 3)],
         "tolerated",
-        "5 of 5",
+        "All 5 requests",
         &[],
     );
 }
@@ -328,7 +331,7 @@ fn names_and_times_are_those_of_the_run() {
         "?n=4",
         &[link],
         "tolerated",
-        "at replica 1 to replica 3",
+        "50 % of the messages from replica 1 to replica 3 were lost.",
         &[],
     );
     let late = [at(28, "crash", 2), json!({ "at_ms": 5000, "do": "heal" })];
@@ -343,7 +346,7 @@ fn names_and_times_are_those_of_the_run() {
         "?preset=outlives-the-primary",
         &[],
         "requests-failed",
-        "At that time: The primary is down.",
+        "Replica 0 crashed at",
         &[],
     );
     for system in systems::ALL {
@@ -396,7 +399,7 @@ fn a_traitor_is_named_beside_another_fault() {
         "?protocol=generals&n=4&seed=434",
         &script,
         "unguaranteed",
-        "general 2 as a traitor",
+        "General 2 was a traitor",
         &[],
     );
 }

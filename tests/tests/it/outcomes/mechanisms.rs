@@ -36,22 +36,23 @@ fn returning_follower() -> Value {
 
 #[test]
 fn a_leader_takes_over_from_the_last_one() {
-    let said = "Replica 2 took over from replica 1";
+    let said = "The last to take over was replica 2";
     let query = "?n=7&f=2&attack=skipped-numbers";
     check(query, &[], "tolerated", said, &[]);
 }
 
 #[test]
-fn a_view_change_is_told_before_the_count_of_responses() {
-    let said = "Replica 3 took over from replica 2";
+fn a_view_change_is_told_beside_the_count_of_responses() {
+    let said = "The last to take over was replica 3";
     let query = "?n=7&f=3&attack=equivocate&latency=15";
-    check(query, &[], "unguaranteed", said, &["5 of 5"]);
+    check(query, &[], "unguaranteed", said, &[]);
     check("?attack=equivocate", &[], "tolerated", "took over", &[]);
 }
 
 #[test]
 fn the_load_is_not_blamed_alone_if_less_of_it_fails_too() {
-    let said = "A round trip can take 300 ms, but “Health check interval” = 200 ms.";
+    let said =
+        "A round trip can take 300 ms, but the setting “Health check interval” is only 200 ms.";
     let query = "?preset=scaling&latency=150";
     check(query, &[], "requests-failed", said, &[]);
 }
@@ -70,14 +71,14 @@ fn a_cost_beyond_the_outage_is_told() {
     slowdown["until_ms"] = 7000.into();
     let script = [at(400, "crash", 2), at(1100, "restart", 2), slowdown];
     let query = "?n=4&f=1&attack=silent&latency=100";
-    check(query, &script, "recovered", "without the slowdown", &[]);
+    check(query, &script, "recovered", "without the fault at 3 s", &[]);
 }
 
 #[test]
 fn a_slowdown_that_is_no_cause_is_no_part_of_the_round_trip() {
     let query = "?preset=availability&n=6&attempts=4&probe_ms=2000&latency=150";
     let script = [slow(7237, 1, 8000), at(26136, "crash", 3)];
-    let said = "the random crashes";
+    let said = "crashed and restarted at random";
     check(query, &script, "requests-failed", said, &["round trip"]);
 }
 
@@ -85,7 +86,13 @@ fn a_slowdown_that_is_no_cause_is_no_part_of_the_round_trip() {
 fn requests_that_still_wait_are_counted_beside_the_failed() {
     let query = "?preset=scaling&rate_per_s=8&n=2";
     let script = [at(1000, "crash", 0)];
-    check(query, &script, "requests-failed", "19 still waited", &[]);
+    check(
+        query,
+        &script,
+        "requests-failed",
+        "19 requests were still open",
+        &[],
+    );
 }
 
 #[test]
@@ -127,14 +134,15 @@ fn elections_that_never_end_are_told() {
 #[test]
 fn faults_are_named_and_not_counted() {
     let crashes = [1, 2, 3].map(|node| at(200 * node - 100, "crash", node));
-    let said = "the crash of servers 1, 2 and 3";
+    let said =
+        "Server 1 crashed at 100 ms. Server 2 crashed at 300 ms. Server 3 crashed at 500 ms.";
     check("?protocol=raft", &crashes, "no-quorum", said, &[]);
 }
 
 #[test]
 fn of_several_faults_the_costliest_is_named() {
     let script = [at(3500, "isolate", 4), slow(20_000, 0, 500)];
-    let said = "from load balancer 0 since 20 s, only 4 requests fail";
+    let said = "Without the fault at 20 s, only 4 requests would have failed.";
     let query = "?preset=availability&n=5";
     check(query, &script, "requests-failed", said, &[]);
 }
@@ -164,7 +172,7 @@ fn the_reason_tells_the_term_that_deposes_a_working_leader() {
     let says = reason(&returning_follower());
     let said =
         "Server 1 reached term 5 while out of touch with server 0, which then had to step down";
-    assert!(says.starts_with(said), "{says}");
+    assert!(says.contains(said), "{says}");
 }
 
 #[test]
@@ -229,7 +237,7 @@ fn the_story_tells_the_term_that_deposes_a_working_leader() {
 fn a_ring_without_lookups_counts_none() {
     let settings = json!({ "bits": 6, "ids": [10, 30], "lookups": 0 });
     let says = reason(&json!({ "protocol": "chord", "nodes": 2, "settings": settings }));
-    assert_eq!(says, "2 of 2 members have the right successor.");
+    assert_eq!(says, "2 of 2 live members have the right successor.");
 }
 
 #[test]

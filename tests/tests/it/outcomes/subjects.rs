@@ -15,7 +15,7 @@ fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
         service,
         &[at(1500, "crash", 0)],
         "requests-failed",
-        "the crash",
+        "0 crashed at",
         &[],
     );
     check(cache, &[], "violated", "older versions", &[]);
@@ -23,7 +23,7 @@ fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
         cache,
         &[at(700, "crash", 0)],
         "requests-failed",
-        "the crash",
+        "0 crashed at",
         &[],
     );
 }
@@ -33,7 +33,7 @@ fn no_title_says_that_a_violated_run_held() {
     for preset in ["nakamoto-selfish", "one-false-clock"] {
         let (scenario, _) = link::open(&format!("?preset={preset}")).unwrap();
         let outcome = outcome::of(&*run(&scenario)).unwrap();
-        assert!(outcome.says().contains("is violated"), "{preset}");
+        assert!(outcome.says().contains("was violated"), "{preset}");
         assert_eq!(outcome.title(), "Violation by design");
     }
 }
@@ -65,7 +65,7 @@ fn a_sentence_takes_no_default_for_a_fact() {
         &split(json!([[0, 1], [2, 3], [4]])),
         "no-quorum",
         "3 groups",
-        &["cuts off"],
+        &["separated"],
     );
     check(
         "?n=6&f=2&attack=corrupt-reply&reply_quorum=true",
@@ -86,7 +86,7 @@ fn a_sentence_takes_no_default_for_a_fact() {
         "?protocol=paxos&n=4&quorum=2&starters=2",
         &split(json!([[0, 1, 4], [2, 3, 5]])),
         "violated",
-        "3 instead of 2",
+        "With a quorum of 3",
         &[],
     );
 }
@@ -95,7 +95,7 @@ fn a_sentence_takes_no_default_for_a_fact() {
 fn a_client_in_the_minority_is_told_beside_the_new_leader() {
     let split =
         [json!({ "at_ms": 2000, "do": "partition", "groups": [["leader", "follower", 5]] })];
-    for said in ["Client 5 reaches 2 of 5", "as the leader, in term 2"] {
+    for said in ["Client 5 reaches only 2 of 5", "as the leader, in term 2"] {
         check(
             "?protocol=raft&clients=2&requests=10",
             &split,
@@ -114,7 +114,7 @@ fn a_run_that_is_merely_out_of_time_blames_no_setting() {
         &[],
         "out-of-time",
         "time limit",
-        &["instead of 7", "no processing time"],
+        &["7 replicas", "no processing time"],
     );
 }
 
@@ -141,8 +141,8 @@ fn a_fault_that_heals_after_the_violation_is_named_with_its_end() {
             "?protocol=detector",
             script,
             "violated",
-            "(500 ms to 2 s)",
-            &["since"],
+            "between 500 ms and 2 s",
+            &["starting at"],
         );
     }
 }
@@ -173,21 +173,27 @@ fn a_steady_load_goes_on_while_a_client_is_up() {
         "?clients=2&requests=300",
         [at(15, "crash", 4), at(15, "crash", 5)],
     );
-    check(link, &crashes[..1], "tolerated", "client 4", &[]);
+    check(link, &crashes[..1], "tolerated", "Client 4 crashed", &[]);
     check(link, &crashes, "stuck", "down", &[]);
 }
 
 #[test]
-fn a_client_that_is_cut_off_is_not_out_of_service() {
+fn a_client_that_is_cut_off_is_not_down() {
     let isolated = [at(0, "isolate", 4)];
-    let (said, unsaid) = ("is cut off at the end", &["out of service"]);
+    let (said, unsaid) = ("is cut off, so it gets no response", &["is down"]);
     check("?protocol=pbft", &isolated, "stuck", said, unsaid);
 }
 
 #[test]
-fn a_result_that_names_node_12_has_not_named_node_1() {
+fn a_result_that_counts_the_live_nodes_is_followed_by_the_crash() {
     let (query, crash) = ("?protocol=election&n=13", [at(0, "crash", 1)]);
-    check(query, &crash, "tolerated", "Node 1 is out of service", &[]);
+    check(
+        query,
+        &crash,
+        "tolerated",
+        "Node 1 was down from the start",
+        &[],
+    );
 }
 
 #[test]
@@ -196,6 +202,6 @@ fn the_steps_and_the_reason_name_the_same_half() {
         let scenario = read(&json!({ "script": [{ "do": "partition", "groups": groups }] }));
         assert_eq!(scenario.script[0].subjects(), [NodeId(2), NodeId(3)]);
         let outcome = outcome::of(&*run(&scenario)).unwrap();
-        assert!(outcome.says().contains("cuts off replicas 2 and 3"));
+        assert!(outcome.says().contains("separated replicas 2 and 3 from"));
     }
 }

@@ -28,8 +28,10 @@ fn an_outage_ends_when_a_traitor_can_complete_the_quorum() {
         at(500, "crash", 2),
         at(3000, "restart", 2),
     ];
-    let said = "From 500 ms to 3 s there was no quorum of 3: at worst, 2 of 4";
-    check(VOTING_TRAITOR, &script, "recovered", said, &[]);
+    let said = ["no quorum from 500 ms to 3 s.", "At worst, only 2 of 4"];
+    for part in said {
+        check(VOTING_TRAITOR, &script, "recovered", part, &[]);
+    }
 }
 
 #[test]
@@ -42,14 +44,10 @@ fn an_outage_is_told_by_its_worst_instant() {
     };
     let script = Vec::from_iter((0..4).flat_map(outage));
     for system in family(systems::first().name) {
-        let said = "From 1 s to 5 s there was no quorum of 3: at worst, 0 of 4";
-        check(
-            &format!("?protocol={system}"),
-            &script,
-            "recovered",
-            said,
-            &[],
-        );
+        let query = format!("?protocol={system}");
+        for said in ["no quorum from 1 s to 5 s.", "At worst, only 0 of 4"] {
+            check(&query, &script, "recovered", said, &[]);
+        }
     }
 }
 
@@ -80,14 +78,11 @@ fn a_short_outage_is_not_told_with_the_delay_of_a_view_change() {
 }
 
 #[test]
-fn a_count_of_traitors_is_not_followed_by_a_shorter_list() {
+fn a_count_of_traitors_is_explained_by_the_one_that_was_idle() {
     let idle = json!({ "do": "corrupt", "node": 2, "behaviour": "equivocate" });
     let query = "?n=4&f=1&attack=replay";
-    check(
-        query,
-        &[idle],
-        "unguaranteed",
-        "2 traitors could",
-        &["The run had"],
-    );
+    let script = [idle];
+    for said in ["2 traitors could", "Replica 2 was a traitor, but never"] {
+        check(query, &script, "unguaranteed", said, &[]);
+    }
 }
