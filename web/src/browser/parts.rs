@@ -36,6 +36,9 @@ macro_rules! register {
         if const { matches!(PANEL, Some(NodePanel::Chain(_))) } {
             quorumscope_model::hooks::install_chain();
         }
+        if const { matches!(PANEL, Some(NodePanel::Logs(_))) } {
+            quorumscope_model::hooks::install_logs();
+        }
         systems::add(SYSTEM);
     };
 }

@@ -21,7 +21,7 @@ use crate::world::World;
 use std::fmt::{self, Debug};
 
 pub use dial::{Dial, scale};
-pub use logs::{Log, Logs, Record};
+pub use logs::Logs;
 pub use map::{Line, Map, Spot, places, round};
 pub use table::Table;
 pub use tree::{Branch, Pick, Tree};

@@ -5,12 +5,14 @@
 //! observed is hidden in exercises, and a single node's view shows no shapes or panels.
 
 mod chain;
+mod log_grid;
 mod node_panel;
 mod plot;
 mod tree;
 mod vote_table;
 
 pub use chain::{Annotation, BlockState, Certificate, Chain, ChainBlock};
+pub use log_grid::{Log, LogGrid, LogRow, Record};
 pub use node_panel::{BuildPanel, NamedValue, NodePanel};
 pub use plot::Plot;
 pub use tree::{Branch, Tree, TreeBlock};

@@ -1,4 +1,4 @@
-//! What one node knows, for the panel beside the stage.
+//! The panel beside the nodes: what one node knows, or the logs of all servers.
 //!
 //! A system's part installs the builder of its kind of panel, which so stays out of the first
 //! download.
@@ -6,7 +6,7 @@
 use crate::hooks;
 use crate::run::present::{Actor, Present};
 use quorumscope_engine::check::condition::Condition;
-use quorumscope_engine::model::illustration::NodePanel;
+use quorumscope_engine::model::illustration::{LogGrid, NodePanel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use std::any::Any;
@@ -16,24 +16,41 @@ use std::rc::Rc;
 /// The panel of one instant.
 #[derive(Clone, Debug)]
 pub struct Panel {
-    /// The node whose knowledge it shows.
-    pub node: NodeId,
+    /// The node whose knowledge it shows, or `None` if it shows what only the observer knows.
+    pub node: Option<NodeId>,
     /// The server whose links are the only ones drawn.
     pub hub: Option<NodeId>,
     /// What it shows, in sentences.
     pub description: Vec<String>,
-    /// The vote table or the chain. Only the code that draws it knows its type.
+    /// The vote table, the chain or the grid of logs. Only the code that draws it knows its type.
     pub(crate) data: Rc<dyn Any>,
 }
 
-/// Builds the panel of a run, given the node that the user has chosen.
-pub(crate) type Builder = fn(&dyn World, &Present, Option<NodeId>) -> Option<Panel>;
+/// The nodes that the user has chosen.
+#[derive(Clone, Copy)]
+pub(crate) struct Chosen {
+    /// The node through which the run is seen.
+    pub(super) viewpoint: Option<NodeId>,
+    pub(super) selected: Option<NodeId>,
+}
+
+impl Chosen {
+    /// Returns the chosen node if it is a server. A viewpoint takes precedence over the selection.
+    fn server(self, present: &Present) -> Option<NodeId> {
+        let node = self.viewpoint.or(self.selected);
+        node.filter(|node| node.index() < present.servers())
+    }
+}
+
+/// Builds the panel of a run.
+pub(crate) type Builder = fn(&dyn World, &Present, Chosen) -> Option<Panel>;
 
 impl Panel {
     /// The panel of `present`, if its system has one.
-    pub(super) fn of(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Self> {
+    pub(super) fn of(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Self> {
         let builder = match present.spec.node_panel? {
             NodePanel::Votes(_) => hooks::installed().build_votes,
+            NodePanel::Logs(_) => hooks::installed().build_logs,
             _ => hooks::installed().build_chain,
         };
         builder?(world, present, chosen)
@@ -51,24 +68,24 @@ impl Present {
     #[must_use]
     pub fn node_panel(&self, viewpoint: Option<NodeId>) -> Option<&Panel> {
         let panel = self.board.node_panel.as_ref();
-        panel.filter(|panel| viewpoint.is_none_or(|node| node == panel.node))
+        panel.filter(|panel| viewpoint.is_none() || viewpoint == panel.node)
     }
 }
 
-pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
+pub(crate) fn votes(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
     let NodePanel::Votes(build) = present.spec.node_panel? else {
         return None;
     };
     let mut table = build(world, &candidates(present, chosen))?;
     Some(Panel {
-        node: table.node,
+        node: Some(table.node),
         hub: None,
         description: take(&mut table.description),
         data: Rc::new(table),
     })
 }
 
-pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>) -> Option<Panel> {
+pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
     let NodePanel::Chain(build) = present.spec.node_panel? else {
         return None;
     };
@@ -76,20 +93,54 @@ pub(crate) fn chain(world: &dyn World, present: &Present, chosen: Option<NodeId>
     // A narrow stage has room for the chain or for the cards, and only these show who is told what.
     chain.is_pipelined &= present.actors.iter().all(|actor| actor.status.twins < 2);
     Some(Panel {
-        node: chain.node,
+        node: Some(chain.node),
         hub: chain.hub,
         description: take(&mut chain.description),
         data: Rc::new(chain),
     })
 }
 
+pub(crate) fn logs(world: &dyn World, present: &Present, chosen: Chosen) -> Option<Panel> {
+    let NodePanel::Logs(build) = present.spec.node_panel? else {
+        return None;
+    };
+    let mut grid = build(world, &servers_with_logs(present, chosen));
+    Some(Panel {
+        node: chosen.viewpoint,
+        hub: None,
+        description: take(&mut grid.description),
+        data: Rc::new(grid),
+    })
+}
+
+/// Returns the servers whose logs are shown, in ascending order.
+///
+/// A single node's view and an exercise show only the log of the chosen server. A large cluster shows
+/// those of the chosen server and the leaders, and then those of its first servers.
+fn servers_with_logs(present: &Present, chosen: Chosen) -> Vec<NodeId> {
+    let mut shown = Vec::from_iter(chosen.server(present));
+    if chosen.viewpoint.is_some() || present.board.is_concealed {
+        return shown;
+    }
+    let servers = &present.actors[..present.servers()];
+    let leaders = servers.iter().filter(|server| server.summary.leads);
+    for server in leaders.chain(servers) {
+        if shown.len() < LogGrid::MAX_ROWS
+            && let Err(position) = shown.binary_search(&server.id)
+        {
+            shown.insert(position, server.id);
+        }
+    }
+    shown
+}
+
 /// The servers whose panel may be shown: the chosen one, or else those that are correct and up.
 ///
 /// The last comes first, since faults and leadership usually begin with the first. An exercise has
 /// removed the faults from `present`, so the choice reveals none.
-fn candidates(present: &Present, chosen: Option<NodeId>) -> Vec<NodeId> {
+fn candidates(present: &Present, chosen: Chosen) -> Vec<NodeId> {
     let servers = &present.actors[..present.servers()];
-    if let Some(node) = chosen.filter(|it| it.index() < servers.len()) {
+    if let Some(node) = chosen.server(present) {
         return vec![node];
     }
     let is_sound = |actor: &Actor| Condition::runs_program(&actor.status);

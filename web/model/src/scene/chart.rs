@@ -7,7 +7,7 @@ mod dials;
 mod frame;
 mod lanes;
 mod layers;
-mod logs;
+pub(super) mod logs;
 mod map;
 mod matrix;
 mod tree;

@@ -1,6 +1,7 @@
 //! Log charts: replicated logs side by side, aligned by index.
 
 use super::Head;
+use crate::model::illustration::{Log, Record};
 use crate::t;
 
 /// Logs over a common range of indices.
@@ -16,36 +17,20 @@ pub struct Logs {
     pub rows: Vec<(Head, Log)>,
 }
 
-/// One log.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Log {
-    /// The record at each index shown, if any.
-    pub records: Vec<Option<Record>>,
-    /// The leader's view of this log: the last index known to match, and the next index to send.
-    pub known: Option<(u64, u64)>,
-}
-
-/// A log entry.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Record {
-    /// The round in which it was created; records of one round share a style.
-    pub round: u32,
-    /// Its label.
-    pub name: String,
-    /// Whether it is committed.
-    pub committed: bool,
-}
-
 impl Logs {
     /// Describes a record.
     pub(super) fn describe(&self, record: Option<&Record>) -> String {
         let Some(record) = record else {
             return String::new();
         };
-        let (of, round, name) = (self.of.1, record.round, &record.name);
-        match record.committed {
-            true => format!("{} {round}: {name}", t(of)),
-            false => t!("{of} {round}: {name}, not committed", of, round, name),
+        let mut text = format!("{} {}", t(self.of.1), record.round);
+        if !record.name.is_empty() {
+            text = format!("{text}: {}", record.name);
+        }
+        if record.committed {
+            text
+        } else {
+            format!("{text}, {}", t!("not committed"))
         }
     }
 
@@ -55,6 +40,8 @@ impl Logs {
         let place = self.first + column as u64;
         let record = log.records.get(column)?.as_ref();
         let is = match record {
+            // Not a system: the snapshot that has replaced a part of the log.
+            None if place <= log.snapshot_index => t!("snapshot").into(),
             None => t!("nothing").into(),
             some => self.describe(some),
         };

@@ -1,6 +1,6 @@
-//! A panel beside the ordinary stage that shows what one node knows.
+//! A panel beside the ordinary stage that shows what one node knows, or the logs of all servers.
 
-use super::{Chain, VoteTable};
+use super::{Chain, LogGrid, VoteTable};
 use crate::model::protocol::NodeId;
 use crate::model::stage::Hue;
 use crate::world::World;
@@ -18,6 +18,9 @@ pub enum NodePanel {
     Votes(BuildPanel<VoteTable>),
     /// The blocks that a node knows.
     Chain(BuildPanel<Chain>),
+    /// The logs of these servers. The grid must depend on no other server, since a single node's
+    /// view asks only for that node.
+    Logs(fn(&dyn World, &[NodeId]) -> LogGrid),
 }
 
 /// A value that is proposed or voted for.

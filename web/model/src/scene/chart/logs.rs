@@ -1,15 +1,91 @@
-//! Replica logs: one box per entry, in the same colour per term as on the stage.
+//! Draws replicated logs, with one box for each entry in the colour of its term.
+//!
+//! The chart and the grid on the stage have different margins, and share the drawing of the logs.
 
-use super::{Frame, LINE, SMALL, legend_label, margin_text, rectangle, row_labels, text_width};
-use crate::geometry::{Point, at};
+use super::{Frame, LINE, SMALL, fits_bold, legend_label, margin_text, row_labels, text_width};
+use crate::geometry::{Point, Rect, at, rect};
 use crate::scene::conflict::unequal;
-use crate::scene::{Align, Ink, Scene};
-use quorumscope_engine::declarations::chart::{Head, Log, Logs, Record};
+use crate::scene::{Ink, Scene};
+use quorumscope_engine::declarations::chart::{Head, Logs};
+use quorumscope_engine::model::illustration::{Log, Record};
 use quorumscope_engine::model::stage::Hue;
 use quorumscope_engine::t;
 
 pub(super) const MAX_CELL_WIDTH: f32 = 84.0;
 const MAX_CELL_HEIGHT: f32 = 40.0;
+const CORNER: f32 = 3.0;
+/// How strong the colour of an uncommitted entry is.
+const TINT: f32 = 0.3;
+
+/// The indexes that a picture of logs shows, and their horizontal places.
+#[derive(Clone, Copy)]
+pub(in crate::scene) struct Columns {
+    /// The index in the first column.
+    pub(in crate::scene) first: u64,
+    /// How many records of each log lie before the first column.
+    pub(in crate::scene) skipped: usize,
+    pub(in crate::scene) count: usize,
+    pub(in crate::scene) left: f32,
+    /// The width of one column.
+    pub(in crate::scene) pitch: f32,
+}
+
+impl Columns {
+    /// Returns the left edge of a column, which is counted from 0.
+    pub(in crate::scene) fn x(self, column: usize) -> f32 {
+        self.left + self.pitch * column as f32
+    }
+
+    /// Returns the column of an index, if it has one.
+    pub(in crate::scene) fn of_index(self, index: u64) -> Option<usize> {
+        let column = index.checked_sub(self.first)? as usize;
+        (column < self.count).then_some(column)
+    }
+
+    /// Writes the indexes at this height, as many as fit.
+    pub(in crate::scene) fn draw_indexes(self, scene: &mut Scene, y: f32) {
+        let widest = text_width(&(self.first + self.count as u64 - 1).to_string());
+        let stride = ((widest + 4.0) / self.pitch).ceil().max(1.0) as usize;
+        // The newest index matters most, so the count of the stride starts there.
+        for column in (0..self.count).rev().step_by(stride) {
+            let x = self.x(column) + self.pitch / 2.0;
+            if x + widest / 2.0 <= self.x(self.count) + 3.0 && x - widest / 2.0 >= self.left - 3.0 {
+                let index = (self.first + column as u64).to_string();
+                scene.plain_text(at(x, y), index, (SMALL, false), Ink::Muted);
+            }
+        }
+    }
+
+    /// Draws a log in a row of this height around `y`. Its entries are compared with those of `all`.
+    pub(in crate::scene) fn draw_log(
+        self,
+        scene: &mut Scene,
+        log: &Log,
+        all: &[&Log],
+        y: f32,
+        row_height: f32,
+    ) {
+        let height = (row_height * 0.86).min(MAX_CELL_HEIGHT);
+        let area = |column: usize, span: usize| {
+            let width = self.pitch * span as f32 - 2.0;
+            rect(self.x(column) + 1.0, y - height / 2.0, width, height)
+        };
+        let compacted = (log.snapshot_index + 1).saturating_sub(self.first);
+        if compacted > 0 {
+            draw_snapshot(scene, area(0, self.count.min(compacted as usize)));
+        }
+        let records = log.records.iter().enumerate().skip(self.skipped);
+        for (position, record) in records.take(self.count) {
+            let Some(record) = record else { continue };
+            let area = area(position - self.skipped, 1);
+            if diverges(all, position, record) {
+                draw_divergent(scene, record, area);
+            } else {
+                draw_record(scene, record, area);
+            }
+        }
+    }
+}
 
 /// The entries of the legend.
 pub(super) fn legend() -> [&'static str; 4] {
@@ -29,10 +105,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Logs, frame: Frame) {
     }
     let names = legend();
     for (place, (anchor, name)) in frame.legend(&names).into_iter().zip(names).enumerate() {
-        let corner = (anchor.x, anchor.y - 5.0);
+        let sample = rect(anchor.x, anchor.y - 5.0, 12.0, 10.0);
         match place {
             // The legend's samples are grey, so that they match no term's colour.
-            0 | 1 => draw_entry(scene, (Hue::SLATE, place == 0), corner, (12.0, 10.0)),
+            0 | 1 => draw_box(scene, Hue::SLATE, place == 0, sample),
             2 => dot(scene, anchor.offset(8.0, 0.0)),
             _ => arrow(scene, anchor.offset(8.0, 0.0)),
         }
@@ -40,84 +116,104 @@ pub(super) fn draw(scene: &mut Scene, shape: &Logs, frame: Frame) {
     }
 }
 
-/// Draws one panel, with one log per row.
+/// Draws one panel of the chart, with one log per row.
 fn panel(scene: &mut Scene, shape: &Logs, rows: &[(Head, Log)], frame: Frame) {
-    let pitch = frame.width() / shape.count.max(1) as f32;
+    let count = shape.count.max(1);
+    let columns = Columns {
+        first: shape.first,
+        skipped: 0,
+        count,
+        left: frame.left,
+        pitch: frame.width() / count as f32,
+    };
+    let all = Vec::from_iter(shape.rows.iter().map(|(_, log)| log));
     for (index, (_, log)) in rows.iter().enumerate() {
         let (top, height) = frame.row(index, rows.len());
-        let (y, cell_height) = (top + height / 2.0, (height * 0.86).min(MAX_CELL_HEIGHT));
+        let y = top + height / 2.0;
         scene.line(at(frame.left, y), at(frame.right, y), Ink::Line, 1.0);
-        for (column, record) in log.records.iter().enumerate() {
-            if let Some(record) = record {
-                let corner = (
-                    frame.left + pitch * column as f32 + 1.0,
-                    y - cell_height / 2.0,
-                );
-                let size = (pitch - 2.0, cell_height);
-                let hue = Hue::nth(record.round.into());
-                let ink = if diverges(shape, column, record) {
-                    let outline = rectangle(corner, size);
-                    scene.path(outline, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
-                    if size.0 >= 60.0 {
-                        unequal(scene, at(corner.0 + 10.0, y), 7.0);
-                    }
-                    Ink::Bad
-                } else {
-                    draw_entry(scene, (hue, record.committed), corner, size);
-                    if record.committed {
-                        Ink::OnKind(hue.0)
-                    } else {
-                        Ink::Ink
-                    }
-                };
-                label(scene, (record, ink), corner, size);
-            }
-        }
-        draw_progress(scene, shape, log, (pitch, y), frame);
+        columns.draw_log(scene, log, &all, y, height);
+        draw_progress(scene, log, columns, y);
     }
-    index_labels(scene, shape, pitch, frame);
+    let y = frame.bottom + 13.0;
+    columns.draw_indexes(scene, y);
+    margin_text(scene, t(shape.of.0), y, Ink::Muted, frame);
     row_labels(scene, rows.iter().map(|(head, _)| head), frame);
 }
 
-/// Whether a committed record differs from the first that is committed in its column. Their terms,
+/// Whether a committed record differs from the first that is committed at its position. Their terms,
 /// and so their colours, may be the same.
-fn diverges(shape: &Logs, column: usize, record: &Record) -> bool {
-    let logs = shape.rows.iter().map(|(_, log)| log);
-    let mut all = logs.filter_map(|log| log.records.get(column)?.as_ref());
-    record.committed && all.find(|other| other.committed) != Some(record)
+fn diverges(all: &[&Log], position: usize, record: &Record) -> bool {
+    let logs = all.iter();
+    let mut records = logs.filter_map(|log| log.records.get(position)?.as_ref());
+    record.committed && records.find(|other| other.committed) != Some(record)
 }
 
-/// Draws a log entry: filled if committed, else dashed.
-fn draw_entry(
-    scene: &mut Scene,
-    (hue, committed): (Hue, bool),
-    corner: (f32, f32),
-    size: (f32, f32),
-) {
-    let (ink, outline) = (Ink::Kind(hue.0), rectangle(corner, size));
-    match committed {
-        true => scene.path(outline, Some(ink), None),
-        false => scene
-            .path(outline, Some(Ink::Node), Some((ink, 1.5)))
-            .dashed(),
+/// Draws an entry with its term and its command.
+pub(in crate::scene) fn draw_record(scene: &mut Scene, record: &Record, area: Rect) {
+    let hue = Hue::nth(record.round.into());
+    draw_box(scene, hue, record.committed, area);
+    let ink = if record.committed {
+        Ink::OnKind(hue.0)
+    } else {
+        Ink::Ink
     };
+    label(scene, record, ink, area);
 }
 
-/// Labels an entry with its term and name, as far as they fit.
-fn label(
-    scene: &mut Scene,
-    (record, ink): (&Record, Ink),
-    (left, top): (f32, f32),
-    (width, height): (f32, f32),
-) {
-    let fits = |text: &str| super::fits_bold(text, width - 2.0) && height >= SMALL;
-    let middle = at(left + width / 2.0, top + height / 2.0);
-    let (round, name) = (record.round.to_string(), record.name.as_str());
+/// Draws a committed entry that contradicts another server's.
+pub(in crate::scene) fn draw_divergent(scene: &mut Scene, record: &Record, area: Rect) {
+    scene.rounded_rect(area, CORNER, Some(Ink::BadWash), Some((Ink::Bad, 2.0)));
+    if area.w >= 60.0 {
+        unequal(scene, at(area.x + 10.0, area.center().y), 7.0);
+    } else if area.w >= 22.0 {
+        unequal(scene, at(area.right() - 2.0, area.y + 3.0), 5.5);
+    }
+    label(scene, record, Ink::Bad, area);
+}
+
+/// Draws the part of a log that a snapshot has replaced.
+pub(in crate::scene) fn draw_snapshot(scene: &mut Scene, area: Rect) {
+    let hue = Hue::SLATE;
+    draw_box(scene, hue, true, area);
+    // Not a system: the snapshot that has replaced a part of the log.
+    let name = t!("snapshot");
+    if fits_bold(name, area.w - 2.0) && area.h >= SMALL {
+        scene.bold(area.center(), name, SMALL, Ink::OnKind(hue.0));
+    }
+}
+
+/// Draws the box of an entry, which is solid if the entry is committed, and else pale and dashed.
+fn draw_box(scene: &mut Scene, hue: Hue, is_committed: bool, area: Rect) {
+    let ink = Ink::Kind(hue.0);
+    // A light colour alone has too little contrast with the background.
+    let is_light = matches!(hue, Hue::YELLOW | Hue::SKY | Hue::ORANGE);
+    let edge = if is_light { Ink::Edge } else { ink };
+    if is_committed {
+        scene.rounded_rect(area, CORNER, Some(ink), Some((edge, 0.5)));
+        return;
+    }
+    let inner = area.inflate(-0.5);
+    scene.rounded_rect(inner, CORNER, Some(Ink::Node), None);
+    scene
+        .rounded_rect(inner, CORNER, Some(ink), None)
+        .faded(TINT);
+    scene
+        .rounded_rect(inner, CORNER, None, Some((edge, 1.25)))
+        .dashed();
+}
+
+/// Labels an entry with its term and its command, as far as they fit.
+fn label(scene: &mut Scene, record: &Record, ink: Ink, area: Rect) {
+    let fits = |text: &str| fits_bold(text, area.w - 1.0) && area.h >= SMALL;
+    let middle = area.center();
+    let round = record.round.to_string();
+    let name = record.name.as_str();
     let both = format!("{round}: {name}");
-    if height >= 2.0 * LINE + 2.0 && fits(name) && fits(&round) {
+    let has_two_lines = area.h >= 2.0 * LINE + 2.0 && text_width(name) <= area.w - 1.0;
+    if !name.is_empty() && has_two_lines && fits(&round) {
         scene.bold(middle.offset(0.0, -LINE / 2.0), round, SMALL, ink);
-        scene.bold(middle.offset(0.0, LINE / 2.0), name, SMALL, ink);
-    } else if fits(&both) {
+        scene.plain_text(middle.offset(0.0, LINE / 2.0), name, (SMALL, false), ink);
+    } else if !name.is_empty() && fits(&both) {
         scene.bold(middle, both, SMALL, ink);
     } else if fits(&round) {
         scene.bold(middle, round, SMALL, ink);
@@ -134,34 +230,16 @@ fn arrow(scene: &mut Scene, middle: Point) {
 }
 
 /// Draws the leader's view of a log: a dot at matchIndex and an arrow at nextIndex.
-fn draw_progress(scene: &mut Scene, shape: &Logs, log: &Log, (pitch, y): (f32, f32), frame: Frame) {
+fn draw_progress(scene: &mut Scene, log: &Log, columns: Columns, y: f32) {
     let Some((matched, next)) = log.known else {
         return;
     };
-    let x = |index: u64| {
-        let column = index.checked_sub(shape.first)? as usize;
-        let x = frame.left + pitch * column as f32;
-        (column <= shape.count).then_some(x)
-    };
-    if let Some(x) = x(matched) {
-        dot(scene, at((x + pitch - 5.0).min(frame.right), y));
+    if let Some(column) = columns.of_index(matched) {
+        dot(scene, at(columns.x(column + 1) - 5.0, y));
     }
-    if let Some(x) = x(next) {
-        arrow(scene, at((x + 6.0).min(frame.right + 1.0), y));
+    if let Some(column) = columns.of_index(next) {
+        arrow(scene, at(columns.x(column) + 6.0, y));
+    } else if next == columns.first + columns.count as u64 {
+        arrow(scene, at(columns.x(columns.count) + 1.0, y));
     }
-}
-
-/// Draws the log indexes, where they fit.
-fn index_labels(scene: &mut Scene, shape: &Logs, pitch: f32, frame: Frame) {
-    let widest = text_width(&(shape.first + shape.count as u64).to_string());
-    let stride = ((widest + 6.0) / pitch).ceil().max(1.0) as usize;
-    let y = frame.bottom + 13.0;
-    for column in (0..shape.count).step_by(stride) {
-        let x = frame.left + pitch * (column as f32 + 0.5);
-        if x + widest / 2.0 <= frame.right + 3.0 {
-            let index = (shape.first + column as u64).to_string();
-            scene.text(at(x, y), index, SMALL, Ink::Muted, Align::Middle);
-        }
-    }
-    margin_text(scene, t(shape.of.0), y, Ink::Muted, frame);
 }

@@ -78,7 +78,7 @@ fn log_legend_uses_no_term_colour() {
     let (mut legend, mut entries) = (Vec::new(), Vec::new());
     for mark in chart(&plot, SIZES[0], None).marks {
         if let Mark::Path { segs, fill, .. } = mark
-            && let (Seg::Move(corner), Some(Ink::Kind(hue))) = (segs[0], fill)
+            && let (Seg::Arc(corner, ..), Some(Ink::Kind(hue))) = (segs[0], fill)
         {
             match corner.y < top {
                 true => legend.push(hue),
@@ -86,6 +86,7 @@ fn log_legend_uses_no_term_colour() {
             }
         }
     }
+    legend.dedup();
     assert_eq!(legend.len(), 1);
     assert!(
         !entries.is_empty() && !entries.contains(&legend[0]),
