@@ -5,7 +5,7 @@ preset:
     next, and becomes the leader of term 2. When server 0 restarts, it follows the new leader and
     catches up.
   watch: >
-    The timeout bars: the first one to run out starts an election.
+    The timeout pies: the first one to fill starts an election.
   chapter: crashes
   position: 20
   expects: { violated: [], answered: 3, drops: [crashed] }

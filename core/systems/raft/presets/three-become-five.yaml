@@ -5,7 +5,7 @@ preset:
     At 2500 ms a membership change grows the cluster from three servers to five. During joint
     consensus, an entry needs a majority of the old three and a majority of the new five. So two
     disjoint majorities can never both decide.
-  watch: The two configuration entries, and how the new servers catch up.
+  watch: The two rings of the leader, and how the new servers catch up.
   chapter: normal
   position: 170
   expects: { violated: [], answered: 15 }

@@ -12,7 +12,7 @@ use quorumscope_engine::model::protocol::{
     DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary, Out, Protocol,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::model::workload::REQUEST_BYTES;
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::text;
@@ -48,8 +48,7 @@ impl Protocol for Raft {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 

@@ -7,9 +7,10 @@ pub(crate) mod settings;
 pub(crate) mod stages;
 
 use super::server::snapshot;
-use super::{Raft, kinds, rules};
+use super::{Raft, kinds, rules, stage};
 pub(super) use metrics::ALL as METRICS;
 use quorumscope_engine::model::decision::Decision;
+use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::membership::Role;
 use quorumscope_engine::model::spec::{Choice, Sentences, Spec, Uses, Words};
 use quorumscope_engine::model::stage::Hue;
@@ -79,7 +80,7 @@ pub const SPEC: &Spec = &Spec::bare::<Raft>("raft")
     .labels_positions(true)
     .value_hue(|_, _, it| (it.label.view > 0).then(|| Hue::nth(it.label.view.into())))
     .phrases(crate::spec::PHRASES)
-    .summary_rows(|card| card.rows.len())
+    .node_panel(NodePanel::Logs(stage::logs::grid))
     .labels(LABELS);
 
 const ROLES: &[Role] = &[
@@ -127,7 +128,7 @@ const SENTENCES: Sentences = Sentences {
     slot: "[{value} at ]index {slot} in term {round}",
     state: "[up to index {slot}]",
     round: "term {round}",
-    null: "a no-op entry",
+    null: "an empty entry",
     elected: Some(text!("{Who} becomes leader of term {round}.")),
     applied_no_op: Some(text!(
         "{Who} {who:applies|apply} the committed entry at index {slot}, which changes no data."

@@ -1,19 +1,21 @@
-//! The visualization of Raft: a ring of servers with their logs, terms, votes and election timers.
+//! The visualization of Raft: round servers with rings of votes and of copies, beside their logs.
 
 mod cards;
 pub(crate) mod conclusion;
 mod headline;
 mod labels;
+pub(crate) mod logs;
+mod rings;
 mod state;
 
 use super::Raft;
 use super::server::Server;
 use crate::spec::settings;
-pub(super) use cards::principal;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::{Observer, Staging};
 use quorumscope_engine::shared::stage::{followed, ring};
+pub(crate) use rings::RINGS;
 
 pub(super) const STAGING: Staging<Raft> = Staging {
     arrangement: |run| ring(run.membership(), 182, 118),
@@ -28,7 +30,8 @@ pub(crate) const OPENING: Opening = Opening {
     preset: Some("raft-failover"),
     speed: Some(70.0),
     thumbnail_ms: 1160,
-    panel: Panel::Chart(0),
+    // The stage has the logs already, so the chart below it is that of the terms.
+    panel: Panel::Chart(1),
     settings: &[
         "servers",
         "loss",

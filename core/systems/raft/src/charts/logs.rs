@@ -1,10 +1,8 @@
 //! The logs of all servers side by side.
 
-use quorumscope_engine::analysis::operations::Operations;
-use quorumscope_engine::declarations::chart::{
-    Chart, Head, Log, Logs, Plot, Record, Shape, Source,
-};
-use quorumscope_engine::model::node_view::{Cell, NodeDetails};
+use crate::stage::logs::grid;
+use quorumscope_engine::declarations::chart::{Chart, Head, Logs, Plot, Shape, Source};
+use quorumscope_engine::model::illustration::{Log, LogGrid, LogRow};
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::world::World;
 use quorumscope_engine::{t, text};
@@ -13,48 +11,33 @@ pub(super) const LOGS: Chart = Chart::new("logs", Source::Run(plot))
     .title("Logs")
     .question("Which entries does each server store, and which are committed?");
 
-/// The chart is limited to the first servers and the last indexes.
-const ROWS: u16 = 16;
-const COLUMNS: u64 = 16;
+/// Short logs have this many columns, so that their entries stay narrow.
+const MIN_COLUMNS: usize = 8;
 
 fn plot(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
-    let servers: Vec<(NodeId, NodeDetails)> = (0..membership.servers().min(ROWS))
-        .map(|server| (NodeId(server), world.details(NodeId(server))))
-        .collect();
-    let last =
-        |(_, details): &(NodeId, NodeDetails)| details.log.last().map_or(0, |cell| cell.slot);
-    let last = servers.iter().map(last).max().unwrap_or(0);
-    let first = (last + 1).saturating_sub(COLUMNS).max(1);
-    let count = (last + 1 - first).max(8) as usize;
+    let servers = (0..membership.servers()).map(NodeId);
+    let servers = Vec::from_iter(servers.take(LogGrid::MAX_ROWS));
+    let LogGrid { first, rows, .. } = grid(world, &servers);
+    let last = rows.iter().map(|row| row.last_index).max().unwrap_or(0);
+    let count = ((last + 1 - first) as usize).max(MIN_COLUMNS);
     // Of two leaders, use the one with the higher term.
-    let leaders = servers.iter().filter(|(_, details)| details.summary.leads);
-    let leader = leaders.max_by_key(|(_, details)| details.summary.round);
-    let rows = servers.iter().map(|(server, details)| {
-        let known = leader.and_then(|(_, leader)| {
-            let mut knows = leader.follower_progress.iter();
-            knows.find(|progress| progress.node == *server)
-        });
+    let leaders = rows.iter().filter(|row| world.summary(row.node).leads);
+    let leader = leaders.max_by_key(|row| row.round);
+    let progress = leader.map(|row| world.details(row.node).follower_progress);
+    let rows = Vec::from_iter(rows.into_iter().map(|mut row| {
         let head = Head {
-            name: membership.short(*server),
-            node: Some(*server),
-            note: note(world, *server, details),
+            name: membership.short(row.node),
+            node: Some(row.node),
+            note: note(world, &row),
             ..Head::default()
         };
-        let log = Log {
-            records: (first..)
-                .take(count)
-                .map(|index| record(&Operations::of(world), details, index))
-                .collect(),
-            known: known.map(|progress| (progress.match_index, progress.next)),
-        };
-        (head, log)
-    });
-    let rows: Vec<(Head, Log)> = rows.collect();
-    let commit_index = servers
-        .iter()
-        .map(|(_, details)| details.summary.done)
-        .max();
+        let known = progress.iter().flatten().find(|own| own.node == row.node);
+        row.log.known = known.map(|own| (own.match_index, own.next));
+        row.log.records.resize(count, None);
+        (head, row.log)
+    }));
+    let commit_index = servers.iter().map(|node| world.summary(*node).done).max();
     Plot {
         caption: match (last, commit_index.unwrap_or(0)) {
             (0, _) => t!("All logs are empty.").into(),
@@ -113,28 +96,13 @@ fn committed(last: u64, rows: &[(Head, Log)]) -> String {
     }
 }
 
-fn note(world: &dyn World, server: NodeId, details: &NodeDetails) -> String {
-    let term = format!("T{}", details.summary.round);
-    match world.node_status(server).up {
-        false => t!("down").into(),
-        true if details.summary.leads => t!("leader, {term}", term),
-        true => term,
+fn note(world: &dyn World, row: &LogRow) -> String {
+    let term = t!("term {term}", term = row.round);
+    if !world.node_status(row.node).up {
+        t!("down").into()
+    } else if world.summary(row.node).leads {
+        t!("leader, {term}", term)
+    } else {
+        term
     }
-}
-
-fn record(names: &Operations<'_>, details: &NodeDetails, index: u64) -> Option<Record> {
-    let position = details
-        .log
-        .binary_search_by_key(&index, |cell: &Cell| cell.slot);
-    let cell = &details.log[position.ok()?];
-    let name = cell.value.clone().unwrap_or_default();
-    Some(Record {
-        round: cell.round,
-        name: if name == "null" {
-            "–".into()
-        } else {
-            names.compact(&name)
-        },
-        committed: cell.stage == Some(super::super::server::APPLIED),
-    })
 }

@@ -1,18 +1,18 @@
-//! The status cards that the visualization shows for servers and clients.
+//! The card that opens when a server or a client is selected. Screen readers hear it too.
 
 use super::labels::outcome;
-use super::{Run, is_up, leader};
+use super::{Run, is_up, leader, rings};
 use crate::Raft;
 use crate::client::Client;
-use crate::server::leader::LeaderState;
 use crate::server::log::Entry;
 use crate::server::{Role, Server};
 use quorumscope_engine::analysis::operations::Operations;
 use quorumscope_engine::fault::names;
-use quorumscope_engine::model::protocol::{NodeId, Voters};
-use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Principal, Row, Text, Tone};
+use quorumscope_engine::model::protocol::{NodeId, Op};
+use quorumscope_engine::model::stage::{Card, Cell, Cells, Fill, Hue, Row, Text, Tone};
 use quorumscope_engine::shared::identities::Identities;
 use quorumscope_engine::t;
+use quorumscope_engine::text::template::capital;
 
 /// The number of most recent log entries on a card.
 const SHOWN: u64 = 16;
@@ -26,15 +26,7 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 fn server_card(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
     let up = is_up(run, node);
-    let activity = match &server.role {
-        _ if !up => Row::meter(t!("term {term}", term = server.term), None),
-        Role::Leader(lead) => replication(server, lead),
-        Role::Candidate(voters) | Role::PreCandidate(voters) => {
-            election_timer(run, server, Some(voters))
-        }
-        Role::Follower => election_timer(run, server, None),
-    };
-    let mut rows = vec![log(run, server), activity];
+    let mut rows = vec![log(run, server), Row::line(activity(run, server, up))];
     if changes_members(run) {
         rows.push(configuration(server));
     }
@@ -60,16 +52,8 @@ fn role(server: &Server) -> Text {
         Role::Follower if server.is_member() => (t!("follower"), Tone::Plain),
         Role::Follower => return Text::from(t!("not a member")).or("–"),
     };
-    let term = server.term;
-    // Joined by a comma: with a dot separator, a narrow card would drop the term instead of using
-    // the short title.
-    let full = format!("{role}, {}", t!("term {term}", term));
-    // A crown icon already marks the leader, so narrow cards show only the term.
-    let short = match server.role {
-        Role::Leader(_) | Role::Follower => format!("T{term}"),
-        _ => t!("cand. T{term}", term),
-    };
-    Text::from(full).or(short).toned(tone)
+    let term = t!("term {term}", term = server.term);
+    Text::from(format!("{role}, {term}")).or(term).toned(tone)
 }
 
 /// The log: each entry shows its term, and is solid once it is committed.
@@ -99,7 +83,6 @@ fn log(run: &Run<'_>, server: &Server) -> Row {
     }
     Row::Cells(Cells {
         label: t!("log").into(),
-        note: if last == 0 { t!("empty") } else { "" }.into(),
         more: if hidden > base { hidden as usize } else { 0 },
         cells,
         keep_last: true,
@@ -112,7 +95,7 @@ fn entry_cell(run: &Run<'_>, index: u64, entry: &Entry, committed: bool) -> Cell
     let command = match entry.ops.first() {
         Some(op) => Operations::of(run.world).name(*op),
         None if entry.members.is_some() => t!("configuration").into(),
-        None => t!("no-op").into(),
+        None => t!("no command").into(),
     };
     let (fill, state) = match committed {
         true => (Fill::Solid, t!("committed")),
@@ -126,76 +109,20 @@ fn entry_cell(run: &Run<'_>, index: u64, entry: &Entry, committed: bool) -> Cell
     }
 }
 
-/// The remaining election timeout, with the votes received or the vote granted.
-fn election_timer(run: &Run<'_>, server: &Server, voters: Option<&Voters>) -> Row {
-    /// An election is imminent once less than this fraction of the timeout remains.
-    const LOW: f32 = 0.35;
-    let note = match (voters, server.voted_for) {
-        (Some(voters), _) => {
-            let (held, needed) = tally(server, &|node| voters.contains(node));
-            let votes = Text::from(t!("{held} of {needed} votes", held, needed));
-            votes.or(format!("{held}/{needed}")).toned(Tone::Warn)
+/// Returns what a running server is counting, or else whom it has voted for in its term.
+fn activity(run: &Run<'_>, server: &Server, is_up: bool) -> Text {
+    if is_up && !matches!(server.role, Role::Follower) {
+        let rings = rings::of_server(run, server);
+        if rings.slot == 0 {
+            return rings.note;
         }
-        (None, Some(vote)) => {
-            let name = run.membership().short(vote);
-            Text::from(t!("voted {name}", name)).or(format!("→ {name}"))
-        }
-        (None, None) => Text::default(),
-    };
-    let level = run.timeout_left(server.context.id());
-    let low = level.is_some_and(|level| level < LOW);
-    Row::Meter {
-        label: level.map_or("", |_| t!("timeout")).into(),
-        level,
-        tone: if low { Tone::Warn } else { Tone::Plain },
-        note,
+        let entry = capital(&t!("entry {index}", index = rings.slot));
+        let count = rings.note.full;
+        return Text::from(format!("{entry} · {count}"));
     }
-}
-
-/// The number of servers known to store the next entry to commit, out of the quorum size.
-fn replication(server: &Server, lead: &LeaderState) -> Row {
-    let last = server.log.last_index();
-    if last <= server.commit_index {
-        return Row::Meter {
-            label: if last == 0 { "" } else { t!("all committed") }.into(),
-            level: (last > 0).then_some(1.0),
-            tone: Tone::Good,
-            note: Text::default(),
-        };
-    }
-    // Only an entry of the leader's own term commits by counting replicas (Raft §5.4.2).
-    let own = server.log.last_term() == lead.term;
-    let index = match own {
-        true => server.log.first_of_term(last).max(server.commit_index + 1),
-        false => last,
-    };
-    let stores =
-        |node: NodeId| node == server.context.id() || lead.peers[node.index()].match_index >= index;
-    let (held, needed) = tally(server, &stores);
-    let note = match own || held < needed {
-        true => {
-            Text::from(t!("{held} of {needed} copies", held, needed)).or(format!("{held}/{needed}"))
-        }
-        false => Text::from(t!("old term")).toned(Tone::Warn),
-    };
-    Row::Meter {
-        label: t!("entry {index}", index).into(),
-        level: Some((held as f32 / needed as f32).min(1.0)),
-        tone: Tone::Active,
-        note,
-    }
-}
-
-/// The number of members for which `counts` is true, and the quorum size. During joint consensus,
-/// uses the configuration that is further from its quorum.
-fn tally(server: &Server, counts: &dyn Fn(NodeId) -> bool) -> (usize, usize) {
-    let members = server.members();
-    let tallies = members.groups().map(|group| {
-        let held = group.iter().filter(|node| counts(**node)).count();
-        (held, members.quorum_size(group))
-    });
-    let furthest = tallies.max_by_key(|(held, needed)| needed.saturating_sub(*held));
-    furthest.unwrap_or_default()
+    let name = server.voted_for.map(|node| run.membership().short(node));
+    name.map(|name| Text::from(t!("Voted for {name}", name)))
+        .unwrap_or_default()
 }
 
 /// The members as a server knows them; both configurations during joint consensus.
@@ -216,56 +143,19 @@ fn configuration(server: &Server) -> Row {
 fn client_card(run: &Run<'_>, node: NodeId, client: &Identities<Client>) -> Card {
     let mut card = run.world.default_card(node);
     let summary = client.summary();
-    let asked = run.world.event_log().requests.get(node.index());
-    let last = asked.and_then(|asked| asked.get((summary.done as usize).checked_sub(1)?));
-    let response = last.and_then(|last| Some(outcome(run, last.op, last.response?.1)));
-    let value = match (client.oldest().current, response) {
-        (Some(op), _) => {
-            let server = summary.leader.map(|node| run.membership().short(node));
-            card.tag = Text::from(format!("→ {}", server.unwrap_or_default())).toned(Tone::Active);
-            Operations::of(run.world).name(op).into()
-        }
-        (None, Some(response)) => {
-            card.tag = Text::from(t!("done")).toned(Tone::Good);
-            Text::from(response)
-        }
-        (None, None) => Text::default(),
+    let answer = rings::last_answer(run, node, client);
+    let operations = Operations::of(run.world);
+    let short = |op: Op| operations.compact(&op.to_string());
+    let value = if let Some(op) = client.oldest().current {
+        let server = summary.leader.map(|node| run.membership().short(node));
+        card.tag = Text::from(format!("→ {}", server.unwrap_or_default())).toned(Tone::Active);
+        Text::from(operations.name(op)).or(short(op))
+    } else if let Some((op, result)) = answer {
+        card.tag = Text::from(t!("done")).toned(Tone::Good);
+        Text::from(outcome(run, op, result)).or(short(op))
+    } else {
+        Text::default()
     };
     card.rows.insert(0, Row::value(value));
     card
-}
-
-/// A server's last entry in the colour of its term: half full once stored, and full once committed.
-/// In a term without entries, it is empty and shows that term.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let Raft::Server(server) = run.node(node) else {
-        let mut principal = Principal::of_card(card(run, node));
-        principal.text.short = Principal::of_card(run.world.default_card(node)).text.short;
-        return principal;
-    };
-    let (index, term) = (server.log.last_index(), server.term);
-    let (text, level) = match &server.role {
-        Role::Candidate(_) | Role::PreCandidate(_) => (
-            Text::from(role(server).short)
-                .or(format!("T{term}?"))
-                .toned(Tone::Warn),
-            0.0,
-        ),
-        Role::Follower if !server.is_member() => return Principal::plain(role(server)),
-        _ if term == 0 => return Principal::default(),
-        _ if server.log.last_term() < term => (
-            Text::from(t!("term {term}", term)).or(format!("T{term}")),
-            0.0,
-        ),
-        _ => (
-            Text::from(t!("entry {index}, term {term}", index, term))
-                .or(format!("{index}: T{term}")),
-            if index <= server.commit_index {
-                1.0
-            } else {
-                0.5
-            },
-        ),
-    };
-    Principal::new(text, Hue::nth(term.into()), level)
 }

@@ -25,7 +25,8 @@ pub(super) fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
             } else {
                 "RequestVote"
             };
-            MessageLabel::new(Text::from(format!("{name} T{}", ask.term)).or(t!("vote?")))
+            let term = t!("term {term}", term = ask.term);
+            MessageLabel::new(Text::from(format!("{name}, {term}")).or(name))
         }
         Msg::RequestVoteReply(vote) => vote_label(*vote),
         Msg::AppendEntries(append) => append_label(append),

@@ -8,6 +8,7 @@ mod numbers;
 mod presets;
 mod properties;
 mod repair;
+mod rings;
 mod stage;
 mod validation;
 

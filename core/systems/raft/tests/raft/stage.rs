@@ -48,22 +48,23 @@ fn the_second_row_counts_votes_and_copies_and_stops_in_a_crash() {
     watch("three-of-five-are-down", |world| {
         for node in replicas(world) {
             let details = world.details(node);
-            let Row::Meter { level, note, .. } = &card(world, node.0).rows[1] else {
-                panic!("a meter");
+            let Row::Line(text, _) = &card(world, node.0).rows[1] else {
+                panic!("a line");
             };
-            let open = details.log.iter().find(|entry| {
-                entry.slot > details.summary.done && entry.round == details.summary.round
-            });
+            let newest = details.log.last();
+            let open = newest.filter(|entry| entry.slot > details.summary.done);
             if !world.node_status(node).up {
-                assert_eq!(*level, None);
+                assert!(!text.full.contains(" of "), "{text:?}");
                 seen[0] += 1;
             } else if let Some(votes) = details.summary.votes {
-                assert_eq!(note.full, format!("{} of 3 votes", votes.held));
+                assert_eq!(text.full, format!("{} of 3 votes", votes.held));
                 seen[1] += 1;
             } else if let Some(entry) = open.filter(|_| details.summary.leads) {
-                assert_eq!(note.full, format!("{} of 3 copies", entry.votes[0].1.len()));
+                let copies = entry.votes[0].1.len();
+                let expected = format!("Entry {} · {copies} of 3 copies", entry.slot);
+                assert_eq!(text.full, expected);
                 seen[2] += 1;
-            } else if let Some(vote) = note.full.strip_prefix("voted ") {
+            } else if let Some(vote) = text.full.strip_prefix("Voted for ") {
                 assert_eq!(details.fact("voted for"), Some(vote));
                 seen[3] += 1;
             }
@@ -81,7 +82,7 @@ fn joint_consensus_needs_the_quorums_of_both_configurations() {
     );
     let leader = card(world.as_ref(), 0).spoken();
     assert!(
-        leader.ends_with("1 of 3 copies. joint: 3 and 5 members"),
+        leader.ends_with("1/2 old, 1/3 new. joint: 3 and 5 members"),
         "{leader}"
     );
 }
@@ -142,14 +143,11 @@ fn only_the_observer_sees_that_an_entry_conflicts_with_the_leader() {
 
 #[test]
 fn the_alert_names_the_cause_of_a_stall_and_no_healthy_run_has_one() {
-    assert_eq!(
-        alert("the-leader-crashes", 1600),
-        "No leader: S0 has crashed"
-    );
+    assert_eq!(alert("the-leader-crashes", 1600), "Leader S0 has crashed");
     assert_eq!(alert("the-leader-crashes", 3000), "");
-    let no_quorum = "Stalled: only 2 of 5 servers answer, 3 needed";
+    let no_quorum = "Only 2 of 5 servers answer, but a quorum needs 3";
     assert_eq!(alert("three-of-five-are-down", 3000), no_quorum);
-    let split = "No leader elected in term 3";
+    let split = "No leader is elected in term 3";
     assert_eq!(alert("all-lose-patience-at-once", 1800), split);
     for preset in [
         "one-leader-one-log",

@@ -21,13 +21,10 @@ pub(crate) type Finder = fn(&dyn World, &Present) -> Vec<(NodeId, Told)>;
 /// by their kind. An exercise has removed the faults from `present`, so it gets none.
 pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, Told)> {
     let mut found: Vec<(NodeId, Told)> = Vec::new();
-    let Some(values) = present
-        .spec
-        .values
-        .filter(|_| present.byzantine_count() > 0)
-    else {
+    if present.byzantine_count() == 0 {
         return found;
-    };
+    }
+    let values = present.spec.values;
     let log = world.event_log();
     let past = log.events[..event_index(&log.events, present.events)].iter();
     let delivered = past
@@ -43,7 +40,7 @@ pub(crate) fn find(world: &dyn World, present: &Present) -> Vec<(NodeId, Told)> 
         transit.forged
             && !is_honest(transit.from)
             && is_honest(transit.to)
-            && (values.stated)(log, transit.kind, transit.label).is_none()
+            && values.is_none_or(|own| (own.stated)(log, transit.kind, transit.label).is_none())
     };
     let in_flight = present.flights.iter().map(|flight| &flight.transit);
     for transit in delivered.chain(in_flight).filter(is_lie) {
