@@ -4,6 +4,7 @@
 //! and settings are those of the systems that are registered. The page ranks whole sentences instead.
 
 mod bm25;
+pub mod companions;
 mod documents;
 pub mod primer;
 pub mod sentence;

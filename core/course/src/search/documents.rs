@@ -1,9 +1,10 @@
 //! What the ranking knows of everything that can be found: its names, its text and its systems.
 
+use super::companions::Companion;
 use super::primer::{self, Section};
 use super::sentence::Hit;
 use super::stems::Analyzer;
-use super::{Entry, entries};
+use super::{Entry, entries, words};
 use crate::chapters;
 use crate::curriculum::Curriculum;
 use crate::glossary::questions::{QUESTIONS, Question};
@@ -27,6 +28,8 @@ pub(super) struct Document {
     text: Vec<String>,
     /// Other words by which it is asked for.
     keywords: Vec<String>,
+    /// A term's definition or a section's prose with the stop words, as [`wording`] writes them.
+    pub(super) wording: String,
     /// The systems that it is about.
     pub(super) systems: Vec<&'static str>,
     /// Whether it is a preset that introduces a topic: a demo, a figure of the primer, or the first
@@ -90,6 +93,7 @@ impl Document {
             title,
             text,
             keywords: Vec::new(),
+            wording: String::new(),
             systems,
             is_simplest: false,
         }
@@ -128,11 +132,6 @@ impl Document {
 
     fn of_entry(entry: Entry, analyzer: &Analyzer, systems: &SystemNames) -> Self {
         let (title, description) = entry.texts();
-        let owner = |preset| {
-            LISTED
-                .iter()
-                .find(|system| system.presets.contains(&preset))
-        };
         let (names, heading, system): (_, _, Option<&Listed>) = match entry {
             Entry::Term(term) => (term.names().collect(), "", term.preset.and_then(owner)),
             Entry::Preset(system, preset) => (vec![title], preset.chapter.title(), Some(system)),
@@ -149,6 +148,7 @@ impl Document {
         );
         let mut document = Self::new(Hit::Related(entry), names, text, systems);
         if let Entry::Term(term) = entry {
+            document.wording = wording(&words::of(t(description)));
             let both = |name| [(name, analyzer.english), (t(name), analyzer.own)];
             for (name, stemmer) in term.names().flat_map(both) {
                 let stems = analyzer.stems(name, stemmer);
@@ -167,6 +167,18 @@ impl Document {
         document
     }
 
+    fn of_companion(companion: Companion, analyzer: &Analyzer) -> Self {
+        let synonyms = [companion.synonyms(), t(companion.synonyms())];
+        let synonyms = synonyms.into_iter().flat_map(|list| list.split(','));
+        let mut names = analyzer.in_both([companion.title()]);
+        for synonym in synonyms {
+            names.push(analyzer.stems(synonym, analyzer.english));
+            names.push(analyzer.stems(synonym, analyzer.own));
+        }
+        let text = analyzer.in_both([companion.description()]).concat();
+        Self::new(Hit::Companion(companion), names, text, Vec::new())
+    }
+
     fn of_question(
         question: &'static Question,
         analyzer: &Analyzer,
@@ -182,6 +194,18 @@ impl Document {
             ..Self::new(Hit::Question(question), names, Vec::new(), systems)
         }
     }
+}
+
+/// Joins words with a space on each side, so that one wording contains another only as whole words.
+pub(super) fn wording(words: &[String]) -> String {
+    format!(" {} ", words.join(" "))
+}
+
+/// The system that has the preset with this name.
+fn owner(preset: &'static str) -> Option<&'static Listed> {
+    LISTED
+        .iter()
+        .find(|system| system.presets.contains(&preset))
 }
 
 /// The terms among these documents, with their names.
@@ -253,9 +277,12 @@ fn of_primer(entries: &[Document], analyzer: &Analyzer, systems: &SystemNames) -
         let mut sentences = Vec::from_iter(section.sentences());
         let asks = sentences.pop_if(|last| last.ends_with('?'));
         sentences.extend(std::mem::replace(&mut asked, asks));
-        let text = analyzer.stems(&sentences.join(" "), analyzer.english);
-        let about = systems.mentioned_in(&names.concat());
+        let prose = sentences.join(" ");
+        let text = analyzer.stems(&prose, analyzer.english);
+        let mut about = systems.mentioned_in(&names.concat());
+        about.extend(section.preset().and_then(owner).map(|system| system.name));
         let mut document = Document::new(Hit::Primer(section), names, text, about);
+        document.wording = wording(&words::of(&prose));
         document.borrow_names(synonyms);
         all.push(document);
     }
@@ -278,6 +305,7 @@ pub(super) fn all(
     );
     name_presets(&mut all, analyzer, systems);
     all.extend(of_primer(&all, analyzer, systems));
+    all.extend(Companion::ALL.map(|companion| Document::of_companion(companion, analyzer)));
     for (chapter, entry) in course
         .iter()
         .flat_map(|course| course.lessons.iter().enumerate())

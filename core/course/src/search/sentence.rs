@@ -1,11 +1,12 @@
 //! The search for a word or a sentence: one ranking of terms, systems, presets, settings, chapters,
-//! steps, common questions and sections of the primer, by BM25F.
+//! steps, common questions, sections of the primer, the manual and the gallery of figures, by BM25F.
 
 use super::bm25::{Index, Word};
+use super::companions::Companion;
 use super::documents::{self, Document, Name, SystemNames};
 use super::primer::Section;
 use super::stems::Analyzer;
-use super::words::normal;
+use super::words::{self, normal};
 use super::{Entry, Indexed, MAX_QUERY, Match, Phrase, entries};
 use crate::curriculum::Curriculum;
 use crate::glossary::questions::Question;
@@ -46,10 +47,16 @@ mod factor {
     pub(super) const PHRASE: f32 = 1.25;
     /// The query names a system, and it is about that one.
     pub(super) const SYSTEM: f32 = 1.5;
-    /// A definition or an answer explains more than a run, and a setting less.
-    pub(super) const EXPLAINS: f32 = 1.25;
+    /// The query names no system, and the document is about the one on the screen.
+    pub(super) const ON_SCREEN: f32 = 1.3;
+    /// A definition or a section of the primer has the query word for word.
+    pub(super) const QUOTED: f32 = 3.0;
+    /// A definition, a section of the primer or an answer explains more than a run, and a setting less.
+    /// This factor exceeds the product of [`ON_SCREEN`] and [`INTRODUCES`], the most that a run gets
+    /// for a query that is not its name.
+    pub(super) const EXPLAINS: f32 = 1.6;
     pub(super) const SETTING: f32 = 0.6;
-    /// A section of the primer, and the simplest run of a topic, precede the variants.
+    /// The simplest run of a topic precedes the variants, as does a section that the query names.
     pub(super) const INTRODUCES: f32 = 1.2;
     /// In place of those, if the query is its name: the definition leads, and the simplest run follows.
     pub(super) const DEFINES: f32 = 2.4;
@@ -70,6 +77,8 @@ pub enum Hit {
     Step(usize, usize),
     /// A section of the primer, or its opening.
     Primer(Section),
+    /// The manual or the gallery of figures.
+    Companion(Companion),
 }
 
 impl Hit {
@@ -78,6 +87,7 @@ impl Hit {
         match self {
             Self::Entry(entry, _) | Self::Related(entry) => matches!(entry, Entry::Preset(..)),
             Self::Question(_) | Self::Step(..) | Self::Primer(_) => true,
+            Self::Companion(_) => false,
         }
     }
 }
@@ -85,12 +95,18 @@ impl Hit {
 /// Everything that an English query finds, best first. Steps are found only if the `course` is given.
 #[must_use]
 pub fn find(query: &str, course: Option<&Curriculum>) -> Vec<Hit> {
-    find_in("en", query, course)
+    find_in("en", query, course, None)
 }
 
-/// The same, if the page's language has this code.
+/// Like [`find`], for a page in the language with this code. Results about the system `on_screen` are
+/// preferred, unless the query names a system itself.
 #[must_use]
-pub fn find_in(language: &str, query: &str, course: Option<&Curriculum>) -> Vec<Hit> {
+pub fn find_in(
+    language: &str,
+    query: &str,
+    course: Option<&Curriculum>,
+    on_screen: Option<&str>,
+) -> Vec<Hit> {
     thread_local! {
         static LATEST: RefCell<Option<(String, Catalogue)>> = const { RefCell::new(None) };
     }
@@ -104,7 +120,7 @@ pub fn find_in(language: &str, query: &str, course: Option<&Curriculum>) -> Vec<
         latest.take_if(|(indexed, _)| *indexed != contents);
         let (_, catalogue) =
             latest.get_or_insert_with(|| (contents, Catalogue::new(language, course)));
-        catalogue.find(&String::from_iter(query.chars().take(MAX_QUERY)))
+        catalogue.find(&String::from_iter(query.chars().take(MAX_QUERY)), on_screen)
     })
 }
 
@@ -123,6 +139,8 @@ struct Query {
     stop_words: Vec<String>,
     /// The systems that it names.
     systems: Vec<&'static str>,
+    /// The query from its first significant word on, with the stop words, if that has several words.
+    wording: Option<String>,
 }
 
 impl Query {
@@ -140,7 +158,7 @@ impl Query {
     }
 
     /// The score of a document, and the share of the query that it has.
-    fn score(&self, index: usize, document: &Document) -> (f32, f32) {
+    fn score(&self, index: usize, document: &Document, on_screen: Option<&str>) -> (f32, f32) {
         let sum = |of: &dyn Fn(f32) -> f32| {
             self.words
                 .iter()
@@ -162,25 +180,36 @@ impl Query {
         };
         let kind = match document.hit {
             Hit::Related(Entry::Term(_)) if is_name => factor::DEFINES,
-            Hit::Related(Entry::Term(_)) | Hit::Question(_) => factor::EXPLAINS,
+            Hit::Primer(_) if is_name => factor::INTRODUCES,
+            Hit::Related(Entry::Term(_))
+            | Hit::Question(_)
+            | Hit::Primer(_)
+            | Hit::Companion(_) => factor::EXPLAINS,
             Hit::Related(Entry::Setting(..)) => factor::SETTING,
-            Hit::Primer(_) => factor::INTRODUCES,
             _ if document.is_simplest && is_name => factor::TOPIC,
             _ if document.is_simplest => factor::INTRODUCES,
             _ => 1.0,
         };
-        let is_named = document
-            .systems
-            .iter()
-            .any(|system| self.systems.contains(system));
-        (
-            sum(&|fit| fit)
-                * coverage.sqrt()
-                * name
-                * kind
-                * if is_named { factor::SYSTEM } else { 1.0 },
-            coverage,
-        )
+        let is_quoted = |wording: &String| document.wording.contains(wording);
+        let quoted = if coverage > 0.0 && !is_name && self.wording.as_ref().is_some_and(is_quoted) {
+            factor::QUOTED
+        } else {
+            1.0
+        };
+        let factors = name * kind * quoted * self.system_factor(document, on_screen);
+        (sum(&|fit| fit) * coverage.sqrt() * factors, coverage)
+    }
+
+    /// The factor for the systems that a document is about.
+    fn system_factor(&self, document: &Document, on_screen: Option<&str>) -> f32 {
+        let is_about = |system: &str| document.systems.contains(&system);
+        if self.systems.iter().copied().any(is_about) {
+            factor::SYSTEM
+        } else if self.systems.is_empty() && on_screen.is_some_and(is_about) {
+            factor::ON_SCREEN
+        } else {
+            1.0
+        }
     }
 }
 
@@ -216,6 +245,23 @@ impl Catalogue {
         all
     }
 
+    /// Whether a stem is part of some document's name. A text that only mentions "WordCount" must not
+    /// hide the documents about a "word count".
+    fn is_in_a_name(&self, stem: &String) -> bool {
+        let mut names = self.documents.iter().flat_map(|document| &document.names);
+        self.index.has(stem) && names.any(|name| name.contains(stem))
+    }
+
+    /// The part of a query that a text may quote: "wait for all" of "why not wait for all".
+    fn wording(&self, text: &str) -> Option<String> {
+        let all = words::of(text);
+        let start = all
+            .iter()
+            .position(|word| !self.analyzer.is_stop_word(word))?;
+        let quoted = &all[start..];
+        (quoted.len() > 1).then(|| documents::wording(quoted))
+    }
+
     fn parse(&self, text: &str) -> Query {
         let analyzer = &self.analyzer;
         let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
@@ -225,6 +271,7 @@ impl Catalogue {
                 words: Vec::new(),
                 stop_words: analyzer.stop_words_in(text),
                 systems: Vec::new(),
+                wording: self.wording(text),
             },
             &self.words(text)[..],
         );
@@ -233,7 +280,7 @@ impl Catalogue {
             let joined = rest
                 .get(..2)
                 .map(|pair| stems(&pair.concat()))
-                .filter(|[stem, _]| stem.len() > first.len() && self.index.has(stem));
+                .filter(|[stem, _]| stem.len() > first.len() && self.is_in_a_name(stem));
             rest = &rest[1 + usize::from(joined.is_some())..];
             let word = joined.unwrap_or_else(|| stems(first));
             query.stems.push(word);
@@ -274,13 +321,13 @@ impl Catalogue {
         query
     }
 
-    fn find(&self, text: &str) -> Vec<Hit> {
+    fn find(&self, text: &str, on_screen: Option<&str>) -> Vec<Hit> {
         let (query, phrase) = (self.parse(text), Phrase::new(text));
         let scored = self
             .documents
             .iter()
             .enumerate()
-            .map(|(index, document)| (query.score(index, document), document.hit));
+            .map(|(index, document)| (query.score(index, document, on_screen), document.hit));
         let mut found = Vec::from_iter(scored.filter(|((score, _), _)| *score > 0.0));
         found.sort_by_key(|((score, _), _)| Reverse(score.to_bits()));
         let least = found
@@ -290,7 +337,9 @@ impl Catalogue {
             .into_iter()
             .take_while(|((score, _), _)| *score >= least)
             .take(MAX_HITS);
-        let mut hits = Vec::from_iter(best.map(|((score, coverage), hit)| match hit {
+        let mut best = Vec::from_iter(best);
+        bring_complete_match_into_sight(&mut best);
+        let mut hits = Vec::from_iter(best.into_iter().map(|((score, coverage), hit)| match hit {
             Hit::Related(entry) => (
                 score,
                 graded(entry, &phrase, coverage >= 1.0 && query.words.len() > 1),
@@ -316,6 +365,18 @@ impl Catalogue {
     }
 }
 
+/// Keeps the best result that has all words of the query in sight, where explanations of only some of
+/// the words would displace it. Each result comes with its score and its share of the query.
+fn bring_complete_match_into_sight(found: &mut [((f32, f32), Hit)]) {
+    let complete = found.iter().position(|((_, coverage), _)| *coverage >= 1.0);
+    let score = |place: usize| found[place].0.0;
+    if let Some(place @ IN_SIGHT..) = complete
+        && score(IN_SIGHT - 1) <= score(place) * factor::EXPLAINS
+    {
+        found[IN_SIGHT - 1..=place].rotate_right(1);
+    }
+}
+
 /// Lets the primer's section about the best result follow it closely, if that is a term.
 fn bring_section_into_sight(hits: &mut [Hit]) {
     let Some(&(Hit::Entry(Entry::Term(term), _) | Hit::Related(Entry::Term(term)))) = hits.first()
@@ -328,11 +389,11 @@ fn bring_section_into_sight(hits: &mut [Hit]) {
     }
 }
 
-/// Whether a common question or a section of the primer is among the first results.
+/// Whether a common question, a section of the primer or a companion page is among the first results.
 #[must_use]
 pub fn has_answer(hits: &[Hit]) -> bool {
     let mut first = hits.iter().take(IN_SIGHT);
-    first.any(|hit| matches!(hit, Hit::Question(_) | Hit::Primer(_)))
+    first.any(|hit| matches!(hit, Hit::Question(_) | Hit::Primer(_) | Hit::Companion(_)))
 }
 
 /// Says how closely an entry matches, which the page tells if the first result is a weak one.
@@ -346,5 +407,7 @@ fn graded(entry: Entry, phrase: &Phrase, has_whole_sentence: bool) -> Hit {
     }
 }
 
+#[cfg(test)]
+mod lecture_tests;
 #[cfg(test)]
 mod tests;

@@ -24,6 +24,7 @@ const QUESTION_WORDS: &str = text!(
 const EVERYDAY_WORDS: &str = text!(
     "crash die dead down offline, outage offline, restart back reboot, message packet, \
     drop discard, node machine computer, core multicore, operating OS, traitor liar malicious, \
+    intersection overlap, stale old outdated, proof prove, misbehaviour cheat, \
     two 2, three 3, four 4, five 5, six 6, seven 7"
 );
 
@@ -110,7 +111,7 @@ impl Analyzer {
         all
     }
 
-    fn is_stop_word(&self, word: &String) -> bool {
+    pub(super) fn is_stop_word(&self, word: &String) -> bool {
         self.stop_words.binary_search(word).is_ok()
     }
 

@@ -1,9 +1,10 @@
-//! Search results that are common questions, steps of the course, or sections of the primer.
+//! Search results that are common questions, steps of the course, or static pages of the site.
 
 use super::commands::after_closing;
 use super::results::{Props, row};
 use quorumscope_course::chapters;
 use quorumscope_course::glossary::questions::{Answer, Question};
+use quorumscope_course::search::companions::Companion;
 use quorumscope_course::search::primer::{self, Section};
 use quorumscope_engine::t;
 use quorumscope_model::action::Change;
@@ -69,9 +70,24 @@ pub(super) fn section(url: &str, section: Section) -> Html {
         <li class="result">
             <h2>{ t(section.heading) }</h2><span class="kind">{ t!("Primer") }</span>
             if !anchor.is_empty() { <p>{ t!("A section of “{title}”", title) }</p> }
-            <p class="does"><a class="button open" {href} target="_blank" rel="noopener">{ t!("Open in a new tab") }</a></p>
+            { link(href) }
         </li>
     }
+}
+
+/// The manual or the gallery of figures, which is at this URL.
+pub(super) fn companion(url: &str, companion: Companion) -> Html {
+    html! {
+        <li class="result">
+            <h2>{ t(companion.title()) }</h2>
+            <p>{ t(companion.description()) }</p>
+            { link(url.to_owned()) }
+        </li>
+    }
+}
+
+fn link(href: String) -> Html {
+    html! { <p class="does"><a class="button open" {href} target="_blank" rel="noopener">{ t!("Open in a new tab") }</a></p> }
 }
 
 fn place(title: &str, number: usize) -> String {

@@ -4,9 +4,11 @@ use super::{answers, commands};
 use crate::browser::{language, primer, tasks};
 use crate::widgets::dialog::focus_when_ready;
 use crate::widgets::preset;
+use crate::widgets::published::{use_figures, use_manual};
 use quorumscope_course::chapters;
 use quorumscope_course::curriculum::Curriculum;
 use quorumscope_course::glossary::{TOPICS, Term};
+use quorumscope_course::search::companions::Companion;
 use quorumscope_course::search::sentence::{self, Hit};
 use quorumscope_course::search::{Entry, Match};
 use quorumscope_engine::scenario::Scenario;
@@ -46,16 +48,24 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Results(props: &Props) -> Html {
+    let figures = use_figures();
+    let manual = use_manual();
+    let address = |companion| match companion {
+        Companion::Figures => figures.as_deref(),
+        Companion::Manual => manual.as_deref(),
+    };
     let query = props.query.trim();
     if query.is_empty() {
         return glossary(props);
     }
-    let mut found = sentence::find_in(&language::current(), query, props.course.as_deref());
+    let course = props.course.as_deref();
+    let mut found = sentence::find_in(&language::current(), query, course, Some(props.system));
     let primer = primer::url();
     found.retain(|hit| match hit {
         Hit::Entry(Entry::Term(_), _) | Hit::Related(Entry::Term(_)) => true,
         Hit::Question(question) => !props.locked && answers::is_offered(props, question),
         Hit::Primer(_) => !props.locked && primer.is_some(),
+        Hit::Companion(companion) => !props.locked && address(*companion).is_some(),
         _ => !props.locked,
     });
     let commands: Vec<Html> = props
@@ -63,9 +73,30 @@ pub(super) fn Results(props: &Props) -> Html {
         .iter()
         .map(|it| commands::result(it, &props.act))
         .collect();
-    let count = found.len() + commands.len();
-    let (status, quiet) = match found.first() {
-        _ if !commands.is_empty() => (t!("{count:One result|# results}", count), true),
+    let (status, quiet) = status(query, &found, commands.len());
+    let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
+        Hit::Entry(entry, _) | Hit::Related(entry) => Some(result(props, entry)),
+        Hit::Question(question) => answers::question(props, question),
+        Hit::Step(chapter, step) => answers::step(props, chapter, step),
+        Hit::Primer(section) => Some(answers::section(primer.as_deref()?, section)),
+        Hit::Companion(companion) => Some(answers::companion(address(companion)?, companion)),
+        _ => None,
+    });
+    let mut rows: Vec<Html> = results.by_ref().take(leading(props, &found)).collect();
+    rows.extend(commands.into_iter().chain(results));
+    html! {
+        <div class="found" tabindex="-1">
+            <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ status }</p>
+            <ul>{ for rows }</ul>
+        </div>
+    }
+}
+
+/// The sentence above the results, and whether only screen readers need it.
+fn status(query: &str, found: &[Hit], commands: usize) -> (String, bool) {
+    let count = found.len() + commands;
+    match found.first() {
+        _ if commands > 0 => (t!("{count:One result|# results}", count), true),
         None => (
             t!(
                 "No match for “{query}”. Quorumscope does not cover it under that name.",
@@ -95,21 +126,6 @@ pub(super) fn Results(props: &Props) -> Html {
             false,
         ),
         Some(_) => (t!("{count:One result|# results}", count), true),
-    };
-    let mut results = found.iter().take(MAX_RESULTS).filter_map(|hit| match *hit {
-        Hit::Entry(entry, _) | Hit::Related(entry) => Some(result(props, entry)),
-        Hit::Question(question) => answers::question(props, question),
-        Hit::Step(chapter, step) => answers::step(props, chapter, step),
-        Hit::Primer(section) => Some(answers::section(primer.as_deref()?, section)),
-        _ => None,
-    });
-    let mut rows: Vec<Html> = results.by_ref().take(leading(props, &found)).collect();
-    rows.extend(commands.into_iter().chain(results));
-    html! {
-        <div class="found" tabindex="-1">
-            <p role="status" class={if quiet { "visually-hidden" } else { "lead" }}>{ status }</p>
-            <ul>{ for rows }</ul>
-        </div>
     }
 }
 

@@ -100,6 +100,7 @@ fn title(hit: Hit, course: &Curriculum) -> &str {
         Hit::Entry(entry, _) | Hit::Related(entry) => entry.texts().0,
         Hit::Question(question) => question.asks,
         Hit::Primer(section) => section.heading,
+        Hit::Companion(companion) => companion.title(),
         Hit::Step(chapter, step) => &course.lessons[chapter].lesson.steps[step].title,
     }
 }
@@ -179,7 +180,7 @@ fn a_part_of_a_name_does_not_count_as_that_name() {
         let index = catalogue.documents.iter().position(is_meant).expect(name);
         catalogue
             .parse(query)
-            .score(index, &catalogue.documents[index])
+            .score(index, &catalogue.documents[index], None)
             .0
     };
     let lead = |query| score(query, "Vertical scaling") / score(query, "Horizontal scaling");
@@ -285,8 +286,8 @@ fn a_section_is_found_by_its_prose_but_not_by_its_addresses() {
         let longest = statements.max_by_key(|sentence| sentence.len()).unwrap();
         let best = find(longest, Some(&course));
         assert!(
-            best[..2]
-                .iter()
+            best.iter()
+                .take(2)
                 .any(|hit| matches!(hit, Hit::Primer(found) if *found == section)),
             "{longest}"
         );
