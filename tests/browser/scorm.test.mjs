@@ -214,7 +214,7 @@ for (const version of [OLD, NEW]) {
     assert.deepEqual(titles, ['Distributed Systems', 'Distributed Systems']);
     assert.deepEqual(['imsmanifest.xml', ...listed], [...files.keys()]);
     assert.doesNotMatch(listed.join(), /quickjs|polyfills|editor\.js/);
-    assert.doesNotMatch(String(files.get('index.html')), /<link rel="help"/);
+    assert.doesNotMatch(String(files.get('index.html')), /<link rel="(help|figures)"/);
     const [{ below }, outside] = [await theSite(), []];
     page.on('request', (request) => request.url().includes(below) && outside.push(request.url()));
     await install(page, version);

@@ -3,9 +3,9 @@
 mod marks;
 
 use crate::browser::icons::message_icon;
-use crate::browser::window;
 use crate::features::{Feature, Slot};
 use crate::widgets::dialog::{dismissed, use_dialog};
+use crate::widgets::published::use_manual;
 use crate::widgets::{PageContext, glossed};
 use quorumscope_engine::model::protocol::Kind;
 use quorumscope_engine::model::spec::Spec;
@@ -123,7 +123,7 @@ fn about(context: &PageContext) -> Html {
         <>
             <p class="lead">{ t!("This is a deterministic simulation: everything you see is computed from the scenario in the \
                 URL. Pause, step back or change anything, and the rest of the run is recomputed.") }</p>
-            { manual(spec) }
+            <ManualLinks system={spec.name} />
             <h3>{ t(spec.title) }</h3>
             <p>{ glossed(t(spec.description)) }{ " " }<cite>{ t(spec.source) }</cite></p>
             <p>{ t!("The main message types:") }</p>
@@ -133,24 +133,29 @@ fn about(context: &PageContext) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ManualProps {
+    system: &'static str,
+}
+
 /// Links to the manual, if it was published beside the page.
-fn manual(spec: &Spec) -> Option<Html> {
-    let link = window::document()?
-        .query_selector("link[rel=help]")
-        .ok()??;
-    let folder = link.get_attribute("href")?;
+#[component]
+fn ManualLinks(props: &ManualProps) -> Html {
+    let Some(folder) = use_manual() else {
+        return Html::default();
+    };
     let is_built_in = systems::LISTED
         .iter()
-        .any(|listed| listed.name == spec.name);
-    let system = is_built_in.then(|| format!("{folder}systems/{}.html", spec.name));
-    Some(html! {
+        .any(|listed| listed.name == props.system);
+    let system = is_built_in.then(|| format!("{folder}systems/{}.html", props.system));
+    html! {
         <p class="manual">
             <a href={folder} target="_blank" rel="noopener">{ t!("Open the manual") }</a>
             if let Some(href) = system {
                 <a {href} target="_blank" rel="noopener">{ t!("This system's rules and simplifications") }</a>
             }
         </p>
-    })
+    }
 }
 
 fn kinds(spec: &Spec, kinds: &[(u8, &Kind)]) -> Html {

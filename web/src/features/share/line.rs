@@ -1,7 +1,7 @@
 //! The picture of a figure's line of Markdown: on the site, or in a file that the author saves.
 
 use crate::browser::download;
-use crate::widgets::figures_folder::{Published, use_published};
+use crate::widgets::published::{Published, use_published};
 use quorumscope_engine::t;
 use quorumscope_model::state::snippet::Drawn;
 use yew::prelude::*;

@@ -5,6 +5,7 @@ use crate::browser::icons::icon;
 use crate::browser::language::current;
 use crate::widgets::PageContext;
 use crate::widgets::dropdown::{self, Dropdown};
+use crate::widgets::published::{use_figures, use_manual};
 use crate::widgets::topic;
 use quorumscope_engine::t;
 use quorumscope_model::action::{Change, UiAction, commands};
@@ -70,6 +71,24 @@ fn languages(context: &PageContext) -> Html {
     }
 }
 
+/// The menu's links to the gallery of figures and to the manual, as far as the site has them.
+#[component]
+fn CompanionLinks() -> Html {
+    let figures = use_figures();
+    let manual = use_manual();
+    let link = |href: String, title: &str| {
+        html! { <a class="item" {href} target="_blank" rel="noopener">{ title }</a> }
+    };
+    let has_any = figures.is_some() || manual.is_some();
+    html! {
+        <>
+            { figures.map(|href| link(href, t!("Gallery of figures"))) }
+            { manual.map(|href| link(href, t!("Manual"))) }
+            if has_any { <hr /> }
+        </>
+    }
+}
+
 /// The menu's contents.
 fn menu(context: &PageContext) -> Html {
     let groups = [
@@ -87,6 +106,7 @@ fn menu(context: &PageContext) -> Html {
         <>
             if context.view.ui.viewport.narrow { { primer::link(context, t!("Primer"), Some("item")) } }
             { for groups.map(|group| html! { <>{ dropdown::items(context, group) }<hr /></> }) }
+            if context.view.ui.mode.offers_editors() { <CompanionLinks /> }
             { languages(context) }
             { name(context) }
         </>

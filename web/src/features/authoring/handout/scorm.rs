@@ -12,8 +12,9 @@ use quorumscope_systems::Absent;
 /// The most characters of a title that the schema of SCORM 1.2 allows.
 const MAX_TITLE: usize = 200;
 const PAGE: &str = "index.html";
-/// The link from a published page to its manual, which a package does not include.
+/// The links from a published page to its manual and its figures, which a package does not include.
 const MANUAL: &str = r#"<link rel="help" href="manual/">"#;
+const FIGURES: &str = r#"<link rel="figures" href="figures/">"#;
 /// The package's folder for the lessons.
 const LESSONS: &str = "lessons";
 /// The download limit for one of the site's files.
@@ -101,7 +102,7 @@ async fn page(names: &[String], element: &str) -> Result<String, String> {
         let bytes = download(path).await?;
         let page = String::from_utf8_lossy(&bytes);
         if page.contains(folder) {
-            let page = page.replacen(MANUAL, "", 1);
+            let page = page.replacen(MANUAL, "", 1).replacen(FIGURES, "", 1);
             return Ok(page.replacen("<script", &format!("{element}<script"), 1));
         }
     }

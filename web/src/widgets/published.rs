@@ -1,0 +1,87 @@
+//! The site's folders `figures` and `manual`. Only a published site has them, and its host may still
+//! leave them out.
+
+use crate::browser::{language, site, tasks, window};
+use quorumscope_model::ui::LANGUAGES;
+use yew::prelude::*;
+
+/// No file that the page looks for is larger.
+const MAX_BYTES: usize = 2_000_000;
+
+/// Whether a site has a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Published {
+    Unknown,
+    No,
+    /// Its absolute address.
+    At(String),
+}
+
+/// Looks for a file of the folder `figures`, in the page's language.
+#[hook]
+pub(crate) fn use_published(name: Option<String>) -> Published {
+    let path = name.zip(figures_folder());
+    use_file(path.map(|(name, folder)| folder + &name))
+}
+
+/// The address of the gallery of figures in the page's language, if the site has the gallery.
+#[hook]
+pub(crate) fn use_figures() -> Option<String> {
+    use_folder(figures_folder())
+}
+
+/// The address of the manual, if the site has the manual.
+#[hook]
+pub(crate) fn use_manual() -> Option<String> {
+    use_folder(announced("link[rel=help]"))
+}
+
+/// Keeps a folder until its first page turns out to be missing. Waiting for the answer instead would
+/// make the links appear late, and move the items of an open menu.
+#[hook]
+fn use_folder(folder: Option<String>) -> Option<String> {
+    let first_page = use_file(folder.as_ref().map(|folder| format!("{folder}index.html")));
+    folder.filter(|_| first_page != Published::No)
+}
+
+/// Looks for a file of the site. A file whose name ends in `.svg` must be a picture, since some hosts
+/// answer for a missing file with their home page.
+#[hook]
+fn use_file(path: Option<String>) -> Published {
+    let found = use_state_eq(|| None::<(String, bool)>);
+    let setter = found.setter();
+    use_effect_with(path.clone(), move |path| {
+        let Some(path) = path.clone() else { return };
+        tasks::spawn(async move {
+            let bytes = site::download(&path, MAX_BYTES).await;
+            let is_there =
+                bytes.is_ok_and(|bytes| !path.ends_with(".svg") || bytes.starts_with(b"<svg"));
+            setter.set(Some((path, is_there)));
+        });
+    });
+    match (path, &*found) {
+        (Some(path), Some((checked, true))) if path == *checked => {
+            Published::At(site::sibling_path(&window::base_url(), &path))
+        }
+        (Some(path), Some((checked, false))) if path == *checked => Published::No,
+        (Some(_), _) => Published::Unknown,
+        (None, _) => Published::No,
+    }
+}
+
+/// The folder that a `<link>` of the page names. The build adds that element when it writes the folder.
+fn announced(selector: &str) -> Option<String> {
+    let link = window::document()?.query_selector(selector).ok()??;
+    link.get_attribute("href")
+}
+
+fn figures_folder() -> Option<String> {
+    let folder = announced("link[rel=figures]")?;
+    let code = language::current();
+    let is_translated = LANGUAGES[1..].iter().any(|(known, _)| *known == code);
+    Some(if is_translated {
+        format!("{folder}{code}/")
+    } else {
+        folder
+    })
+}
