@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
+import { command, showAllFormats, showAllScenarios } from './controls.mjs';
 import { accessible, closePage, fitsSideways, inEachFont, openPage } from './harness.mjs';
 import { chooseNext } from './keys.mjs';
 
@@ -50,6 +50,7 @@ test('the paired preset opens side by side from the Scenarios tab, and the next 
   await page.getByRole('button', { name: /^Side by side: Raft and pBFT/ }).click();
   await first(page).getByRole('button', { name: /^State Machine Safety violated at/ }).waitFor({ timeout: 30_000 });
   await second(page).getByText('Agreement holds').waitFor();
+  await showAllScenarios(page);
   await page.getByRole('button', { name: /^Byzantine fault: inflated terms/ }).click();
   await second(page).waitFor({ state: 'hidden' });
 });
@@ -113,6 +114,7 @@ test('beside other systems, the phases, the diagram and an image name the first,
   const shared = await openPage({ url: await page.locator('#share-text').inputValue(), calm: true });
   await shared.getByRole('region', { name: 'The third run' }).waitFor();
   await command(shared, 'Files: save, open');
+  await showAllFormats(shared);
   const [file] = await Promise.all([shared.waitForEvent('download'), shared.getByRole('button', { name: 'Stage (SVG)' }).click()]);
   assert.match(await readFile(await file.path(), 'utf8'), /pBFT: The primary crashes.*Tendermint.*HotStuff/s);
 });

@@ -44,6 +44,26 @@ export async function command(page, name, menu) {
 export const showBelow = (page, label) => page.locator('#bottom-panel').selectOption({ label });
 
 /**
+ * Unfolds a collapsed section, unless the page remembers it as open.
+ * @param {import('playwright-core').Locator} section
+ */
+async function unfold(section) {
+  if (await section.getAttribute('open') === null) await section.locator('> summary').click();
+}
+
+/**
+ * Lists all presets of the system in the open panel *Scenarios*, which at first has only twelve.
+ * @param {import('playwright-core').Page | import('playwright-core').Frame} page
+ */
+export const showAllScenarios = (page) => unfold(page.locator('.more-scenarios'));
+
+/**
+ * Lists all formats in the open dialog *Files*, which at first has only six.
+ * @param {import('playwright-core').Page | import('playwright-core').Frame} page
+ */
+export const showAllFormats = (page) => unfold(page.locator('.more-formats'));
+
+/**
  * Opens a file. The input exists once the dialog *Files* has been opened.
  * @param {import('playwright-core').Page} page
  * @param {{ name: string, mimeType: string, buffer: Buffer }} file

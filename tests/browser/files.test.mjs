@@ -4,17 +4,17 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { command, openPanel, pickFile } from './controls.mjs';
+import { command, openPanel, pickFile, showAllFormats } from './controls.mjs';
 import { accessible, becomes, fitsSideways, hasStarted, openHost, openPage, scenarioOf } from './harness.mjs';
 
 const attribute = (page, name) => page.locator('main').getAttribute(name);
 const still = { path: '?autoplay=0' };
 
-/** Opens the dialog of files. */
+/** Opens the dialog of files, with all its formats. */
 async function files(page) {
   await command(page, 'Files: save, open');
   const dialog = page.getByRole('dialog', { name: 'Files' });
-  await dialog.waitFor();
+  await showAllFormats(page);
   return dialog;
 }
 
@@ -93,6 +93,27 @@ test('the stage is saved as it is: the picture has its size and the colours of m
   assert.ok(seen.colours.includes(0x56b4e9) || seen.colours.includes(0xe69f00));
 });
 
+test('six formats are offered at first, and the keyboard and Search reach the others', async () => {
+  const page = await openPage(still);
+  await page.keyboard.press('d');
+  const dialog = page.getByRole('dialog', { name: 'Files' });
+  const titles = () => dialog.locator('.card:visible b').allInnerTexts();
+  const first = ['Stage (PNG)', 'Story (PNG)', 'Space-time diagram (SVG)', 'Print or PDF', 'Video', 'Scenario (JSON)'];
+  await becomes(async () => (await titles()).join(), first.join());
+  await dialog.getByRole('button', { name: /^Scenario/ }).focus();
+  for (const key of ['Tab', 'Enter', 'Tab']) await page.keyboard.press(key);
+  assert.equal(await page.locator('.card:focus b').innerText(), 'Stage (SVG)');
+  await accessible(page, 'dialog[open]');
+  await dialog.getByText('More formats').click();
+  await becomes(async () => (await titles()).length, 6);
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('/');
+  await page.locator('dialog.search input').fill('mermaid');
+  await page.keyboard.press('Enter');
+  await dialog.getByRole('button', { name: /^Mermaid/ }).waitFor();
+});
+
 test('a picture and the end of a film have the verdict, except in an exercise', async () => {
   for (const reveal of [1, 0]) {
     const page = await openPage({ path: `?preset=two-of-four&t=1.4&speed=5000&reveal=${reveal}` });
@@ -139,7 +160,7 @@ test('of two runs side by side, pictures and films show both, and data is of the
   await dialog.getByLabel('Diagrams and data of').selectOption({ label: 'Raft consensus' });
   assert.match(await text(/^Scenario/), /"protocol": "raft"/);
   assert.equal(await chart.count(), 0, 'the chart that is open is not of that run');
-  assert.match(await text(/^Stage \(SVG\)/), />Replica 3<[^]*>Server 3<[^]*>Raft consensus at /);
+  assert.match(await text(/^Stage \(SVG\)/), />R3<[^]*>S3<[^]*>Raft consensus at /);
   await dialog.getByRole('textbox', { name: 'Until' }).fill('100');
   const { bytes } = await saved(page, dialog, /^GIF/);
   assert.ok(Math.abs(bytes.readUInt16LE(6) - 2 * width) < 4, 'the film is as wide as both stages');

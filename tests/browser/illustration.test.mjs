@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
+import { command, showAllFormats } from './controls.mjs';
 import { accessible, openPage } from './harness.mjs';
 
 for (const [preset, second, drawn, spoken] of [
@@ -18,6 +18,7 @@ for (const [preset, second, drawn, spoken] of [
     assert.match(await page.locator('.stage').first().ariaSnapshot(), spoken);
     await accessible(page);
     await command(page, 'Files: save, open');
+    await showAllFormats(page);
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: /^Stage \(SVG\)/ }).click();
     assert.match(await readFile(await (await download).path(), 'utf8'), drawn);

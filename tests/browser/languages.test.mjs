@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openMenu, openPanel, showBelow } from './controls.mjs';
+import { openMenu, openPanel, showAllScenarios, showBelow } from './controls.mjs';
 import { openPage } from './harness.mjs';
 import { SPLIT_ONLY } from './split.mjs';
 
@@ -75,5 +75,6 @@ test('the address says the language, and a system brings its own words', async (
   const page = await openPage({ path: '?lang=de&protocol=service&autoplay=0' });
   await page.getByLabel('Server', { exact: true }).first().waitFor();
   await openPanel(page, 'Szenarien');
+  await showAllScenarios(page);
   await page.locator('.card.run', { hasText: 'Warteschlange' }).first().waitFor();
 });

@@ -203,6 +203,8 @@ async function prepared(page, chance) {
   return page.evaluate(async (part) => {
     [...document.querySelectorAll('[role=tab], .panel-list button')].find((tab) => tab.textContent.trim() === 'Scenarios')?.click();
     await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
+    document.querySelector('.more-scenarios:not([open]) > summary')?.click();
+    await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
     // Those of a closed dialog are out of reach.
     const cards = [...document.querySelectorAll('button.card')].filter((card) => card.checkVisibility());
     const card = cards[Math.floor(part * cards.length)];

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
+import { command, showAllFormats } from './controls.mjs';
 import { accessible, becomes, hasStarted, idle, openHost, openPage, scenarioOf, shot } from './harness.mjs';
 import { fragment, publish } from './lessons.mjs';
 import { native } from './native.mjs';
@@ -143,6 +143,7 @@ test('an exercise exports its own run without the faults', async () => {
   const link = '?preset=two-of-four&reveal=0';
   const page = await openPage({ path: link, calm: true });
   await command(page, 'Files: save, open');
+  await showAllFormats(page);
   await shot(page, 'places-files');
   assert.equal(await page.locator('.files').getByRole('button', { name: /^(Scenario|Recorded|Metrics)/ }).count(), 0);
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /Mermaid/ }).click()]);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { RELEASED, TARGET } from './built.mjs';
-import { command, openPanel } from './controls.mjs';
+import { command, openPanel, showAllScenarios } from './controls.mjs';
 import { accessible, fitsSideways, hasStarted, openPage } from './harness.mjs';
 import { DIST } from './site.mjs';
 
@@ -85,6 +85,7 @@ test('the one file speaks other languages, too', async () => {
   const service = await openPage({ url: `${pathToFileURL(file)}?lang=de&protocol=service&autoplay=0` });
   await service.getByRole('button', { name: 'Teilen', exact: true }).waitFor();
   await openPanel(service, 'Szenarien');
+  await showAllScenarios(service);
   await service.locator('.card.run', { hasText: 'Warteschlange' }).first().waitFor();
 });
 

@@ -40,6 +40,25 @@ test('another system is fetched by its name in the address, and its gallery foll
   await page.locator('.card.run[aria-pressed="true"]').waitFor();
 });
 
+test('twelve scenarios are listed at first, and the keyboard and the search reach the others', async () => {
+  const page = await openPage({ path: '?autoplay=0' });
+  const cards = await gallery(page);
+  assert.equal(await cards.count(), 12);
+  const search = page.getByRole('searchbox', { name: 'Search scenarios' });
+  await search.fill('replay attack');
+  await cards.filter({ hasText: 'A replay attack' }).waitFor();
+  await search.fill('');
+
+  const more = page.getByText(/^More scenarios \(\d+\)$/);
+  const hidden = Number(/\d+/.exec(await more.innerText())[0]);
+  await cards.last().focus();
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+  await cards.nth(12).waitFor();
+  assert.equal(await cards.count(), 12 + hidden);
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+  await page.locator('.more-scenarios .card.run[aria-pressed="true"]:focus').waitFor();
+});
+
 test('a prepared run of another system opens by its name', async () => {
   const page = await openPage({ path: '?preset=one-door&autoplay=0' });
   await page.getByLabel('Servers', { exact: true }).waitFor();

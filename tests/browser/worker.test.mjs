@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { command } from './controls.mjs';
+import { command, showAllFormats } from './controls.mjs';
 import { openPage } from './harness.mjs';
 
 test('a QR code, the editor and a picture need no worker module, and an export of the run does', async () => {
@@ -30,6 +30,7 @@ test('a QR code, the editor and a picture need no worker module, and an export o
   await command(page, 'Files: save, open');
   await save(/^Stage \(PNG\)/);
   assert.equal(isRequested, false);
+  await showAllFormats(page);
   const [table] = await save(/^Events \(CSV\)/);
   assert.match(await readFile(await table.path(), 'utf8'), /^\uFEFF\w+,/);
   assert.equal(isRequested, true);

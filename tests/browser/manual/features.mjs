@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
-import { command } from '../controls.mjs';
+import { command, showAllFormats } from '../controls.mjs';
 import { idle } from '../idle.mjs';
 import { LESSON } from '../lessons.mjs';
 
@@ -108,6 +108,7 @@ async function markClass(page) {
  */
 async function showSheets(page) {
   await command(page, 'Files: save, open');
+  await showAllFormats(page);
   const sheets = [await save(page, /^Exam sheet \(SVG/), await save(page, /^Exam solution \(SVG/)];
   const images = sheets.map((svg) => `<img width="560" src="data:image/svg+xml;base64,${svg.toString('base64')}">`);
   await page.goto('about:blank');

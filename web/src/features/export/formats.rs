@@ -10,7 +10,14 @@ pub(super) struct ExportFormat {
     pub(super) description: &'static str,
 }
 
+/// The most useful formats, which the dialog shows first. The others are behind *More formats*.
+const FEATURED: [&str; 6] = ["stage-png", "story-png", "svg", "print", "film", "scenario"];
+
 impl ExportFormat {
+    pub(super) fn is_featured(&self) -> bool {
+        FEATURED.contains(&self.name)
+    }
+
     /// Whether the format captures the screen, and so includes both runs of a comparison.
     pub(super) fn is_on_screen(&self) -> bool {
         matches!(
@@ -65,7 +72,7 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
             export_format(
                 "story-svg",
                 text!("Story (SVG)"),
-                text!("The same, sharp at any size."),
+                text!("The captioned stills, sharp at any size."),
             ),
             export_format(
                 "reason-svg",
@@ -115,7 +122,7 @@ pub(super) const EXPORT_FORMATS: [(&str, &[ExportFormat]); 5] = [
             export_format(
                 "gif",
                 "GIF",
-                text!("The same, for sites that do not accept video."),
+                text!("The time range as a moving picture, for sites that do not accept video."),
             ),
         ],
     ),
@@ -222,5 +229,6 @@ mod tests {
                 .any(|export_format| export_format.name == name)
         };
         assert!(export::ALL.iter().all(|format| named(format.name)));
+        assert!(FEATURED.into_iter().all(named));
     }
 }

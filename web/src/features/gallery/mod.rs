@@ -1,11 +1,12 @@
 //! The searchable gallery of presets, each with what it shows.
 
+mod featured;
 mod picture;
 
 use crate::browser::{parts, sandbox, tasks};
 use crate::features::{Feature, Slot};
-use crate::widgets::figures_folder::{Published, use_published};
-use crate::widgets::{Choice, PageContext};
+use crate::widgets::published::{Published, use_published};
+use crate::widgets::{Choice, PageContext, collapsible};
 use picture::Picture;
 use quorumscope_course::search::{self, Entry as Found};
 use quorumscope_engine::declarations::preset::Preset;
@@ -16,6 +17,12 @@ use quorumscope_systems::{self as systems, Absent, presets};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+/// The name under which the page remembers that the rest of the presets is shown.
+const MORE: &str = "more-scenarios";
+
+/// A preset, with the title of its system.
+type Run = (&'static str, &'static Preset);
 
 pub(super) struct Entry;
 
@@ -45,7 +52,8 @@ fn Gallery(context: &PageContext) -> Html {
     let system = filter.system.unwrap_or(now);
     // Playback rerenders the panel, so the search is memoized.
     let inputs = (filter.query.clone(), system, presets::known().len());
-    let runs = use_memo(inputs, |(query, system, _)| matching_presets(query, system));
+    let lists = use_memo(inputs, |(query, system, _)| listed_presets(query, system));
+    let (runs, rest) = &*lists;
     let oninput = {
         let filter = filter.clone();
         Callback::from(move |event: InputEvent| {
@@ -56,23 +64,38 @@ fn Gallery(context: &PageContext) -> Html {
     };
     let is_listed = systems::LISTED.iter().any(|listed| listed.name == system);
     let stills = use_published(is_listed.then(|| format!("{system}.html")));
+    html! {
+        <>
+            <div class="tools"><input type="search" aria-label={t!("Search scenarios")} placeholder={t!("Search: quorum, crash, 2f+1")} value={filter.query.clone()} {oninput} /></div>
+            { system_choice(&filter, system) }
+            <p class="lead" role="status" hidden={!runs.is_empty()}>{ empty_message(&filter, system) }</p>
+            { chapters(context, runs) }
+            if !rest.is_empty() { { more(context, rest) } }
+            if let Published::At(href) = stills {
+                <p><a {href} target="_blank" rel="noopener">{ t!("These scenarios as figures for your notes") }</a></p>
+            }
+        </>
+    }
+}
+
+/// The presets that are not listed at first. Their cards are made only once they are shown, because
+/// each thumbnail needs a run.
+fn more(context: &PageContext, rest: &[Run]) -> Html {
+    let is_open = context.view.ui.side.expanded.contains(&MORE);
+    let cards = chapters(context, if is_open { rest } else { &[] });
+    let label: String = t!("More scenarios ({count})", count = rest.len());
+    collapsible(context, MORE, label, cards)
+}
+
+/// The cards of some presets, with a heading wherever the system or the chapter changes.
+fn chapters(context: &PageContext, runs: &[Run]) -> Html {
     let chapters = runs.chunk_by(|one, next| (one.0, one.1.chapter) == (next.0, next.1.chapter));
     let mut position = 0;
     let chapters = chapters.enumerate().map(|(index, cards)| {
         position += cards.len();
         chapter(context, index, cards, position - cards.len())
     });
-    html! {
-        <>
-            <div class="tools"><input type="search" aria-label={t!("Search scenarios")} placeholder={t!("Search: quorum, crash, 2f+1")} value={filter.query.clone()} {oninput} /></div>
-            { system_choice(&filter, system) }
-            <p class="lead" role="status" hidden={!runs.is_empty()}>{ empty_message(&filter, system) }</p>
-            { for chapters }
-            if let Published::At(href) = stills {
-                <p><a {href} target="_blank" rel="noopener">{ t!("These scenarios as figures for your notes") }</a></p>
-            }
-        </>
-    }
+    chapters.collect()
 }
 
 /// Why nothing is shown.
@@ -88,17 +111,32 @@ fn empty_message(filter: &PresetFilter, system: &str) -> String {
     }
 }
 
-/// One system's presets, or those of all systems that match `query`, each with its system's title.
-fn matching_presets(query: &str, system: &str) -> Vec<(&'static str, &'static Preset)> {
-    let (query, hits) = (query.trim(), search::find(query));
+/// The presets to list first, and those behind *More scenarios*. A search lists all its matches first.
+fn listed_presets(query: &str, system: &str) -> (Vec<Run>, Vec<Run>) {
+    let query = query.trim();
+    if !query.is_empty() {
+        return (matching_presets(query), Vec::new());
+    }
+    let mut titles = systems::titles().into_iter();
+    let Some((name, title)) = titles.find(|(name, _)| *name == system) else {
+        return (Vec::new(), Vec::new());
+    };
+    let titled = |presets: Vec<&'static Preset>| -> Vec<Run> {
+        presets.into_iter().map(|preset| (title, preset)).collect()
+    };
+    let (first, rest) = featured::split(systems::presets_of(name));
+    (titled(first), titled(rest))
+}
+
+/// The presets of all systems that match a query.
+fn matching_presets(query: &str) -> Vec<Run> {
+    let hits = search::find(query);
     let fits = |preset: &Preset| {
         let is =
             |hit: &(Found, _)| matches!(hit.0, Found::Preset(_, one) if one.name == preset.name);
-        query.is_empty() || hits.iter().any(is)
+        hits.iter().any(is)
     };
-    let titles = systems::titles().into_iter();
-    let shown = titles.filter(|(name, _)| !query.is_empty() || *name == system);
-    let runs = shown.flat_map(|(name, title)| {
+    let runs = systems::titles().into_iter().flat_map(|(name, title)| {
         let runs = systems::presets_of(name).iter().copied();
         runs.map(move |preset| (title, preset))
     });
@@ -141,12 +179,7 @@ fn system_choice(filter: &UseStateHandle<PresetFilter>, system: &'static str) ->
     html! { <Choice id="gallery-system" label={t!("Scenarios of")} {options} value={system} {change} /> }
 }
 
-fn chapter(
-    context: &PageContext,
-    index: usize,
-    runs: &[(&'static str, &'static Preset)],
-    position: usize,
-) -> Html {
+fn chapter(context: &PageContext, index: usize, runs: &[Run], position: usize) -> Html {
     let (system, first) = runs[0];
     let own = context.view.scenario.spec.title == system;
     let chapter = t(first.chapter.title());
@@ -186,14 +219,13 @@ mod tests {
     use super::*;
 
     fn names(query: &str) -> Vec<&'static str> {
-        let runs = matching_presets(query, "pbft");
+        let (runs, _) = listed_presets(query, "pbft");
         runs.into_iter().map(|(_, preset)| preset.name).collect()
     }
 
     #[test]
     fn search_covers_descriptions_of_all_systems() {
-        let all = systems::presets_of("pbft").len();
-        assert_eq!(names("").len(), all);
+        assert!(!names("").contains(&"five-wrong"));
         assert!(names("2f+1").contains(&"five-wrong"));
         assert!(names("RETRY storm").contains(&"retry-storm"));
         assert!(names("xyzzy").is_empty());
