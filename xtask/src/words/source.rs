@@ -30,8 +30,9 @@ const FOLDERS: [&str; 10] = [
 ];
 const GLOSSARY: &str = "core/course/glossary";
 /// Path prefixes whose strings are machine-readable or belong to file formats.
-const IGNORED_FILES: [&str; 12] = [
+const IGNORED_FILES: [&str; 13] = [
     "core/course/src/search/primer/block.rs",
+    "core/course/src/marking/gradebook/lms_words.rs",
     "core/course/src/marking/intake/headings.rs",
     "core/course/src/marking/intake/html.rs",
     "core/course/src/marking/intake/paths.rs",

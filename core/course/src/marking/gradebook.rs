@@ -11,6 +11,7 @@ mod identity;
 mod imports;
 mod judging;
 mod keywords;
+mod lms_words;
 mod names;
 mod programs;
 mod replays;

@@ -1,10 +1,9 @@
 //! Selects the students for an LMS grade import, and writes Brightspace's format.
 
+use super::lms_words::{END_OF_LINE, ORG_DEFINED_ID, USERNAME};
 use super::sheets::{column, joined};
 use super::{Flag, Gradebook, Lms, Student, flag};
 use quorumscope_engine::t;
-
-pub(super) const ORG_DEFINED_ID: [&str; 2] = ["OrgDefinedId", "Org Defined ID"];
 
 impl Gradebook {
     /// Whether [`Lms::MoodleWorksheet`] has a worksheet to fill in.
@@ -124,9 +123,9 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     }
 
     pub(super) fn brightspace_rows(&self) -> Vec<Vec<String>> {
-        let mut head = vec![ORG_DEFINED_ID[0].to_owned(), "Username".into()];
+        let mut head = vec![ORG_DEFINED_ID[0].to_owned(), USERNAME.into()];
         head.extend(self.lesson_headings(Lms::Brightspace));
-        head.push("End-of-Line Indicator".into());
+        head.push(END_OF_LINE.into());
         let mut rows = vec![head];
         for student in self.imported(Lms::Brightspace) {
             let ids = brightspace_ids(student).map(String::from).into_iter();

@@ -1,22 +1,11 @@
 //! A gradebook as CSV: one row for each step, or one for each student to import into an LMS.
 
-use super::imports::{ORG_DEFINED_ID, has_internal_id};
+use super::imports::has_internal_id;
+use super::lms_words::{CANVAS, CANVAS_SECTION_IDS, ORG_DEFINED_ID, POINTS_POSSIBLE, READ_ONLY};
 use super::{Flag, Gradebook, Mark, Student};
 use crate::intake::Content;
 use csv::{Terminator, WriterBuilder};
 use quorumscope_export::inert;
-
-/// The columns with which Canvas's import must begin, each with its headings in Canvas's exports.
-const CANVAS: [(&str, &[&str]); 5] = [
-    ("Student", &["student", "name"]),
-    ("ID", &["id"]),
-    ("SIS User ID", &["sis user id", "sis_id", "sisid"]),
-    ("SIS Login ID", &["sis login id"]),
-    ("Section", &["section"]),
-];
-
-/// Headings by which Canvas's classic and new quizzes are known, also without SIS ids.
-const CANVAS_SECTION_IDS: [&str; 2] = ["section_id", "sectionids"];
 
 /// The learning management system whose import a gradebook is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,14 +129,14 @@ impl Gradebook {
     /// The row from which Canvas takes the maximum of a new assignment. It also marks the column of
     /// flags as one that holds no grades.
     fn canvas_maximums(&self) -> Vec<String> {
-        let mut row = vec!["Points Possible".to_owned()];
+        let mut row = vec![POINTS_POSSIBLE.to_owned()];
         row.resize(CANVAS.len(), String::new());
         row.extend(
             self.chapters
                 .iter()
                 .map(|chapter| chapter.possible.to_string()),
         );
-        row.push("(read only)".into());
+        row.push(READ_ONLY.into());
         row
     }
 
