@@ -96,17 +96,22 @@ impl Args {
             if report.unknown > 0 {
                 writeln!(out, "pictures that were not compared: {}", report.unknown)?;
             }
-            match report.changed.is_empty() && !report.has_errors {
-                true if count == 1 => writeln!(out, "1 figure is up to date"),
-                true if count > 1 => writeln!(out, "{count} figures are up to date"),
-                _ => Ok(()),
+            if !report.changed.is_empty() || report.has_errors {
+                return Ok(());
+            }
+            match count {
+                0 => Ok(()),
+                1 => writeln!(out, "1 figure is up to date"),
+                _ => writeln!(out, "{count} figures are up to date"),
             }
         })?;
         let fails_check = self.check && (!report.changed.is_empty() || report.unknown > 0);
-        Ok(ExitCode::from(match report.has_errors {
-            true => 2,
-            false => u8::from(fails_check),
-        }))
+        let code = if report.has_errors {
+            2
+        } else {
+            u8::from(fails_check)
+        };
+        Ok(ExitCode::from(code))
     }
 }
 

@@ -46,9 +46,10 @@ pub async fn frames(
     state.install(0, &Telling);
     state.install(1, &Captions);
     state.install(2, &Explaining);
-    let point = match state.ui.allows(Fact::Outcome) {
-        true => Some(as_played(scenario).await.point),
-        false => None,
+    let point = if state.ui.allows(Fact::Outcome) {
+        Some(as_played(scenario).await.point)
+    } else {
+        None
     };
     let mut camera = Camera {
         frames: Vec::new(),

@@ -107,7 +107,7 @@ mod tests {
         }
         let paths: Vec<_> = lesson_files(&bundle, main_name(&bundle))
             .into_iter()
-            .map(|it| it.0)
+            .map(|(path, _)| path)
             .collect();
         assert_eq!(paths, ["lesson.md", "week 1/a.md"]);
     }

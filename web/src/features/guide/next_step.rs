@@ -41,11 +41,12 @@ pub(crate) fn next(context: &PageContext) -> Html {
             t!("Compare: {run}", run = t(other.title)),
             Change::Watch(Rc::new(other.scenario())),
         )),
-        None => {
-            (offered(&view.scenario).next()).map(|it| (t(it.title).into(), Change::Experiment(it)))
-        }
+        None => (offered(&view.scenario).next())
+            .map(|experiment| (t(experiment.title).into(), Change::Experiment(experiment))),
     };
-    let (button, onclick) = step.map(|(title, it)| (title, change(context, it))).unzip();
+    let (button, onclick) = step
+        .map(|(title, next)| (title, change(context, next)))
+        .unzip();
     let text = match view.preset {
         Some(preset) => t(preset.watch),
         None if view.scenario.script.is_empty() => t(view.scenario.spec.description),

@@ -39,11 +39,14 @@ impl PartialEq for SheetProps {
 /// Buttons that print a lesson as a worksheet, with or without its answers.
 #[component]
 pub(crate) fn Sheet(props: &SheetProps) -> Html {
-    let (paper, busy) = (use_state(|| None::<Html>), use_state(|| false));
+    let paper = use_state(|| None::<Html>);
+    let busy = use_state(|| false);
     let original = props.original.as_ref().unwrap_or(&props.lesson);
     let has_key = !original.steps.iter().any(|step| step.withheld);
     let print = |solved: bool| {
-        let (mut props, paper, busy) = (props.clone(), paper.setter(), busy.clone());
+        let mut props = props.clone();
+        let paper = paper.setter();
+        let busy = busy.clone();
         if solved {
             props.lesson = Rc::clone(original);
         }
@@ -52,7 +55,9 @@ pub(crate) fn Sheet(props: &SheetProps) -> Html {
                 return;
             }
             busy.set(true);
-            let (props, paper, busy) = (props.clone(), paper.clone(), busy.setter());
+            let props = props.clone();
+            let paper = paper.clone();
+            let busy = busy.setter();
             tasks::spawn(async move {
                 formula::load_for(&props.lesson).await;
                 logs::load_for(&props.lesson).await;
@@ -93,11 +98,16 @@ pub(crate) struct RevisionProps {
 /// A button that prints the definitions and key points of some lessons.
 #[component]
 pub(crate) fn RevisionSheet(props: &RevisionProps) -> Html {
-    let (paper, has_failed) = (use_state(|| None::<Html>), use_state(|| false));
+    let paper = use_state(|| None::<Html>);
+    let has_failed = use_state(|| false);
     let onclick = {
-        let shared = (props.clone(), paper.setter(), has_failed.setter());
+        let props = props.clone();
+        let paper = paper.setter();
+        let has_failed = has_failed.setter();
         Callback::from(move |_: MouseEvent| {
-            let (mut props, paper, has_failed) = shared.clone();
+            let mut props = props.clone();
+            let paper = paper.clone();
+            let has_failed = has_failed.clone();
             tasks::spawn(async move {
                 let whole = chapters::fetch_lessons(&props.curriculum, &|_| true).await;
                 has_failed.set(whole.is_none());
@@ -129,7 +139,8 @@ struct PrinterProps {
 fn Printer(PrinterProps { paper }: &PrinterProps) -> Html {
     let sheet = use_node_ref();
     use_effect_with(paper.is_some(), {
-        let (sheet, paper) = (sheet.clone(), paper.setter());
+        let sheet = sheet.clone();
+        let paper = paper.setter();
         move |_| {
             let printing = sheet.cast::<Element>().zip(web_sys::window());
             let listener = printing.map(|(sheet, window)| {
@@ -139,8 +150,10 @@ fn Printer(PrinterProps { paper }: &PrinterProps) -> Html {
             move || drop(listener)
         }
     });
-    let body = window::document().and_then(|document| document.body());
-    let (Some(content), Some(body)) = ((**paper).clone(), body) else {
+    let Some(content) = (**paper).clone() else {
+        return Html::default();
+    };
+    let Some(body) = window::document().and_then(|document| document.body()) else {
         return Html::default();
     };
     let content = html! { <figure ref={sheet} id="figure-to-print" class="sheet" translate="no">{ content }</figure> };
@@ -251,10 +264,8 @@ fn revision(
 ) -> Html {
     let lesson = |index: usize| {
         let entry: &Entry = &curriculum.lessons[index];
-        let (lesson, images) = (
-            &entry.lesson,
-            Images::of(own.as_ref(), entry.file.as_deref()),
-        );
+        let lesson = &entry.lesson;
+        let images = Images::of(own.as_ref(), entry.file.as_deref());
         let text = |text| prose(text, &Figures::default(), &images);
         html! {
             <section lang={lesson.language.clone()}>

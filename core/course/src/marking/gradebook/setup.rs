@@ -12,11 +12,11 @@ use std::fmt::{self, Display};
 /// A lesson or course file that the instructor marks with.
 #[derive(Clone, Copy, Debug)]
 pub struct LessonFile<'a> {
-    /// What the instructor calls the file.
+    /// The instructor's name for the file.
     pub name: &'a str,
-    /// Its text, and that of the lessons that it lists.
+    /// The text of the file, and of the lessons that it lists.
     pub bundle: &'a Bundle,
-    /// Its parsed lessons.
+    /// The parsed lessons of the file.
     pub curriculum: &'a Curriculum,
 }
 

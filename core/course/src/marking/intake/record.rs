@@ -75,9 +75,9 @@ impl Record {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Column {
-    /// Its heading, or else its number, as [`Submission::identify_by`] takes it.
+    /// The column's heading, or else its number, as [`Submission::identify_by`] takes it.
     pub name: String,
-    /// Its value in the first row.
+    /// The column's value in the first row.
     pub example: String,
 }
 
@@ -92,7 +92,7 @@ impl Display for Column {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Ambiguity {
-    /// Its file.
+    /// The file that holds the table.
     pub file: String,
     /// The columns that may hold the student ids.
     pub candidates: Vec<Column>,
@@ -101,7 +101,7 @@ pub struct Ambiguity {
 }
 
 impl Ambiguity {
-    /// One for each ambiguous table among these submissions that lacks the `chosen` column.
+    /// Finds each ambiguous table among these submissions that lacks the `chosen` column.
     #[must_use]
     pub fn find(submissions: &[Submission], chosen: Option<&str>) -> Vec<Self> {
         let rows = submissions.iter();
@@ -152,7 +152,7 @@ impl Display for Ambiguity {
 }
 
 impl Submission {
-    /// Its row, if that is one of a grading worksheet.
+    /// The submission's row, if it comes from a grading worksheet.
     pub(crate) fn worksheet_row(&self) -> Option<&Arc<Record>> {
         let row = self.record.as_ref();
         row.filter(|row| row.layout.worksheet.is_some())
@@ -184,7 +184,7 @@ impl Submission {
 
     /// Takes the student's identifier from the column with this heading or 1-based number.
     ///
-    /// Returns false, and changes nothing, if it is not from a table with such a column.
+    /// Returns false, and changes nothing, if the submission is not from a table with such a column.
     pub fn identify_by(&mut self, column: &str) -> bool {
         let record = self.record.as_deref();
         let Some((record, index)) = record.and_then(|record| Some((record, record.find(column)?)))
