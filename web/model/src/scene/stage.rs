@@ -3,7 +3,7 @@
 use super::layout::Layout;
 use super::picture::{self, Drawn};
 use super::stage_view::StageView;
-use super::token::{self, glyphs::Layers};
+use super::token::glyphs::{self, Layers};
 use super::{
     Ink, Mark, Scene, card, conflict, cut, headline, links, node, node_panel, schematic, traffic,
 };
@@ -66,7 +66,7 @@ pub fn draw_stage(present: &Present, layout: &Layout, view: &StageView<'_>) -> S
             messages: &mut messages,
             front: &mut top,
         };
-        draw_messages(&mut layers, present, layout, view, &mut taken);
+        glyphs::draw(&mut layers, present, layout, view, &mut taken);
     }
     messages.append(&mut losses);
     taken.append(&mut crosses);
@@ -99,21 +99,6 @@ fn draw_backdrop(
     }
     if layout.has_rings {
         links::network::draw(scene, present, layout, view);
-    }
-}
-
-/// Draws the messages in flight, in the form that suits the nodes.
-pub(super) fn draw_messages(
-    layers: &mut Layers<'_>,
-    present: &Present,
-    layout: &Layout,
-    view: &StageView<'_>,
-    taken: &mut Vec<Rect>,
-) {
-    if layout.has_rings {
-        token::glyphs::draw(layers, present, layout, view, taken);
-    } else {
-        *layers.messages = token::draw(layers.below, present, (layout, view), taken);
     }
 }
 
@@ -168,10 +153,7 @@ fn draw_nodes(
     if let Some(quiet) = hooks::installed().quiet_nodes {
         quiet((top, first), present, (layout, view));
     }
-    if let Some(picture) = picture {
-        picture.underlay(scene, present, layout, taken);
-    }
-    if let Some(panel) = node_panel::content(present, view.viewer()) {
+    if let Some(panel) = node_panel::own(present, view.viewer()) {
         panel.draw(top, present, (layout, view));
     }
     taken.extend(layout.node_panel);

@@ -1,4 +1,4 @@
-//! Draws the messages between round nodes. Each is a glyph with a tail.
+//! Draws the messages in flight. Each is a glyph with a tail.
 //!
 //! The glyph has the shape of its kind and the colour of its value. A vote that its recipient is
 //! waiting for leaves its link at the last moment, and flies into the slot that it will fill. The
@@ -11,14 +11,16 @@ use crate::run::conflict::Look;
 use crate::run::present::{Present, is_drawn};
 use crate::scene::layout::Layout;
 use crate::scene::measure::{SMALL, width};
-use crate::scene::node::voter::{MIN_RINGED_RADIUS, followed_server, track};
+use crate::scene::node::voter::{MIN_RINGED_RADIUS, followed_server, track_of};
+use crate::scene::ring::slot_count;
 use crate::scene::stage_view::StageView;
 use crate::scene::traffic::crowd::Crowd;
 use crate::scene::{Align, Ink, Mark, Scene, Seg, conflict};
 use crate::ui::Target;
 use quorumscope_engine::base::time::Time;
-use quorumscope_engine::model::stage::Rings;
+use quorumscope_engine::model::stage::{InputSource, Rings};
 use quorumscope_engine::t;
+use quorumscope_engine::trace::Transit;
 
 /// More messages than this are a crowd, unless they are no more than one broadcast.
 const MAX_GLYPHS: usize = 24;
@@ -28,8 +30,11 @@ const AREA_PER_GLYPH: f32 = 9_000.0;
 const MIN_CROWD: usize = 16;
 /// Even a single broadcast is a crowd if it has more copies than this.
 const MAX_BROADCAST: usize = 128;
-/// How many different names are written at most.
-const MAX_NAMES: usize = 4;
+/// How many different names are written between nodes with rings, which show the votes themselves.
+const MAX_NAMES_BESIDE_RINGS: usize = 4;
+/// The same between other nodes. There, the contents of the messages are often the subject.
+const MAX_NAMES: usize = 10;
+const MAX_RADIUS: f32 = 7.0;
 /// Routine messages, such as gossip, are named only while at most this many messages are in flight.
 const MAX_NAMED_ROUTINE: usize = 5;
 /// The fraction of its path at which a vote turns towards its slot.
@@ -56,8 +61,7 @@ pub(in crate::scene) fn draw(
     taken: &mut Vec<Rect>,
 ) {
     let (indices, mut tokens) = sort_out_crowd(layers, present, layout, view);
-    let node_radius = layout.nodes.first().map_or(0.0, |node| node.radius);
-    let radius = (node_radius * 0.3).clamp(3.0, 7.0);
+    let radius = glyph_radius(layout);
     if view.is_resting {
         spread(&mut tokens, radius, taken);
     }
@@ -69,7 +73,7 @@ pub(in crate::scene) fn draw(
         token.draw_tail(layers.below, view, radius, approach);
         let first = layers.messages.marks.len();
         let size = radius * (1.0 - 0.4 * approach);
-        token.draw(layers.messages, present, view, size);
+        token.draw(layers.messages, view, size);
         let look = conflict.and_then(|conflict| *conflict.flights.get(*index)?);
         if look == Some(Look::Second) && !token.faint {
             let dot = Some(Ink::OnKind(token.hue));
@@ -91,13 +95,18 @@ pub(in crate::scene) fn draw(
         .iter()
         .map(|token| Rect::from_center(token.position(), (side, side)));
     taken.extend(glyphs);
+    let max_names = if layout.has_rings {
+        MAX_NAMES_BESIDE_RINGS
+    } else {
+        MAX_NAMES
+    };
     let mut named: Vec<&str> = Vec::new();
     for (index, token) in indices.iter().zip(&tokens) {
         let label = label_of(present, *index).map(|label| &label.text);
         let kind = t(present.kinds[usize::from(token.flight.transit.kind)].title);
         let forms = label.map_or([kind, ""], |text| [&*text.full, &*text.short]);
         let is_worth_it = !token.faint || !view.is_figure && tokens.len() <= MAX_NAMED_ROUTINE;
-        if is_worth_it && named.len() < MAX_NAMES && !named.contains(&forms[0]) {
+        if is_worth_it && named.len() < max_names && !named.contains(&forms[0]) {
             // Another copy may have room for the whole name, so only the last takes the short one.
             let is_same = |other: &usize| label_of(present, *other).map(|own| &own.text) == label;
             let is_last = indices.iter().rfind(|other| is_same(other)) == Some(index);
@@ -107,6 +116,16 @@ pub(in crate::scene) fn draw(
             }
         }
     }
+}
+
+/// Returns the radius of a glyph, which shrinks with the nodes.
+fn glyph_radius(layout: &Layout) -> f32 {
+    let Some(node) = layout.nodes.first().filter(|node| node.card.is_none()) else {
+        return MAX_RADIUS;
+    };
+    // The radius of a node with rings includes the rings.
+    let share = if layout.has_rings { 0.3 } else { 0.5 };
+    (node.radius * share).clamp(3.0, MAX_RADIUS)
 }
 
 /// Draws the messages that are only dots. Returns the others with their indices among the flights,
@@ -129,9 +148,11 @@ fn sort_out_crowd<'a>(
     let room = (layout.size.0 * layout.size.1 / AREA_PER_GLYPH) as usize;
     let max_glyphs = room.clamp(MIN_CROWD, MAX_GLYPHS);
     let max_glyphs = present.servers().clamp(max_glyphs, MAX_BROADCAST);
-    let followed = followed_server(present, view).filter(|_| present.servers() <= MAX_BROADCAST);
+    // Without rings, a server has nothing that its messages could be seen to fill.
+    let follows = layout.has_rings && present.servers() <= MAX_BROADCAST;
+    let followed = followed_server(present, view).filter(|_| follows);
     let conflict = conflict::shown(present, view);
-    let mut crowd = Crowd::of_dots(all, view.reduced_motion && !view.is_resting);
+    let mut crowd = Crowd::new(all, view.reduced_motion && !view.is_resting);
     let mut indices = Vec::new();
     let mut tokens = Vec::new();
     for (faint, count) in [(false, notable), (true, all)] {
@@ -183,6 +204,46 @@ fn sort_out_crowd<'a>(
     (indices, tokens)
 }
 
+/// Returns whether the message in flight with this index adds to a round of its recipient. A repeated
+/// vote does not, and neither does a refusal, whose label has another colour than the ring.
+fn adds_vote(index: usize, rings: &Rings, round: usize, present: &Present) -> bool {
+    let sender = present.flights[index].transit.from;
+    let awaited = rings.awaited_senders.get(round);
+    let label_hue = label_of(present, index).and_then(|label| label.hue);
+    let hues = label_hue.zip(rings.rounds[round].hue);
+    awaited.is_none_or(|senders| senders.contains(&sender))
+        && hues.is_none_or(|(own, ring)| own == ring)
+}
+
+/// Returns the slot that the flight with this index will fill in a ring that is waiting for it.
+fn slot_of(index: usize, own: &Rings, round: usize, present: &Present) -> Option<u32> {
+    let ring = &own.rounds[round];
+    let transit = present.flights[index].transit;
+    if ring.inputs.iter().any(|input| input.from.is_some()) {
+        let mut inputs = ring.inputs.iter();
+        let reserved = inputs.position(|input| {
+            input.from == Some(transit.from) && input.source == InputSource::Awaited
+        });
+        return reserved.map(|slot| slot as u32);
+    }
+    let takes_a_slot = |other: &Transit| {
+        if other.kind == transit.kind {
+            return other.label == transit.label;
+        }
+        ring.counts_kind(present.kinds[usize::from(other.kind)].name) && ring.awaits(other.label)
+    };
+    // The flights are in the order of their arrival, unless they are too many to be sorted.
+    let earlier = present.flights[..index].iter().enumerate();
+    let earlier = earlier.filter(|(position, other)| {
+        other.transit.to == transit.to
+            && other.lost.is_none()
+            && takes_a_slot(&other.transit)
+            && adds_vote(*position, own, round, present)
+    });
+    let slot = ring.held + earlier.count() as u32;
+    (slot < ring.needed).then_some(slot)
+}
+
 /// Returns the vector of length 1 from one point towards another.
 fn direction(from: Point, to: Point) -> Point {
     let length = from.distance(to).max(0.001);
@@ -207,29 +268,26 @@ impl Token<'_> {
         if self.fraction <= TURN || !is_arriving || !shows_rings || view.is_resting {
             return 0.0;
         }
-        let rounds = &rings[transit.to.index()].rounds;
-        let kind = present.kinds[usize::from(transit.kind)].name;
-        let mut candidates = rounds.iter();
-        let found =
-            candidates.position(|ring| ring.kind.name == kind && ring.awaits(transit.label));
-        let Some(round) = found else { return 0.0 };
-        // The flights are in the order of their arrival, unless they are too many to be sorted.
-        let earlier = present.flights[..index].iter().filter(|other| {
-            other.transit.to == transit.to
-                && other.transit.kind == transit.kind
-                && other.transit.label == transit.label
-                && other.lost.is_none()
-        });
-        let slot = rounds[round].held + earlier.count() as u32;
-        if slot >= rounds[round].needed {
+        let Some(own) = rings.get(transit.to.index()) else {
             return 0.0;
-        }
+        };
+        let rounds = &own.rounds;
+        let kind = present.kinds[usize::from(transit.kind)].name;
+        let found = rounds.iter().enumerate().position(|(round, ring)| {
+            ring.counts_kind(kind)
+                && ring.awaits(transit.label)
+                && adds_vote(index, own, round, present)
+        });
+        let Some(round) = found else { return 0.0 };
+        let Some(slot) = slot_of(index, own, round, present) else {
+            return 0.0;
+        };
         let place = layout.nodes[transit.to.index()];
         if place.radius < MIN_RINGED_RADIUS {
             return 0.0;
         }
-        let track = track(place, recipient.client, round, rounds.len());
-        let goal = direction(place.at, track.slot(slot, rounds[round].needed));
+        let track = track_of(place, recipient.client, rounds, round);
+        let goal = direction(place.at, track.slot(slot, slot_count(&rounds[round])));
         let on_link = self.lane.at(self.fraction);
         let start = direction(place.at, on_link);
         // The vote goes around the node, by way of the direction halfway between the two. The small
@@ -252,7 +310,7 @@ impl Token<'_> {
     /// Draws the tail, which shows the direction. A message that does not move has its path instead.
     fn draw_tail(&self, scene: &mut Scene, view: &StageView<'_>, radius: f32, approach: f32) {
         if view.reduced_motion || self.flight.arrives_at == Time::NEVER {
-            return self.trail(scene, view);
+            return self.draw_path(scene, view);
         }
         let head = self.position();
         let length = self.lane.at(0.0).distance(self.lane.at(1.0)).max(1.0);

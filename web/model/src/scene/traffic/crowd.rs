@@ -1,14 +1,12 @@
-//! Draws many messages in few paths: as dots with trails, which shrink to faint strokes.
+//! Draws more messages than one can follow, as dots.
+//!
+//! All dots of one style form a single path, because a canvas paints a few long paths much faster
+//! than many short ones.
 
 use crate::geometry::Point;
 use crate::scene::lane::Lane;
 use crate::scene::{Ink, Scene, Seg};
 use std::f32::consts::TAU;
-
-/// More messages than this are strokes without a dot.
-const MAX_DOTS: usize = 128;
-/// The shortest trail, as a fraction of its lane.
-const MIN_TRAIL: f32 = 0.15;
 
 /// What the messages of one path have in common.
 #[derive(Clone, Copy, PartialEq)]
@@ -19,36 +17,28 @@ pub(in crate::scene) struct Style {
     pub is_held: bool,
 }
 
+/// The messages of one style.
+struct Group {
+    style: Style,
+    lanes: Vec<Seg>,
+    dots: Vec<Seg>,
+}
+
 /// The messages that are too many for glyphs.
 pub(in crate::scene) struct Crowd {
-    /// The radius of a dot. It also sets the weight of the trails.
     radius: f32,
-    has_dots: bool,
-    /// The length of a trail, as a fraction of its lane; `None` for the whole lane.
-    trail: Option<f32>,
-    /// The trails and the dots of each style.
-    paths: Vec<(Style, Vec<Seg>, Vec<Seg>)>,
+    /// Whether each dot lies on a line from its sender to its recipient, since it does not move.
+    shows_lanes: bool,
+    groups: Vec<Group>,
 }
 
 impl Crowd {
-    /// With one message for each node, trails reach back to the sender, so a broadcast is a star.
-    pub(in crate::scene) fn new(messages: usize, nodes: usize, reduced_motion: bool) -> Self {
-        let count = messages.max(1) as f32;
-        Self {
-            radius: (20.0 / count.max(nodes as f32).sqrt()).min(4.0),
-            has_dots: messages <= MAX_DOTS,
-            trail: (!reduced_motion).then_some((nodes as f32 / count).max(MIN_TRAIL)),
-            paths: Vec::new(),
-        }
-    }
-
-    /// Returns a crowd of bare dots. With reduced motion, each dot lies on its whole path.
-    pub(in crate::scene) fn of_dots(messages: usize, reduced_motion: bool) -> Self {
+    /// Returns an empty crowd, with dots of the right size for this many messages.
+    pub(in crate::scene) fn new(messages: usize, shows_lanes: bool) -> Self {
         Self {
             radius: (19.0 / (messages.max(1) as f32).sqrt()).clamp(1.3, 3.0),
-            has_dots: true,
-            trail: (!reduced_motion).then_some(0.0),
-            paths: Vec::new(),
+            shows_lanes,
+            groups: Vec::new(),
         }
     }
 
@@ -60,62 +50,50 @@ impl Crowd {
         style: Style,
         is_square: bool,
     ) -> Point {
-        let known = self.paths.iter().position(|path| path.0 == style);
+        let known = self.groups.iter().position(|group| group.style == style);
         let index = known.unwrap_or_else(|| {
-            self.paths.push((style, Vec::new(), Vec::new()));
-            self.paths.len() - 1
+            self.groups.push(Group {
+                style,
+                lanes: Vec::new(),
+                dots: Vec::new(),
+            });
+            self.groups.len() - 1
         });
-        let (_, trails, dots) = &mut self.paths[index];
+        let Group { lanes, dots, .. } = &mut self.groups[index];
         let head = lane.at(fraction);
         let r = self.radius * if style.is_faint { 0.7 } else { 1.0 };
-        match self.trail {
-            None => trails.extend(lane.part(0.0, 1.0)),
-            Some(0.0) => {}
-            Some(length) => {
-                let tail = (fraction - length).max(0.0);
-                trails.extend(if self.has_dots {
-                    lane.part(tail, fraction)
-                } else {
-                    [Seg::Move(lane.at(tail)), Seg::Line(head)]
-                });
-            }
+        if self.shows_lanes {
+            lanes.extend(lane.part(0.0, 1.0));
         }
-        if self.has_dots && is_square {
+        if is_square {
             dots.push(Seg::Move(head.offset(r, r)));
             for (x, y) in [(-r, r), (-r, -r), (r, -r), (r, r)] {
                 dots.push(Seg::Line(head.offset(x, y)));
             }
-        } else if self.has_dots {
+        } else {
             dots.extend([Seg::Move(head.offset(r, 0.0)), Seg::Arc(head, r, 0.0, TAU)]);
         }
         head
     }
 
-    /// Draws the trails and the dots, with the first messages on top.
+    /// Draws the dots, with the first messages on top.
     pub(in crate::scene) fn draw(self, scene: &mut Scene) {
         // A line of less than a pixel is much cheaper to paint without a GPU.
         let width = (self.radius * 0.4).max(0.8);
-        let alpha = match self.trail {
-            Some(_) => 0.42 + self.radius * 0.03,
-            None => 0.1 + self.radius * 0.07,
-        };
-        for (style, trails, dots) in self.paths.into_iter().rev() {
+        for Group { style, lanes, dots } in self.groups.into_iter().rev() {
             let weight = if style.is_faint { 0.35 } else { 1.0 };
-            if !trails.is_empty() {
-                let trails = scene.path(trails, None, Some((style.ink, width)));
-                trails.faded(alpha * weight);
+            if self.shows_lanes {
+                let lanes = scene.path(lanes, None, Some((style.ink, width)));
+                lanes.faded((0.1 + self.radius * 0.07) * weight);
                 if style.is_held {
-                    trails.dashed();
+                    lanes.dashed();
                 }
             }
-            if self.has_dots {
-                let edge = style.is_lie.then_some((Ink::Bad, width));
-                // Bare dots are the background of the messages that are drawn in full.
-                let strength = if self.trail == Some(0.0) { 0.6 } else { 1.0 };
-                scene
-                    .path(dots, Some(style.ink), edge)
-                    .faded(weight * strength);
-            }
+            let edge = style.is_lie.then_some((Ink::Bad, width));
+            // Moving dots are the background of the messages that are drawn in full.
+            let strength = if self.shows_lanes { 1.0 } else { 0.6 };
+            let dots = scene.path(dots, Some(style.ink), edge);
+            dots.faded(weight * strength);
         }
     }
 }
