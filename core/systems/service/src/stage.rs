@@ -176,10 +176,6 @@ fn queue(mut cells: Vec<Cell>, length: usize, capacity: Option<u32>) -> Cells {
         let free = Cell::new("", Hue::SLATE, Fill::Empty, t!("free place").into());
         cells.resize(slots.max(cells.len()), free);
     }
-    let note = match cells.is_empty() {
-        true => Text::from(t!("queue empty")).or(t(text!("card" | "empty"))),
-        false => Text::default(),
-    };
     // The oldest requests are abandoned first, so the label is placed next to them.
     let mut label = Text::default();
     if cells.iter().any(|cell| cell.flag.is_some()) {
@@ -189,7 +185,6 @@ fn queue(mut cells: Vec<Cell>, length: usize, capacity: Option<u32>) -> Cells {
         label,
         cells,
         more,
-        note,
         ..Cells::default()
     }
 }

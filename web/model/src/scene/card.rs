@@ -1,6 +1,7 @@
 //! A node as a card: its outline, its title and tags, and as many rows as there is room for.
 
 mod cells;
+pub(super) mod outline;
 mod rows;
 mod status;
 mod traitor;
@@ -15,7 +16,7 @@ use super::measure::abridged;
 use super::node::last_received;
 use super::pen::{FittedText, Pen};
 use super::stage_view::StageView;
-use super::{Align, Ink, Mark, Scene, node, timer};
+use super::{Align, Ink, Mark, Scene, node};
 use crate::geometry::{Rect, at, rect};
 use crate::run::board::Change;
 use crate::run::present::Present;
@@ -288,7 +289,7 @@ fn local_view<'a>(
 
 /// Draws one card in a rectangle.
 pub(super) fn draw(scene: &mut Scene, card: &Card, place: Rect, style: &CardStyle<'_>) {
-    outline(scene, card, place, &style.status);
+    outline::draw(scene, card, place, &style.status);
     let inner = rect(
         place.x + PAD,
         place.y,
@@ -341,34 +342,6 @@ fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
             painter.fact(scene, fact, Rect { h, ..room });
         }
         (room.y, room.h) = (room.y + h, room.h - h);
-    }
-}
-
-pub(super) fn outline(scene: &mut Scene, card: &Card, place: Rect, status: &Status<'_>) {
-    if status.selected {
-        let ring = Some((Ink::Accent, 2.0));
-        scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, Some(Ink::Wash), ring);
-    } else if status.involved {
-        let ring = Some((Ink::Accent, 1.5));
-        (scene.rounded_rect(place.inflate(3.5), CORNER + 3.0, None, ring)).dashed();
-    }
-    let (fill, edge) = match () {
-        () if status.down => (Ink::Client, (Ink::Bad, 1.25)),
-        () if status.byzantine => (Ink::Traitor, (Ink::Observer, 1.5)),
-        () if card.central => (Ink::Node, (Ink::Ink, 2.0)),
-        () => (Ink::Node, (Ink::Edge, 1.0)),
-    };
-    let outline = scene.rounded_rect(place, CORNER, Some(fill), Some(edge));
-    if status.down || status.silent {
-        outline.dashed();
-    }
-    if status.paused {
-        node::pause_sign(scene, at(place.right() - 2.0, place.y), 7.0);
-    }
-    if let Some(left) = status.timeout {
-        let inset = if status.paused { 19.0 } else { 3.0 };
-        let corner = at(place.right() - inset, place.y - 1.0);
-        timer::pie(scene, corner, timer::RADIUS - 1.0, left);
     }
 }
 

@@ -6,6 +6,7 @@ use super::{Align, Ink, Scene};
 use crate::geometry::at;
 use crate::run::present::Present;
 use quorumscope_engine::model::stage::{Text, Tone};
+use quorumscope_engine::t;
 
 /// The height of the headline.
 pub(super) const HEIGHT: f32 = 20.0;
@@ -65,7 +66,9 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &Stag
         value.draw(scene, at(x + VALUE_GAP, CENTRE_Y), Align::Start);
     }
     let fitted = Pen::NOTE.fit(&heading, room - taken);
-    if let Some(heading) = fitted.filter(|_| is_urgent || !view.is_figure) {
+    // The page and an export name the system themselves, so only a variant's title says more.
+    let names_variant = !view.is_figure && heading.full != t(present.spec.title);
+    if let Some(heading) = fitted.filter(|_| is_urgent || names_variant) {
         heading.draw(scene, at(MARGIN, CENTRE_Y), Align::Start);
     }
 }

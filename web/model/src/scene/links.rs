@@ -20,10 +20,14 @@ use quorumscope_engine::t;
 
 /// With more servers, a link is selected only by a drag between its nodes.
 const MAX_MESH_NODES: usize = 16;
+/// The links of a mesh of cards are drawn if they are no more than those among five nodes.
+const MAX_MESH_LINES: usize = 10;
 /// The maximum number of link faults drawn.
 const MAX_FAULTS: usize = 120;
 /// The same, in a figure that shows a violation.
 const MAX_BESIDE_CONFLICT: usize = 4;
+/// If more links than this have the same fault, only one names it, and the others are faint.
+const MAX_NAMED_ALIKE: usize = 3;
 /// The pointer tolerance around a line.
 const HIT_RADIUS: f32 = 6.0;
 
@@ -43,12 +47,9 @@ pub(super) fn draw(
     (layout, view): (&Layout, &StageView<'_>),
     taken: &mut Vec<Rect>,
 ) {
-    let hub = present
-        .node_panel(view.viewer())
-        .and_then(|node_panel| node_panel.hub);
     // A schematic that fills the room between its nodes has lines of its own.
     if layout.schematic.is_none_or(|filled| filled.w == 0.0) {
-        draw_lines(scene, present, layout, hub);
+        draw_lines(scene, present, layout, view);
     }
     if view.viewpoint.is_none() {
         let faults = link_faults(present);
@@ -57,8 +58,16 @@ pub(super) fn draw(
             && view.is_resting
             && faults.len() > MAX_BESIDE_CONFLICT
             && (present.board.conflict.as_ref()).is_some_and(|own| !own.facts.is_empty());
-        for (from, to, fault) in faults.into_iter().filter(|_| !is_background) {
-            draw_fault(scene, layout, (from, to), fault, taken);
+        let mut named = Vec::new();
+        for &(from, to, fault) in faults.iter().filter(|_| !is_background) {
+            let alike = faults.iter().filter(|other| other.2 == fault).count();
+            let is_one_of_many = alike > MAX_NAMED_ALIKE;
+            let lane = Lane::between(layout, from, to);
+            if let Some(lane) = lane.filter(|_| is_one_of_many && named.contains(&fault)) {
+                draw_unnamed_fault(scene, lane, fault, Target::Link(from, to));
+            } else if draw_fault(scene, layout, (from, to), fault, taken) {
+                named.push(fault);
+            }
         }
         for (from, to) in &present.one_way {
             draw_fault(scene, layout, (*from, *to), LinkFaultKind::Cut, taken);
@@ -129,18 +138,21 @@ fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
     others.map(|node| (hub, node)).collect()
 }
 
-/// Makes links selectable, and draws the working ones of a topology: declared links, or
-/// tiers that form a tree, or would without a redundant node. A mesh would say nothing.
-fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option<NodeId>) {
-    let pairs = hub.map_or_else(|| pairs(present, layout), |it| star(it, present.servers()));
+/// Makes links selectable, and draws the working ones: declared links, a small mesh, and tiers that
+/// form a tree or would do so without a redundant node. A large mesh would only hide the messages.
+fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
+    let hub = present.node_panel(view.viewer()).and_then(|panel| panel.hub);
+    let pairs = hub.map_or_else(|| pairs(present, layout), |hub| star(hub, present.servers()));
     let Arrangement { flow, links, tiers } = &present.board.arrangement;
     let is_tree = pairs.len() < present.board.arrangement.slots().count();
     let is_narrow =
         |tier: &Vec<Group>| tier.iter().map(|it| it.slots.len()).sum::<usize>() <= MAX_REDUNDANT;
     let is_chain = tiers.len() > 2 && tiers.windows(2).all(|pair| pair.iter().any(is_narrow));
+    let has_only_cards = !layout.cards.is_empty() && layout.panel.or(layout.schematic).is_none();
+    let is_small_mesh = *flow == Flow::Ring && has_only_cards && pairs.len() <= MAX_MESH_LINES;
     // The links between nodes with rings lie under all else, so `network` has drawn them already.
-    let is_topology =
-        !layout.has_rings && (links.is_some() || *flow != Flow::Ring && (is_tree || is_chain));
+    let is_topology = !layout.has_rings
+        && (links.is_some() || is_small_mesh || *flow != Flow::Ring && (is_tree || is_chain));
     let alpha = match pairs.len() {
         41.. => 0.14,
         // In a schematic, the links are a part of the point.
@@ -155,11 +167,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, hub: Option
             let link = Target::Link(from, to);
             scene.hit_line(lane.at(half), lane.at(half + 0.5), HIT_RADIUS, link);
         }
-        let side = |node: NodeId| present.actors[node.index()].status.side;
-        let passes = |ends: &(NodeId, NodeId)| *ends == (from, to) || *ends == (to, from);
-        let partitioned = side(from).zip(side(to)).is_some_and(|(a, b)| a != b);
-        let partitioned = partitioned && !present.one_way.iter().any(passes);
-        if is_topology && !partitioned && !cut_both_ways(present, from, to) {
+        if is_topology && network::is_shown(present, view, from, to) {
             (scene.path(lane.up_to(1.0), None, Some((Ink::Edge, 1.0)))).faded(alpha);
         }
     }
@@ -281,19 +289,33 @@ fn fault_look(fault: LinkFaultKind) -> (Ink, &'static str) {
     }
 }
 
-/// Draws one direction of a faulty link as a labelled, dashed arrow.
+/// Draws one of many links with the same fault. Strong arrows would hide the messages on them.
+fn draw_unnamed_fault(scene: &mut Scene, lane: Lane, fault: LinkFaultKind, target: Target) {
+    if fault == LinkFaultKind::Cut {
+        network::draw_cut(scene, lane);
+    } else {
+        let stroke = Some((fault_look(fault).0, 1.0));
+        scene.path(lane.up_to(1.0), None, stroke).dashed().faded(0.5);
+        scene.path(lane.head(), None, stroke).faded(0.5);
+    }
+    scene.hit_line(lane.at(0.3), lane.at(0.9), HIT_RADIUS, target);
+    scene.hit_disc(lane.at(FAULT_LABEL_AT[0]), 10.0, target);
+}
+
+/// Draws one direction of a faulty link as a labelled arrow, which is broken if the link is cut.
+/// Returns whether the label had room.
 pub(super) fn draw_fault(
     scene: &mut Scene,
     layout: &Layout,
     (from, to): (NodeId, NodeId),
     fault: LinkFaultKind,
     taken: &mut Vec<Rect>,
-) {
+) -> bool {
     let Some(lane) = Lane::between(layout, from, to) else {
-        return;
+        return false;
     };
     let (ink, label) = fault_look(fault);
-    if fault == LinkFaultKind::Cut && layout.has_rings {
+    if fault == LinkFaultKind::Cut {
         network::draw_cut(scene, lane);
         taken.push(Rect::from_center(lane.at(0.5), (22.0, 22.0)));
     } else {
@@ -305,7 +327,8 @@ pub(super) fn draw_fault(
     let anchors = FAULT_LABEL_AT.map(|fraction| lane.at(fraction));
     let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
     let anchor = free.unwrap_or(anchors[0]);
-    if free.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS {
+    let is_named = free.is_some() && layout.nodes[to.index()].radius >= MIN_NAMED_RADIUS;
+    if is_named {
         taken.push(place(anchor));
         scene.text(anchor, label, SMALL, ink, Align::Middle);
     }
@@ -316,6 +339,7 @@ pub(super) fn draw_fault(
         Target::Link(from, to),
     );
     scene.hit_disc(anchor, 10.0, Target::Link(from, to));
+    is_named
 }
 
 /// The selected link: a broad band, and an arrow for its direction.

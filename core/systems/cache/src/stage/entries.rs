@@ -85,9 +85,6 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
         }
         entries.more = edge.entries.len() - entries.more;
     }
-    if entries.cells.is_empty() {
-        entries.note = t(text!("card" | "empty")).into();
-    }
     let lifetime = match settings.lifetime() {
         Some(span) if settings.coherence == Coherence::Lease && span == settings.lease => {
             t!("lease {time}", time = duration(span))

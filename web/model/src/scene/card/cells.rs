@@ -139,6 +139,12 @@ pub(super) fn draw(
         x += if count_first { 0.0 } else { count.width };
         count.draw(scene, anchor, Align::Start);
     }
+    if total == 0 && row.note.is_empty() {
+        // An empty place shows where the first entry will stand, and needs no word.
+        let place = rect(x, middle(0) - HEIGHT / 2.0, HEIGHT.min(room), HEIGHT);
+        let edge = Some((Ink::Faint, 1.0));
+        (scene.rounded_rect(place.inflate(-0.75), 3.5, None, edge)).dashed();
+    }
     if let Some(note) = Pen::NOTE.fit(&row.note, bounds.right() - x - GAP) {
         match total {
             0 => note.draw(scene, at(x, middle(0)), Align::Start),

@@ -8,6 +8,7 @@ use crate::scene::layout::Layout;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Ink, Scene, Seg};
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Flow;
 
 /// With more clients than this, their links would hide those of the servers.
 const MAX_LINKED_CLIENTS: usize = 2;
@@ -21,14 +22,13 @@ pub(in crate::scene) fn draw(
     layout: &Layout,
     view: &StageView<'_>,
 ) {
-    let mut links = pairs(present, view);
+    let mut links = pairs(present, layout, view);
     let alpha = match links.len() {
         0..=12 => 0.4,
         13..=30 => 0.28,
         _ => 0.14,
     };
-    // A single node does not know which links have failed.
-    links.retain(|(from, to)| view.viewpoint.is_some() || is_working(present, *from, *to));
+    links.retain(|(from, to)| is_shown(present, view, *from, *to));
     let lines = links.iter().flat_map(|(from, to)| {
         let [start, end] = [from, to].map(|node| layout.nodes[node.index()]);
         let link = Lane::between_rings(layout, start, end, 0.0);
@@ -45,11 +45,15 @@ pub(in crate::scene) fn draw(
 }
 
 /// Returns the pairs of nodes that exchange messages in the normal case.
-fn pairs(present: &Present, view: &StageView<'_>) -> Vec<(NodeId, NodeId)> {
+fn pairs(present: &Present, layout: &Layout, view: &StageView<'_>) -> Vec<(NodeId, NodeId)> {
     let (servers, clients) = present.actors.split_at(present.servers());
     let hub = present
         .node_panel(view.viewer())
         .and_then(|panel| panel.hub);
+    let arrangement = &present.board.arrangement;
+    if arrangement.links.is_some() || arrangement.flow != Flow::Ring {
+        return super::pairs(present, layout);
+    }
     let mut pairs = Vec::new();
     if servers.len() <= MAX_MESH_NODES {
         for (index, server) in servers.iter().enumerate() {
@@ -72,7 +76,12 @@ fn pairs(present: &Present, view: &StageView<'_>) -> Vec<(NodeId, NodeId)> {
     pairs
 }
 
-fn is_working(present: &Present, from: NodeId, to: NodeId) -> bool {
+/// Returns whether a link is drawn as working. A crashed node has lost its links.
+pub(super) fn is_shown(present: &Present, view: &StageView<'_>, from: NodeId, to: NodeId) -> bool {
+    // A single node does not know which links have failed.
+    if view.viewpoint.is_some() {
+        return true;
+    }
     let [one, other] = [from, to].map(|node| present.actors[node.index()].status);
     let sides = one.side.zip(other.side);
     let is_one_way = present.one_way.contains(&(from, to)) || present.one_way.contains(&(to, from));

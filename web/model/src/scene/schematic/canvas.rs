@@ -18,7 +18,7 @@ use crate::scene::traffic::{flight_hue, progress};
 use crate::scene::{Align, Ink, Mark, Scene, queue};
 use crate::ui::Target;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::shape::{CROSS, DIAMOND};
+use quorumscope_engine::model::shape::DIAMOND;
 use quorumscope_engine::model::stage::{Card, Hue, MessageLabel, Text};
 use quorumscope_engine::t;
 use quorumscope_engine::world::InFlight;
@@ -100,7 +100,10 @@ impl<'a> Canvas<'a> {
 
     /// Draws the box of a node, with what was done to it.
     pub(super) fn frame(&mut self, node: &Node<'_>, bounds: Rect) {
-        // The colours inside need their usual background, so a traitor has only its tag.
+        // The colours inside need their usual background, so a traitor has only a rim of spikes.
+        if node.status.byzantine && !node.status.down {
+            card::outline::spikes(self.above, bounds.inflate(2.0));
+        }
         let status = Status {
             byzantine: false,
             // Every request starts a timeout, and only one that may expire is worth a ring.
@@ -110,11 +113,7 @@ impl<'a> Canvas<'a> {
                 .filter(|left| *left < if node.ids.len() > 1 { 0.3 } else { 0.7 }),
             ..node.status.clone()
         };
-        card::outline(self.above, node.card, bounds, &status);
-        if status.down {
-            self.above
-                .rounded_rect(bounds.inflate(-1.0), 6.0, Some(Ink::BadWash), None);
-        }
+        card::outline::draw(self.above, node.card, bounds, &status);
         self.above.hit_rect(node.bounds, Target::Node(node.ids[0]));
     }
 
@@ -407,15 +406,10 @@ pub(super) fn glyph(
     middle: Point,
     radius: f32,
 ) -> &mut Mark {
-    match form {
-        DIAMOND => scene.polygon(
-            middle,
-            radius * 0.85,
-            &shape(form),
-            Some(Ink::Node),
-            Some((ink, 2.0)),
-        ),
-        CROSS => scene.polygon(middle, radius, &shape(form), Some(Ink::Bad), None),
-        _ => scene.polygon(middle, radius * 1.06, &shape(form), Some(ink), None),
+    if form == DIAMOND {
+        let edge = Some((ink, 2.0));
+        scene.polygon(middle, radius * 0.85, &shape(form), Some(Ink::Node), edge)
+    } else {
+        scene.polygon(middle, radius * 1.06, &shape(form), Some(ink), None)
     }
 }

@@ -204,7 +204,11 @@ fn the_shuffle_stays_and_a_lost_task_moves_to_a_copy() {
         said.contains("map 3 on DN3: lost. map 3 on DN1: Deer 1, Bear 1, Car 1."),
         "{said}"
     );
-    assert_eq!(strokes(&present, Ink::Bad), 2, "one arrow with its head");
+    assert_eq!(
+        strokes(&present, Ink::Bad),
+        2 + 4,
+        "one arrow with its head, and the cross of the crashed node"
+    );
 }
 
 #[test]
@@ -439,15 +443,15 @@ fn a_receive_buffer_has_its_name_where_there_is_room() {
 }
 
 #[test]
-fn the_generals_keep_an_arrow_for_each_order() {
-    for (ms, attack, retreat) in [(1, 0, 0), (99, 3, 0), (200, 7, 2)] {
+fn the_generals_keep_a_spoke_for_each_order_of_a_traitor() {
+    for (ms, attack, retreat) in [(99, 0, 0), (200, 0, 2)] {
         let present = run("four-generals-liar", &json!({}), ms);
         let arrows = &data::<Arrows>(&present).received;
         assert_eq!(
             [0, 1].map(|order| arrows.iter().filter(|(.., kind)| *kind == order).count()),
             [attack, retreat]
         );
-        assert_eq!(strokes(&present, Ink::Kind(Hue::ORANGE.0)), 2 * retreat);
+        assert_eq!(strokes(&present, Ink::Kind(Hue::ORANGE.0)), retreat);
     }
 }
 
