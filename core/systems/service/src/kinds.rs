@@ -78,8 +78,9 @@ declare!(
     )
     .titled(text!("rejection"))
     .with_article("a rejection")
-    .hue(Hue::RED)
-    .shape(shape::CROSS);
+    // A red cross would look like the mark of a failed request.
+    .hue(Hue::PURPLE)
+    .shape(shape::TRIANGLE_DOWN);
 
     pub(crate) const PROBE: Kind =
         Kind::new(text!("probe"), 'P', View, "tests whether a server is alive")
@@ -143,5 +144,5 @@ declare!(
     )
     .with_article("a ready message")
     .hue(ROUTINE)
-    .shape(shape::TRIANGLE_DOWN);
+    .shape(shape::HEXAGON);
 );

@@ -5,7 +5,7 @@ mod plan;
 mod shuffle;
 mod words;
 
-use super::arrows::arrow;
+use super::arrow;
 use super::canvas::{Canvas, Node, glyph, plain_key};
 use super::chip::Chip;
 use super::{Picture, arrange, at_most, sample};
@@ -20,6 +20,7 @@ use crate::scene::pen::{Pen, observer_icon};
 use crate::scene::{Align, Ink, Scene};
 use crate::ui::Target;
 use plan::{Grid, Place, Plan};
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::{Job, Task, TaskState};
 use quorumscope_engine::model::shape::{CROSS, DOT};
 use quorumscope_engine::model::stage::{Arrangement, Flow, Text, Tone};
@@ -122,7 +123,7 @@ impl Picture for Job {
         let sized = |middle| Rect::from_center(middle, (18.0, 12.0));
         vec![
             plain_key(t!("control message"), DOT),
-            Key::new(t!("data"), &|scene, middle| {
+            Key::new(t!("data, with a stripe for each word"), &|scene, middle| {
                 words::stripes(scene, SAMPLE, sized(middle), 1.0);
             }),
         ]
@@ -191,6 +192,15 @@ fn draw_lane(
         share.max(replicas.len()),
         words::block_width(job),
     );
+    if !is_down {
+        let awaited = (replicas.len()..share).filter(|_| job.is_storing);
+        let blocks = awaited.map(|index| grid.chip(index));
+        for place in blocks.chain(idle_columns(job, plan, id)) {
+            let edge = Some((Ink::Faint, 1.0));
+            let outline = canvas.below.rounded_rect(place, 4.0, None, edge);
+            outline.dashed().faded(0.6);
+        }
+    }
     let mut reads = Vec::new();
     for (index, replica) in replicas.iter().enumerate() {
         let maps = job
@@ -222,6 +232,17 @@ fn draw_lane(
     for (block, map, is_remote) in reads {
         draw_read(canvas.above, block, map, is_remote);
     }
+}
+
+/// Returns the places where a DataNode's map and reduce tasks will stand, while it has none. Their
+/// outlines show that the node has room for work, which an empty lane would not.
+fn idle_columns(job: &Job, plan: &Plan, node: NodeId) -> impl Iterator<Item = Rect> {
+    let columns = [(plan::MAP, false), (plan::REDUCE, true)].into_iter();
+    let idle = columns.filter(move |(_, is_reduce)| {
+        let mut tasks = job.tasks.iter();
+        !tasks.any(|task| task.node == node && task.is_reduce == *is_reduce)
+    });
+    idle.map(move |(column, _)| plan.cell(node, column))
 }
 
 /// Draws the line from a block to its map task. A remote read begins with a dot, at the corner that

@@ -21,7 +21,7 @@ use plan::{Part, Plan};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::{Ending, Machine, Queues, Uptime};
-use quorumscope_engine::model::shape::{CROSS, DIAMOND, DOT};
+use quorumscope_engine::model::shape::{CROSS, DIAMOND, DOT, TRIANGLE_DOWN};
 use quorumscope_engine::model::stage::{Arrangement, Flow, Hue};
 use quorumscope_engine::{t, text};
 use std::f32::consts::TAU;
@@ -135,8 +135,9 @@ impl Picture for Queues {
             sample(
                 t!("a request, a response and a rejection"),
                 &|scene, middle| {
-                    for (place, form) in three(middle).zip([DOT, DIAMOND, CROSS]) {
-                        glyph(scene, (form, blue), place, 8.0);
+                    let rejection = (TRIANGLE_DOWN, ink(Hue::PURPLE));
+                    for (place, look) in three(middle).zip([(DOT, blue), (DIAMOND, blue), rejection]) {
+                        glyph(scene, look, place, 8.0);
                     }
                 },
             ),
@@ -356,7 +357,7 @@ fn position(message: &Message<'_>, from: End<'_>, to: End<'_>) -> Point {
             lane.at(along)
                 .offset((-covered).max(0.0), (along - 1.0) * queue.h * 0.8)
         }
-        (CROSS, Some((_, part)), _) if !is_hindered => lane
+        (TRIANGLE_DOWN, Some((_, part)), _) if !is_hindered => lane
             .at(lane.inset(fraction, 8.0))
             .offset(0.0, -4.0 * part.pitch * fraction * (1.0 - fraction)),
         _ => lane.at(lane.inset(fraction, 4.0)),

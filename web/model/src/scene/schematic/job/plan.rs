@@ -9,9 +9,9 @@ use quorumscope_engine::model::schematic::{Job, Task};
 
 /// Indices into [`Plan::columns`].
 pub(super) const STORE: usize = 0;
-const MAP: usize = 1;
+pub(super) const MAP: usize = 1;
 const SHUFFLE: usize = 2;
-const REDUCE: usize = 3;
+pub(super) const REDUCE: usize = 3;
 /// The room before each column and its usual width, as fractions of a lane without its name.
 const COLUMNS: [(f32, f32); 4] = [(0.005, 0.31), (0.035, 0.21), (0.01, 0.17), (0.01, 0.24)];
 /// The least width in which the paths of the shuffle can be told apart.
