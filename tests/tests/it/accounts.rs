@@ -100,7 +100,7 @@ fn a_lookup_without_an_answer_is_not_told_as_a_slow_one() {
         scenario("{ protocol: chord, seed: 707, faults: [{ at_ms: 750, do: crash, node: 3 }] }");
     assert_in_order(
         &reason(&run),
-        &["9 lookups were answered", "1 lookup got no answer"],
+        &["1 of 10 lookups got no answer.", "N24 crashed"],
     );
 }
 
@@ -154,7 +154,10 @@ fn one_dropped_message_is_one_step_and_a_loss() {
         at_the_drop(&run),
         ["The messenger of general 0 is captured, which general 0 cannot see."]
     );
-    assert_in_order(&reason(&run), &["the loss of one message"]);
+    assert_in_order(
+        &reason(&run),
+        &["One message from general 0 to general 1 was lost."],
+    );
     let inferred = scenario(
         "{ protocol: election, latency: 40, script: [{ at_ms: 10, do: tamper, from: 0, to: 1, how: drop }] }",
     );
@@ -167,7 +170,7 @@ fn a_delayed_message_is_named_as_a_delay() {
         "{ protocol: armies, latency: 40, settings: { acks: 2 },
            script: [{ at_ms: 90, do: tamper, from: 0, to: 1, how: delay, extra_ms: 2000 }] }",
     );
-    assert_in_order(&reason(&run), &["the delay of one message by 2 s"]);
+    assert_in_order(&reason(&run), &["One message", "was delayed by 2 s"]);
 }
 
 #[test]

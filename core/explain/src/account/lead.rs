@@ -245,7 +245,9 @@ fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
 /// Adds the most telling candidates before the point, until there are `most`.
 fn choose(chosen: &mut Vec<Step>, mut all: Vec<Candidate>, point: &Step, most: usize) {
     let is_in_time = |at: Time, rank: Rank| at < point.at || at == point.at && rank == Rank::Stress;
-    all.retain(|(rank, step)| is_in_time(step.at, *rank) && step.sentence != point.sentence);
+    all.retain(|(rank, step)| {
+        is_in_time(step.at, *rank) && !point.sentence.starts_with(&step.sentence)
+    });
     let all = sorted_by_key(all, |(rank, _)| *rank as u64);
     for rivals in all.chunk_by(|one, other| one.0 == other.0) {
         let rank = rivals[0].0;

@@ -34,7 +34,7 @@ fn a_read_that_overlaps_a_write_is_told_with_its_differing_replies() {
             "600 ms: Client 5 sends get x to all replicas as a read-only request",
             "740 ms: The replies differ",
             "1600 ms: Timeout. Client 5 sends get x again",
-            split,
+            "All 3 requests were answered.",
         ],
     );
     assert!(!account.contains("no reply"), "{account}");
@@ -55,7 +55,10 @@ fn a_read_that_a_traitor_splits_is_told_with_that_traitor() {
         ],
     );
     let split = "2 replies with x = A and 2 with x = B";
-    assert_in_order(&reason(&run), &[split, "ordered", "Replica 0 sent"]);
+    assert_in_order(
+        &reason(&run),
+        &["Replica 0 was a traitor", split, "ordered"],
+    );
     assert_in_order(&told(&run), &["read-only request", "differ", "Timeout"]);
 }
 

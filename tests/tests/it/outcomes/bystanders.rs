@@ -92,6 +92,15 @@ fn a_delay_in_one_direction_explains_a_clock_error_and_slewing_does_not() {
     );
 }
 
+#[test]
+fn a_slowdown_that_ends_after_the_violation_still_explains_it() {
+    let says = outcome_of(&json!({ "protocol": "clocks", "seed": 8976, "script": [
+        { "at_ms": 1990, "until_ms": 5515, "do": "slow", "from": 4, "extra_ms": 900 },
+        { "at_ms": 1379, "until_ms": 3162, "do": "isolate", "node": 2 }] }))
+    .says();
+    assert!(says.contains("900 ms in one direction"), "{says}");
+}
+
 /// A fault that takes one voter away, in milliseconds.
 #[derive(Clone, Copy)]
 struct Absence {

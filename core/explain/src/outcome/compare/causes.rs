@@ -13,6 +13,7 @@ use crate::outcome::explainer::Explainer;
 use crate::outcome::measure::{Fault, Record, violated_at};
 use crate::outcome::trials::Trials;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::check::assumptions::FaultAssumptions;
 use quorumscope_engine::check::property::{Property, PropertyStatus};
 use quorumscope_engine::fault::{ActionKind, FaultInjection, names};
 use quorumscope_engine::model::removable;
@@ -238,12 +239,21 @@ impl Inquiry<'_> {
     /// The replay without these actions, if the failure occurs in it: at all if it `is_curable`, or
     /// else in full.
     async fn recurrence(&self, others: &[Cause], is_curable: bool) -> Option<Record> {
-        let replay = self
-            .measure(&factors::lacking(self.scenario, others)?)
-            .await?;
+        let scenario = factors::lacking(self.scenario, others)?;
+        let mut replay = self.measure(&scenario).await?;
         let gain = gain(self.finding, self.run, &replay);
         gain.is_none_or(|(_, is_cure)| is_curable && !is_cure)
-            .then_some(replay)
+            .then_some(())?;
+        // The replay may have gone on beyond the end of the fault, but the ending quotes the
+        // assumption that is broken at the violation.
+        let violated = self.violated();
+        if let Some(at) = violated.and_then(|property| violated_at(&replay.properties, property))
+            && (replay.acted()).any(|fault| fault.action.until > Some(at))
+            && let Some(past) = self.trials.run_until(&scenario, at, &|_| false).await
+        {
+            replay.assumptions = FaultAssumptions::of(&*past);
+        }
+        Some(replay)
     }
 
     /// The settings that help, although the faults that the failure needs still act.

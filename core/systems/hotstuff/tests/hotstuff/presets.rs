@@ -41,7 +41,7 @@ fn basic_takes_90_ms_and_32_messages() {
         state(&*world, 2),
         json!({ "view": 2, "leader": 1, "high_qc_view": 1, "locked_view": 1, "voted_view": 1 })
     );
-    assert_outcome(&*world, "normal", "1 of 1 request");
+    assert_outcome(&*world, "normal", "The request was answered");
 }
 
 #[test]
@@ -192,6 +192,6 @@ fn a_timeout_is_blamed_on_the_leader_whose_turn_it_is() {
 fn a_slowed_leader_is_not_blamed_for_its_own_timer() {
     let slow = json!({ "at_ms": 1489, "do": "slow", "from": 2, "extra_ms": 1000 });
     let world = recorded(&json!({ "protocol": "hotstuff", "seed": 941, "script": [slow] }));
-    assert_outcome(&*world, "timeout-too-short", "slowdown");
+    assert_outcome(&*world, "timeout-too-short", "from replica 2 were delayed");
     assert!(!outcome::of(&*world).unwrap().says().contains("itself"));
 }

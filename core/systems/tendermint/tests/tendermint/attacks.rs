@@ -66,7 +66,7 @@ fn each_outcome_has_its_reason() {
         4,
     );
     for (document, kind, part) in [
-        (preset("normal"), "normal", "1 of 1 request"),
+        (preset("normal"), "normal", "The request was answered"),
         (
             preset("dead-proposer"),
             "tolerated",

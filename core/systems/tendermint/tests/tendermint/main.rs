@@ -124,7 +124,10 @@ fn a_proposer_whose_proposals_are_all_lost_is_replaced_for_that_fault() {
     for fault in [omit, cut] {
         let run = report_on(&document(json!({}), json!([fault])));
         let says = run["outcome"]["says"].as_str().unwrap();
-        assert!(says.starts_with("Validator 1 took over"), "{says}");
+        assert!(
+            says.contains("were lost from 0 ms until 100 ms. Validator 1 took over"),
+            "{says}"
+        );
     }
 }
 
