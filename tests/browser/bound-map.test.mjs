@@ -42,7 +42,7 @@ test('the line about 3f + 1 opens the map beside the sliders, a cell plays its w
   assert.match(await page.locator('.map-subject').innerText(), /^Messages per response .* under the attack “/);
   const saved = page.waitForEvent('download');
   await button(page, 'Save as CSV').click();
-  assert.match(await readFile(await (await saved).path(), 'utf8'), /^n,f,behaviour,seed,messages_per_answer,/);
+  assert.match(await readFile(await (await saved).path(), 'utf8'), /^\uFEFFn,f,behaviour,seed,messages_per_answer,/);
 
   await button(page, 'Decrease Quorum').click();
   await marked(page, 4, 1, 'violated');
