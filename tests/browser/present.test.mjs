@@ -30,7 +30,7 @@ const sentence = async (frame) => (await frame.locator('.sentence:not(.pending) 
 async function present(body, options = PROJECTOR) {
   const page = await openWithStills(`${SCRIPT}<main>${body}</main>`, options);
   await page.locator('quorumscope-run').first().waitFor();
-  await page.getByRole('link', { name: 'Present as slides', exact: true }).click();
+  await page.getByRole('link', { name: 'Present', exact: true }).click();
   await slide(page).locator('main[data-drawn="true"]').waitFor();
   return page;
 }
@@ -145,7 +145,7 @@ for (const [part, pattern] of [['program', /\.wasm$/], ['page', /preset=parallel
       const isOfSecond = /parallelism/.test(request.url() + request.frame().url());
       return isDown && isOfSecond ? route.abort() : route.continue();
     });
-    await page.getByRole('link', { name: 'Present as slides', exact: true }).click();
+    await page.getByRole('link', { name: 'Present', exact: true }).click();
     await slide(page).locator('main[data-drawn="true"]').waitFor();
     const steps = await stepCount(page);
     const still = page.locator('dialog .still:not([hidden])');

@@ -28,7 +28,7 @@ pub(crate) const STILLS: &str = "-primer.json";
 const LABELS: [&str; 20] = [
     "Primer",
     "Explore",
-    "Present as slides",
+    "Present",
     "Course",
     "Labs",
     "Contents",

@@ -96,7 +96,7 @@ pub(super) fn header(
     let present = match folder {
         FOLDER => format!(
             "<a class=\"present\" href=\"?quorumscope-present\" hidden>{}</a>\n",
-            edition.say("Present as slides")
+            edition.say("Present")
         ),
         _ => String::new(),
     };
