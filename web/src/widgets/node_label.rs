@@ -3,27 +3,19 @@
 use quorumscope_engine::model::stage::Text;
 use quorumscope_engine::t;
 use quorumscope_model::run::present::Actor;
-use quorumscope_model::run::regions;
+use quorumscope_model::run::{regions, rings};
 use quorumscope_model::scene::cut;
 use quorumscope_model::view::View;
 use quorumscope_model::visibility::Fact;
 
-/// A node's accessible name: its card, its faults, and the rings that have closed around it.
+/// A node's accessible name: its card, its faults, and its rings.
 pub(crate) fn node_label(view: &View, actor: &Actor, lag: u64) -> String {
     let label = card_label(view, actor, lag);
     let is_faulty = !actor.status.honest && view.ui.allows(Fact::OtherNodes);
     let is_drawn = view.ui.visibility().shows_node(actor.id) && actor.status.up && !is_faulty;
     let rings = view.present.board.rings.nodes.get(actor.id.index());
-    let rounds = rings
-        .filter(|_| is_drawn)
-        .map_or(&[][..], |rings| &rings.rounds);
-    let closed = rounds.iter().filter(|ring| ring.is_closed);
-    let counts = Vec::from_iter(closed.map(|ring| ring.count().full));
-    if counts.is_empty() {
-        return label;
-    }
-    let quorums = t!("quorums reached: {counts}", counts = counts.join(", "));
-    format!("{label}; {quorums}")
+    let parts = rings.filter(|_| is_drawn).map(rings::describe);
+    [vec![label], parts.unwrap_or_default()].concat().join("; ")
 }
 
 fn card_label(view: &View, actor: &Actor, lag: u64) -> String {

@@ -28,7 +28,7 @@ pub enum Schematic {
     Job(Build<Job>),
     /// The quorums of a read and a write.
     Quorums(Build<Quorums>),
-    /// The values that nodes have sent each other, as arrows between the cards.
+    /// The values that Byzantine nodes have sent, as labelled spokes between the round nodes.
     Arrows(Build<Arrows>),
 }
 
@@ -163,7 +163,7 @@ pub struct Quorums {
     pub version: Hue,
 }
 
-/// The messages that stay in the picture after they have arrived.
+/// The messages of Byzantine nodes, which stay in the picture after they have arrived.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Arrows {

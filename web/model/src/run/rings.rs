@@ -11,7 +11,8 @@ use crate::run::present::Present;
 use crate::run::spotlight::Spotlight;
 use quorumscope_engine::declarations::overview::Phase;
 use quorumscope_engine::model::protocol::About;
-use quorumscope_engine::model::stage::{Rings, Visuals};
+use quorumscope_engine::model::stage::{Input, InputSource, Rings, Visuals};
+use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 
 /// How many requests in flight have their rings kept ready.
@@ -33,6 +34,21 @@ impl AllRings {
     #[must_use]
     pub fn has_ring(&self, phase: &Phase) -> bool {
         phase.kinds.iter().any(|kind| self.kinds.contains(kind))
+    }
+
+    /// Returns whether the servers have a heading. Their notes are then short, and have no cells.
+    pub(crate) fn has_headings(&self) -> bool {
+        let first = self.nodes.first();
+        first.is_some_and(|rings| !rings.heading.is_empty())
+    }
+
+    /// Returns the greatest number of rings around one node whose slots show their own values.
+    pub(crate) fn rings_of_inputs(&self) -> usize {
+        let count = |rings: &Rings| {
+            let rounds = rings.rounds.iter();
+            rounds.filter(|ring| !ring.inputs.is_empty()).count()
+        };
+        self.nodes.iter().map(count).max().unwrap_or(0)
     }
 
     pub(super) fn new(
@@ -105,6 +121,42 @@ impl AllRings {
         };
         let at_servers = self.nodes.iter().take(servers).map(closed).max();
         at_servers.unwrap_or(0) + self.nodes.get(servers).map_or(0, closed)
+    }
+}
+
+/// Describes a node's rings for a screen reader: the quorums that it has reached, a ring that a vote
+/// against has broken, and the values in the slots.
+#[must_use]
+pub fn describe(rings: &Rings) -> Vec<String> {
+    let mut parts = Vec::new();
+    let closed = rings.rounds.iter().filter(|ring| ring.is_closed);
+    let counts = Vec::from_iter(closed.map(|ring| ring.count().full));
+    if !counts.is_empty() {
+        parts.push(t!("quorums reached: {counts}", counts = counts.join(", ")));
+    }
+    for ring in &rings.rounds {
+        if ring.is_broken {
+            let count = ring.count().full;
+            parts.push(t!("{count}, and then a vote against", count));
+        }
+        let values = Vec::from_iter(ring.inputs.iter().filter_map(describe_input));
+        if !values.is_empty() {
+            parts.push(format!("{}: {}", t(ring.title), values.join(", ")));
+        }
+    }
+    parts
+}
+
+fn describe_input(input: &Input) -> Option<String> {
+    let mut value = input.letter.to_string();
+    if input.count > 1 {
+        value = format!("{} × {value}", input.count);
+    }
+    match input.source {
+        InputSource::Awaited => None,
+        InputSource::Counted => Some(value),
+        InputSource::Provisional => Some(t!("{value} (not counted now)", value)),
+        InputSource::Default => Some(t!("{value} (by default)", value)),
     }
 }
 

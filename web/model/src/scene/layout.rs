@@ -8,13 +8,12 @@
 //!
 //! 1. The headline and the system's own panel take theirs.
 //! 2. The run's picture places the nodes itself if it fits, and nothing below applies.
-//! 3. A system that has rings of votes gets its nodes from `ellipse`, at every size.
+//! 3. A system that has rings of votes gets round nodes at every size: from `facing` if its roles
+//!    stand in tiers that fit, and else from `ellipse`.
 //! 4. For any other system, `cards` tries the system's arrangement, as a ring or in tiers. Cards
 //!    come first because they show a node's state without a click. The two runs of a lesson's step
 //!    get cards only if both can, and in the same direction.
-//! 5. If no candidate fits, `dots` places small nodes by their roles. Dots give up room for the
-//!    tally, and cards do not. That room depends on whether the system votes and not on whether a
-//!    tally exists yet, so no node moves when it appears.
+//! 5. If no candidate fits, `dots` places small nodes by their roles.
 //! 6. The picture may then adjust the result, as by moving dots to their regions.
 //!
 //! Pictures and panels are reached through `hooks`, so that their code stays out of the first
@@ -24,6 +23,7 @@ mod cache;
 mod cards;
 pub(super) mod dots;
 mod ellipse;
+mod facing;
 pub(super) mod notes;
 pub(super) mod regions;
 mod ring;
@@ -95,7 +95,7 @@ pub struct Layout {
     pub middle: Point,
     /// The horizontal and vertical radii of the ring.
     pub radii: (f32, f32),
-    /// The size of the stage, without its [`Self::node_panel`] and its tally.
+    /// The size of the stage, without its [`Self::node_panel`].
     pub size: (f32, f32),
     /// Whether the top of the stage is reserved for the headline.
     pub has_headline: bool,
@@ -111,8 +111,6 @@ pub struct Layout {
     pub schematic: Option<Rect>,
     /// The area of the panel that shows what one node knows, at the right or below.
     pub node_panel: Option<Rect>,
-    /// The area of the tally, where the nodes of a system that votes are small.
-    pub tally: Option<Rect>,
     /// The regions, if the nodes stand in theirs.
     pub atlas: Option<Atlas>,
     /// Whether the nodes have rings of votes. The radius of a node then includes its rings.
@@ -147,27 +145,27 @@ impl Layout {
             return layout;
         }
         let area = layout.area();
-        if present.board.has_rings() {
-            ellipse::place(&mut layout, &present.membership);
-        } else {
+        if !present.board.has_rings() {
             layout = layout.with_cards_or_dots(top, present);
+        } else if !facing::place(&mut layout, present) {
+            ellipse::place(&mut layout, present);
         }
         layout.node_panel = place.map(|place| place.panel);
         if let Some(picture) = picture::of(present) {
             picture.rearrange(present, area, &mut layout);
         }
         // On a map, the nodes of a region stand too close together for notes.
-        if layout.has_rings && layout.atlas.is_none() {
+        if layout.atlas.is_some() {
+            layout.notes.clear();
+        } else if layout.has_rings && layout.notes.is_empty() {
             layout.notes = notes::place(&layout, present);
         }
         layout
     }
 
-    /// Fills an empty layout with cards, or with dots and the tally if cards do not fit.
+    /// Fills an empty layout with cards, or with dots if cards do not fit.
     fn with_cards_or_dots(self, top: f32, present: &Present) -> Self {
-        let has_tally = top > 0.0 && present.has_votes() && present.board.regions.is_none();
-        let tally = node_panel::Place::of_tally(self.size, top).filter(|_| has_tally);
-        let size = tally.map_or(self.size, |tally| tally.nodes);
+        let size = self.size;
         let mut layout = cards::layout(&present.board, self.area(), self).unwrap_or_else(|| {
             let mut dots = dots::layout((size.0, size.1 - top), &present.membership);
             dots.nodes.iter_mut().for_each(|place| place.at.y += top);
@@ -175,7 +173,6 @@ impl Layout {
             // The nodes of a low stage take more height than it has, but their labels must not.
             let bottoms = dots.nodes.iter().map(|place| place.bounds().bottom());
             dots.size.1 = bottoms.fold(size.1, f32::max);
-            dots.tally = tally.map(|tally| tally.panel);
             dots
         });
         layout.has_headline = top > 0.0;
@@ -197,15 +194,13 @@ impl Layout {
     /// The size of the whole stage.
     #[must_use]
     pub fn extent(&self) -> (f32, f32) {
-        self.node_panel
-            .or(self.tally)
-            .map_or(self.size, |node_panel| {
-                let bottom = node_panel.bottom() + node_panel::MARGIN / 2.0;
-                (
-                    node_panel.right() + node_panel::MARGIN,
-                    self.size.1.max(bottom),
-                )
-            })
+        self.node_panel.map_or(self.size, |node_panel| {
+            let bottom = node_panel.bottom() + node_panel::MARGIN / 2.0;
+            (
+                node_panel.right() + node_panel::MARGIN,
+                self.size.1.max(bottom),
+            )
+        })
     }
 
     /// A layout with all nodes at the origin.
@@ -222,7 +217,6 @@ impl Layout {
             panel: None,
             schematic: None,
             node_panel: None,
-            tally: None,
             atlas: None,
             has_rings: false,
             notes: Vec::new(),

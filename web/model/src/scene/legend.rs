@@ -9,7 +9,7 @@ use super::node::SmallNode;
 use super::node::voter::Voter;
 use super::spacetime::marker_style;
 use super::stage_view::StageView;
-use super::{Ink, Mark, Scene, links, partition, stage, svg, token, traffic};
+use super::{Ink, Mark, Scene, links, partition, svg, token, traffic};
 use crate::geometry::{Point, at};
 use crate::run::present::{Flash, FlashKind, Present};
 use quorumscope_engine::analysis::space_time::Kind;
@@ -129,7 +129,6 @@ impl Strip {
             if !strip.keys.is_empty() {
                 strip.kinds = Kinds::Replaced;
             }
-            strip.keys.extend(picture.underlay_keys());
         }
         strip
     }
@@ -139,7 +138,7 @@ impl Strip {
 #[must_use]
 pub fn illustration(present: &Present) -> Vec<Entry> {
     let own = super::picture::of(present).map_or_else(Vec::new, |own| own.legend(present));
-    match super::node_panel::content(present, None) {
+    match super::node_panel::own(present, None) {
         Some(panel) if own.is_empty() => panel.legend(),
         _ => own,
     }
@@ -381,11 +380,9 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
         messages: &mut messages,
         front: &mut Scene::default(),
     };
-    stage::draw_messages(&mut layers, &present, &layout, &view, &mut Vec::new());
+    token::glyphs::draw(&mut layers, &present, &layout, &view, &mut Vec::new());
     // The sample is of no particular type, so it has no name.
-    if layout.has_rings {
-        messages.marks.retain(|mark| mark.text_bounds().is_none());
-    }
+    messages.marks.retain(|mark| mark.text_bounds().is_none());
     scene.append(&mut messages);
     traffic::flashes(&mut scene, &present, (&layout, &view), &mut Vec::new());
     scene

@@ -54,8 +54,9 @@ pub(super) fn draw_all(
     let mut nodes =
         Vec::from_iter(places.map(|(actor, place)| SmallNode::of(present, actor, *place, view)));
     let all_rings = present.board.rings.about(view.spotlight, present);
+    let rings_of_inputs = present.board.rings.rings_of_inputs();
     for ((node, actor), rings) in nodes.iter_mut().zip(&present.actors).zip(all_rings) {
-        node.add_votes(actor.id, rings, present, view);
+        node.add_votes(actor.id, rings, rings_of_inputs, present, view);
     }
     // The nodes of a role all have their letter, or none has.
     for (_, range) in present.membership.role_ranges() {
@@ -87,11 +88,17 @@ pub(super) fn draw_all(
         let has_line =
             followed == Some(actor.id) || node.voter.as_ref().is_some_and(|voter| voter.is_laptop);
         let rings = node.voter.as_ref().and_then(|voter| voter.rings);
-        if let Some(rings) = rings.filter(|rings| has_line && !rings.has_stored_values)
+        if let Some(rings) = rings.filter(|rings| !rings.has_stored_values)
             && !node.status.down
             && !node.status.byzantine
         {
-            node.principal.text = rings.line();
+            // Servers with a heading share it as one label, and few of them count votes.
+            let has_heading = !rings.heading.is_empty();
+            if has_heading && rings.rounds.is_empty() {
+                node.principal.text = rings.heading.clone();
+            } else if has_heading || has_line {
+                node.principal.text = rings.line();
+            }
         }
         labelled.push(node);
     }
@@ -183,6 +190,8 @@ impl<'a> SmallNode<'a> {
         if voter.is_some() {
             // A body without rings is small, and the sign must not cover its name.
             shift = shift.max(0.7 * reach + 0.6 * sign_radius);
+            // The note begins just beyond the rings.
+            shift = shift.min(self.place.radius + 3.0 - sign_radius);
         }
         let corner = middle.offset(shift, -shift);
         if status.paused {
@@ -238,10 +247,10 @@ impl<'a> SmallNode<'a> {
 
     /// Returns the radius of the body. A fault fills most of the room that the rings would take.
     fn body_radius(&self) -> f32 {
-        if self.voter.is_none() {
+        let Some(voter) = &self.voter else {
             return self.place.radius;
-        }
-        let correct = voter::body_radius(self.place, self.is_client);
+        };
+        let correct = voter.body_radius(self.place, self.is_client);
         if self.status.down || self.status.byzantine {
             correct.max(self.place.radius * 0.82)
         } else {
@@ -251,11 +260,11 @@ impl<'a> SmallNode<'a> {
 
     /// Returns the radius of the room for the name. All nodes of a role have the same.
     fn name_radius(&self) -> f32 {
-        if self.voter.is_none() {
+        let Some(voter) = &self.voter else {
             return self.place.radius;
-        }
+        };
         // A name may reach a little into the gap between the body and the first ring.
-        voter::body_radius(self.place, self.is_client) + 0.75
+        voter.body_radius(self.place, self.is_client) + 0.75
     }
 
     /// Returns whether the scenario has given a node with rings a name that its body cannot hold.

@@ -11,8 +11,10 @@ use super::schematic::{self, Canvas};
 use crate::geometry::Rect;
 use crate::hooks;
 use crate::run::board::Board;
+use crate::run::conflict::Told;
 use crate::run::present::Present;
 use crate::run::schematic::Sizes;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Arrangement;
 
 /// A picture either places and draws the nodes, or adds to those of the stage.
@@ -43,8 +45,10 @@ pub(crate) trait Picture {
             details: true,
         }
     }
-    /// Draws below the nodes, wherever they are.
-    fn underlay(&self, _: &mut Scene, _: &Present, _: &Layout, _taken: &mut Vec<Rect>) {}
+    /// Returns what a Byzantine node has told whom, if the picture keeps its own record of that.
+    fn told_by(&self, _: &Present, _sender: NodeId) -> Option<Vec<Told>> {
+        None
+    }
     /// What it shows beyond the cards, in sentences.
     fn describe(&self, present: &Present) -> Vec<String>;
     /// Its marks.
@@ -52,10 +56,6 @@ pub(crate) trait Picture {
     /// Whether it draws each message as an arrow in the colour of its kind.
     fn has_arrows(&self, _: &Present) -> bool {
         false
-    }
-    /// The keys to the marks of its underlay.
-    fn underlay_keys(&self) -> Vec<Key> {
-        Vec::new()
     }
     /// The keys to the marks that it draws in place of the stage's messages, the most important first.
     fn keys(&self, _: &Present) -> Vec<Key> {
@@ -98,11 +98,6 @@ pub(crate) fn of(present: &Present) -> Option<&dyn Picture> {
         Choice::Illustration => hooks::installed().illustration,
         Choice::Map => hooks::installed().map,
     }
-}
-
-/// Whether the picture of an instant draws on the lanes between the nodes.
-pub(super) fn has_underlay(present: &Present) -> bool {
-    of(present).is_some_and(|picture| !picture.underlay_keys().is_empty())
 }
 
 /// Positions the nodes in an empty layout, if the picture fits, and so does that of a paired run.

@@ -3,16 +3,23 @@
 //! A vote fills the next slot, clockwise from the top. At the quorum the gaps between the slots
 //! close, so a reader sees who has a quorum without counting or reading.
 
+pub(super) mod inputs;
+
+use super::measure::SMALL;
 use super::shapes::on_circle;
 use super::{Ink, Scene, Seg};
 use crate::geometry::Point;
 use quorumscope_engine::model::stage::{Hue, Ring};
+use quorumscope_engine::t;
 use std::f32::consts::TAU;
 
 /// More slots than this cannot be counted at a glance, so a larger quorum is one growing arc.
 const MAX_SLOTS: u32 = 7;
 /// A thinner ring has no room for the outline of its empty slots, or for the dots of a second value.
 const MIN_DETAILED_WIDTH: f32 = 2.0;
+
+/// A smaller ring has no room for a word in its break.
+const MIN_LABELLED_RADIUS: f32 = 16.0;
 
 /// The width of an open ring, relative to a closed one. From a distance its gaps vanish, and only
 /// its width tells that it still lacks a vote.
@@ -49,10 +56,51 @@ impl Track {
     }
 }
 
+/// Returns into how many slots the circle is divided. A ring without a quorum has at least two, so
+/// that a single input does not look like a closed ring.
+pub(super) fn slot_count(ring: &Ring) -> u32 {
+    ring.needed.max(if ring.has_quorum { 1 } else { 2 })
+}
+
+/// Draws the slot of a vote against as a red arc with a gap, whose ends are closed like those of a
+/// link that is cut. Returns the first slot after it.
+fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
+    let needed = slot_count(ring);
+    // Among many slots, the break takes several, so that it stays visible.
+    let end = (ring.held + needed.div_ceil(4)).min(needed);
+    let from = ring.held as f32 / needed as f32;
+    let to = end as f32 / needed as f32;
+    let middle = from.midpoint(to);
+    let is_labelled = track.radius >= MIN_LABELLED_RADIUS;
+    let gap = if is_labelled { 13.0 } else { track.width };
+    let half_gap = (gap / (TAU * track.radius)).min((to - from) * 0.45);
+    let stroke = Some((Ink::Bad, track.width * OPEN_WIDTH));
+    let margin = track.width / (TAU * track.radius);
+    for (outer, inner) in [
+        (from + margin, middle - half_gap),
+        (to - margin, middle + half_gap),
+    ] {
+        let piece = track.arc(outer.min(inner), outer.max(inner), 0.0);
+        scene.path(piece.into(), None, stroke);
+        let [start, end] = [-1.0, 1.0].map(|side: f32| {
+            let radius = track.radius + side * track.width * 0.9;
+            Track { radius, ..track }.point(inner)
+        });
+        scene.line(start, end, Ink::Bad, track.width * 0.4);
+    }
+    if is_labelled {
+        let radius = track.radius + 2.0;
+        let place = Track { radius, ..track }.point(middle);
+        scene.disc(place, 9.0, Some(Ink::Paper), None);
+        scene.plain_text(place, t!("No"), (SMALL, true), Ink::Bad);
+    }
+    end
+}
+
 /// Draws a ring in the colour of its value. The second of two conflicting values `is_dotted`, so
 /// that the two differ in more than colour.
 pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_dotted: bool) {
-    let needed = ring.needed.max(1);
+    let needed = slot_count(ring);
     let turn = |slots: u32| slots as f32 / needed as f32;
     let arcs = |first: u32, end: u32, inset: f32| -> Vec<Seg> {
         if needed <= MAX_SLOTS {
@@ -63,8 +111,13 @@ pub(super) fn draw(scene: &mut Scene, ring: &Ring, track: Track, hue: Hue, is_do
         }
     };
     let is_detailed = track.width >= MIN_DETAILED_WIDTH;
-    if ring.held < needed && is_detailed {
-        let empty = arcs(ring.held, needed, track.width * 0.55);
+    let first_empty = if ring.is_broken {
+        draw_break(scene, ring, track)
+    } else {
+        ring.held
+    };
+    if first_empty < needed && is_detailed {
+        let empty = arcs(first_empty, needed, track.width * 0.55);
         scene.path(empty, None, Some((Ink::Edge, 1.0)));
     }
     if ring.held == 0 {

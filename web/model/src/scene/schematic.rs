@@ -16,10 +16,11 @@ mod tests;
 
 pub(crate) use canvas::Canvas;
 
-use super::Scene;
+use super::lane::Lane;
 use super::layout::{CardPlace, Layout, NodePlace};
 use super::legend::{Entry, SIZE, entry};
 use super::picture::Picture;
+use super::{Ink, Scene};
 use crate::geometry::{Point, Rect, at};
 use crate::hooks;
 use crate::run::present::Present;
@@ -152,4 +153,11 @@ fn sample(description: &str, draw: &dyn Fn(&mut Scene, Point)) -> Entry {
     let mut scene = Scene::default();
     draw(&mut scene, at(SIZE.0 / 2.0, SIZE.1 / 2.0));
     entry(scene, description)
+}
+
+/// Draws a lane as an arrow.
+fn arrow(scene: &mut Scene, lane: &Lane, stroke: (Ink, f32), alpha: f32) {
+    scene
+        .path([lane.up_to(1.0), lane.head()].concat(), None, Some(stroke))
+        .faded(alpha);
 }

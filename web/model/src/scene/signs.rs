@@ -26,6 +26,8 @@ pub enum Symbol {
     Lie,
     /// A running timeout.
     Timer,
+    /// A node that is in doubt.
+    Hourglass,
 }
 
 impl Symbol {
@@ -63,6 +65,12 @@ impl Symbol {
                 t!("Pie"),
                 t!(
                     "This is the node's timer. When the pie is full, the node times out: it retries, or suspects another node."
+                ),
+            ],
+            Self::Hourglass => [
+                t!("Hourglass"),
+                t!(
+                    "The node is in doubt. It has voted yes, and keeps its locks until it learns the decision."
                 ),
             ],
             Self::Loss => [t!("Cross"), t!("A message was lost here.")],

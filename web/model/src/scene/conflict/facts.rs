@@ -11,7 +11,7 @@ use crate::scene::shapes::on_circle;
 use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
 use crate::scene::traffic::progress;
-use crate::scene::{Align, Ink, Mark, Scene, headline, picture};
+use crate::scene::{Align, Ink, Mark, Scene, headline};
 use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
@@ -82,10 +82,7 @@ pub(super) fn draw(
         is_own && !layout.cards.is_empty() || layout.note(fact.node).is_some()
     };
     if conflict.replaces_rows && conflict.facts.iter().all(has_row) {
-        // On the arrow of an honest message, the sign would seem to mark a lie.
-        if !picture::has_underlay(present) {
-            join_cards([nodes, above], conflict, layout, taken);
-        }
+        join_cards([nodes, above], conflict, layout, taken);
         return;
     }
     // Two nodes keep their different values. Any other violation passes, and fades in its last half.

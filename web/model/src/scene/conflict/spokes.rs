@@ -11,9 +11,10 @@ use crate::run::present::Present;
 use crate::scene::layout::Layout;
 use crate::scene::stage_view::StageView;
 use crate::scene::token::is_free;
-use crate::scene::{Ink, Scene};
+use crate::scene::{Ink, Scene, picture};
 use crate::ui::Target;
 use quorumscope_engine::model::protocol::NodeId;
+use quorumscope_engine::model::stage::Text;
 
 /// With more spokes than this, only one traitor has its spokes drawn.
 const MAX_SPOKES: usize = 6;
@@ -24,9 +25,9 @@ const LABEL_AT: [f32; 7] = [0.45, 0.33, 0.57, 0.68, 0.24, 0.78, 0.86];
 const MAX_LABEL_WIDTH: f32 = 130.0;
 
 /// One thing that a traitor has told some nodes.
-struct Statement<'a> {
+struct Statement {
     from: NodeId,
-    told: &'a Told,
+    told: Told,
     /// Whether it is a proposal or a vote, which has the look of its value. Any other lie is red.
     is_value: bool,
 }
@@ -47,7 +48,7 @@ pub(super) fn draw(
         .sum();
     let width = (14.0 / count.max(1) as f32).clamp(0.8, 3.0);
     for (index, statement) in statements.iter().enumerate() {
-        let told = statement.told;
+        let told = &statement.told;
         let ink = if statement.is_value {
             told.look.ink()
         } else {
@@ -55,9 +56,8 @@ pub(super) fn draw(
         };
         let ends = |to: NodeId| {
             // A node that was told several things has parallel spokes.
-            let reaches = |other: &&Statement<'_>| {
-                other.from == statement.from && other.told.to.contains(&to)
-            };
+            let reaches =
+                |other: &&Statement| other.from == statement.from && other.told.to.contains(&to);
             let before = statements[..index].iter().filter(reaches).count() as f32;
             let all = statements.iter().filter(reaches).count() as f32;
             let shift = (before - (all - 1.0) / 2.0) * (width + 2.0);
@@ -86,23 +86,22 @@ pub(super) fn draw(
 }
 
 /// Returns what all running traitors have told, or what one of them has if that would be too much.
-fn shown_statements<'a>(present: &'a Present, view: &StageView<'_>) -> Vec<Statement<'a>> {
+fn shown_statements(present: &Present, view: &StageView<'_>) -> Vec<Statement> {
     let board = &present.board;
     let mut all = Vec::new();
     for actor in &present.actors {
         if actor.status.honest || !actor.status.up {
             continue;
         }
-        let values = board
-            .conflict
-            .iter()
-            .flat_map(|conflict| conflict.tells(actor.id));
+        let in_conflict = || Some(board.conflict.as_ref()?.tells(actor.id).to_vec());
+        let in_picture = picture::of(present).and_then(|own| own.told_by(present, actor.id));
+        let values = in_picture.or_else(in_conflict).into_iter().flatten();
         let lies = board
             .false_messages
             .iter()
             .filter(|(from, _)| *from == actor.id);
         let both = values.map(|told| (told, true));
-        for (told, is_value) in both.chain(lies.map(|(_, told)| (told, false))) {
+        for (told, is_value) in both.chain(lies.map(|(_, told)| (told.clone(), false))) {
             all.push(Statement {
                 from: actor.id,
                 told,
@@ -113,7 +112,7 @@ fn shown_statements<'a>(present: &'a Present, view: &StageView<'_>) -> Vec<State
     let count: usize = all.iter().map(|statement| statement.told.to.len()).sum();
     if count > MAX_SPOKES {
         // The selected traitor comes first, and then the first one that tells the most stories.
-        let rank = |own: &[Statement<'_>]| (view.focus.node == Some(own[0].from), own.len());
+        let rank = |own: &[Statement]| (view.focus.node == Some(own[0].from), own.len());
         let traitors = all.chunk_by(|one, next| one.from == next.from);
         let chosen = traitors
             .rev()
@@ -135,18 +134,23 @@ fn spoke(layout: &Layout, from: NodeId, to: NodeId, shift: f32) -> [Point; 2] {
 /// Writes the label of a spoke where it covers nothing, and returns its area.
 fn write_label(
     scene: &mut Scene,
-    statement: &Statement<'_>,
+    statement: &Statement,
     ends: [Point; 2],
     layout: &Layout,
     taken: &mut Vec<Rect>,
 ) -> Option<Rect> {
-    let told = statement.told;
-    let chip = Chip::new(told.look, &told.name, MAX_LABEL_WIDTH);
-    let size = (chip.width(), CHIP);
-    let areas = LABEL_AT.map(|along| Rect::from_center(ends[0].lerp(ends[1], along), size));
-    let area = areas
-        .into_iter()
-        .find(|area| is_free(area.inflate(1.0), layout, taken))?;
+    let told = &statement.told;
+    let place = |name: &Text| {
+        let chip = Chip::new(told.look, name, MAX_LABEL_WIDTH);
+        let size = (chip.width(), CHIP);
+        let areas = LABEL_AT.map(|along| Rect::from_center(ends[0].lerp(ends[1], along), size));
+        let mut areas = areas.into_iter();
+        let area = areas.find(|area| is_free(area.inflate(1.0), layout, taken))?;
+        Some((chip, area))
+    };
+    // A short spoke gets the short name, so that its colour is not all that tells its value.
+    let short = Some(Text::from(&*told.name.short)).filter(|short| !short.is_empty());
+    let (chip, area) = place(&told.name).or_else(|| place(&short?))?;
     if statement.is_value {
         chip.draw(scene, area);
     } else {

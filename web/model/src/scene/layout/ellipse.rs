@@ -5,15 +5,20 @@
 //! ellipse leaves free or else in a column of their own. The radius of a place includes the rings.
 
 use super::dots::{CROWN_HEIGHT, even_turns, on_ring};
+use super::notes::{self, ROW_HEIGHT};
 use super::{Layout, NodePlace};
 use crate::geometry::{Rect, at, rect};
-use quorumscope_engine::model::membership::Membership;
+use crate::run::present::Present;
 use quorumscope_engine::model::stage::Rings;
 
 const MAX_RADIUS: f32 = 33.0;
 const MIN_RADIUS: f32 = 1.5;
 /// The room for the text beside the leftmost and the rightmost server.
 const TEXT_ROOM: f32 = 118.0;
+/// The same for short notes, which need no room for cells. On a stage narrower than the second
+/// width they get none, and stand above and below their nodes.
+const SHORT_TEXT_ROOM: f32 = 100.0;
+const MIN_WIDTH_FOR_SHORT_TEXT: f32 = 300.0;
 /// A narrower stage has no room for text at the sides of the ellipse.
 const MIN_ROOMY_WIDTH: f32 = 540.0;
 /// The greatest ratio of the ellipse's width to its height, for a few servers and for a crowd.
@@ -23,35 +28,46 @@ const CLIENT_GAP: f32 = 22.0;
 const MARGIN: f32 = 5.0;
 
 /// Places the nodes of an empty layout.
-pub(super) fn place(layout: &mut Layout, membership: &Membership) {
+pub(super) fn place(layout: &mut Layout, present: &Present) {
+    let membership = &present.membership;
     let area = layout.area().inflate(super::MARGIN - MARGIN);
     let servers = usize::from(membership.servers());
     let clients = layout.nodes.len() - servers;
     layout.has_rings = true;
     if clients <= 2 {
-        place_servers(layout, servers, area, 0.0);
+        place_servers(layout, servers, area, 0.0, present);
         if place_in_corners(layout, servers, area) {
             return;
         }
     }
     let strip = (area.w * 0.13).clamp(44.0, 100.0);
-    place_servers(layout, servers, area, strip);
+    place_servers(layout, servers, area, strip, present);
     place_in_column(layout, servers, rect(area.x, area.y, strip, area.h));
 }
 
 /// Places the servers in an area, of which the clients take a `strip` at the left.
-fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32) {
+fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, present: &Present) {
+    let has_short_notes = present.board.rings.has_headings();
     let is_crowd = count > Rings::MAX_SERVERS_WITH_CELLS.into();
     let is_roomy = area.w - strip >= MIN_ROOMY_WIDTH;
-    let side = if is_roomy { TEXT_ROOM } else { 0.0 };
+    let side = if has_short_notes {
+        ((area.w - strip - MIN_WIDTH_FOR_SHORT_TEXT) * 0.42).clamp(0.0, SHORT_TEXT_ROOM)
+    } else if is_roomy {
+        TEXT_ROOM
+    } else {
+        0.0
+    };
     // A wide stage moves the ellipse away from the client in its corner.
     let spare = ((area.w - MIN_ROOMY_WIDTH) * 0.36).clamp(0.0, 84.0);
-    let left = if is_crowd {
-        side.max(strip)
+    let has_clients = layout.nodes.len() > count;
+    let (left, right) = if is_crowd {
+        (side.max(strip), side)
+    } else if has_clients || has_short_notes {
+        (side + strip.max(spare), side)
     } else {
-        side + strip.max(spare)
+        (side + spare / 2.0, side + spare / 2.0)
     };
-    let width = area.w - left - side;
+    let width = area.w - left - right;
     let radii_for = |radius: f32| {
         let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
         let ry = ((area.h - crown) / 2.0 - radius).max(24.0);
@@ -61,7 +77,7 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32) {
             ry.min(rx * 1.3),
         )
     };
-    let largest = (area.h * 0.1).min(area.w * 0.075).clamp(10.0, MAX_RADIUS);
+    let largest = largest_radius(area, present.board.rings.rings_of_inputs());
     // The nodes' size and the ellipse's length depend on each other, and two rounds settle them.
     let mut radius = largest;
     for _ in 0..2 {
@@ -77,6 +93,46 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32) {
     let (turns, _) = even_turns(radii.0, radii.1, count);
     for (place, turn) in layout.nodes.iter_mut().zip(turns) {
         *place = on_ring(turn, layout.middle, radii, radius);
+    }
+    if count == 3 && !has_clients {
+        shape_triangle(layout, area, is_roomy, present);
+    }
+}
+
+/// Moves the lower two of three servers to where their notes lie on no link.
+fn shape_triangle(layout: &mut Layout, area: Rect, is_roomy: bool, present: &Present) {
+    let top = layout.nodes[0];
+    let bottom = area.bottom() - top.radius;
+    let has_wide_rings = present.board.rings.rings_of_inputs() > 1;
+    let above_notes = |rows: usize| bottom - rows as f32 * ROW_HEIGHT - 3.0;
+    let mut heights = [notes::server_rows(present), 2]
+        .map(above_notes)
+        .into_iter();
+    let lifted = heights.find(|y| y - top.at.y >= 3.2 * top.radius);
+    for place in &mut layout.nodes[1..] {
+        if is_roomy {
+            // The notes stand at the sides, so the bottom of the stage would stay empty.
+            place.at.y = bottom;
+        } else if let Some(lifted) = lifted {
+            place.at.y = place.at.y.min(lifted);
+        } else if !has_wide_rings || bottom - top.at.y < 2.0 * top.radius {
+            // A low stage has room for the links only if the nodes stand in its corners.
+            let reach = area.w / 2.0 - place.radius;
+            let x = area.center().x + reach.copysign(place.outward.0);
+            place.at = at(x, bottom.max(top.at.y));
+            // A label then stands level with its node, and not on the link to the top.
+            place.outward = (place.outward.0.signum(), 0.0);
+        }
+    }
+}
+
+/// Returns the radius of the servers if they are few. Rings with letters need larger nodes.
+fn largest_radius(area: Rect, rings_of_inputs: usize) -> f32 {
+    let usual = (area.h * 0.1).min(area.w * 0.075).clamp(10.0, MAX_RADIUS);
+    match rings_of_inputs {
+        0 => usual,
+        1 => (usual * 1.2).max(28.0),
+        _ => (usual * 1.5).max(39.0),
     }
 }
 

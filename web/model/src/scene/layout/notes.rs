@@ -16,6 +16,8 @@ use quorumscope_engine::model::stage::Rings;
 pub(in crate::scene) const ROW_HEIGHT: f32 = 19.0;
 /// The widths that a note tries in turn.
 const WIDTHS: [f32; 4] = [140.0, 112.0, 96.0, 62.0];
+/// The same for short notes, which have a heading and no cells.
+const SHORT_WIDTHS: [f32; 5] = [124.0, 100.0, 80.0, 70.0, 50.0];
 /// The distance between a node and its note.
 const GAP: f32 = 6.0;
 /// With more clients than this, none has a note.
@@ -45,9 +47,10 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
         let top = server.bounds().y - CROWN_HEIGHT;
         rect(server.at.x - 12.0, top, 24.0, CROWN_HEIGHT)
     }));
+    let is_short = present.board.rings.has_headings();
     let mut place_all = |nodes: &[NodePlace], most_rows: usize| {
         let mut levels = (1..=most_rows).rev();
-        let found = levels.find_map(|rows| place_group(nodes, rows, layout, &taken));
+        let found = levels.find_map(|rows| place_group(nodes, rows, is_short, layout, &taken));
         taken.extend(found.iter().flatten().map(|note| note.area));
         match found {
             Some(notes) => notes.into_iter().map(Some).collect(),
@@ -63,27 +66,44 @@ pub(super) fn place(layout: &Layout, present: &Present) -> Vec<Option<NotePlace>
     } else {
         0
     };
+    // Short notes all look alike, so one that a client had pushed aside would seem another server's.
+    if is_short {
+        let server_notes = place_all(servers, server_rows(present));
+        return [server_notes, place_all(clients, client_rows)].concat();
+    }
+    let client_notes = place_all(clients, client_rows);
+    [place_all(servers, server_rows(present)), client_notes].concat()
+}
+
+/// Returns how many rows the note of each server should have.
+pub(super) fn server_rows(present: &Present) -> usize {
+    if present.membership.servers() > Rings::MAX_SERVERS_WITH_CELLS {
+        return 0;
+    }
+    let has_names = present.membership.given_names().next().is_some();
     let mut actors = present.actors.iter();
     let has_meters = actors.any(|actor| !queue_meters(actor).is_empty());
-    let server_rows = if servers.len() <= Rings::MAX_SERVERS_WITH_CELLS.into() {
-        2 + usize::from(has_names) + usize::from(has_meters)
-    } else {
-        0
-    };
-    let client_notes = place_all(clients, client_rows);
-    let mut notes = place_all(servers, server_rows);
-    notes.extend(client_notes);
-    notes
+    // The inputs of a decision are listed with their senders, which takes a second row of cells.
+    let mut rounds = present
+        .board
+        .rings
+        .nodes
+        .iter()
+        .flat_map(|rings| &rings.rounds);
+    let lists_inputs = rounds.any(|ring| !ring.has_quorum);
+    2 + usize::from(has_names) + usize::from(has_meters) + usize::from(lists_inputs)
 }
 
 /// Returns a note of so many rows for each of the nodes, or `None` unless all of them have room.
 fn place_group(
     nodes: &[NodePlace],
     rows: usize,
+    is_short: bool,
     layout: &Layout,
     taken: &[Rect],
 ) -> Option<Vec<NotePlace>> {
     let stage = layout.area().inflate(super::MARGIN - 4.0);
+    let widths: &[f32] = if is_short { &SHORT_WIDTHS } else { &WIDTHS };
     let mut notes: Vec<NotePlace> = Vec::new();
     for node in nodes {
         let is_free = |note: &NotePlace| {
@@ -101,12 +121,14 @@ fn place_group(
         };
         let height = ROW_HEIGHT * rows as f32;
         // A whole line in a worse position says more than an abbreviated one in the best.
-        let (roomy, narrow) = WIDTHS.split_at(WIDTHS.len() - 1);
+        let (roomy, narrow) = widths.split_at(widths.len() - 1);
         let mut tries = [roomy, narrow].into_iter().flat_map(|widths| {
-            positions(*node).into_iter().flat_map(move |position| {
-                let sizes = widths.iter().map(move |width| (*width, height));
-                sizes.map(move |size| position.place(*node, size, stage))
-            })
+            positions(*node, is_short)
+                .into_iter()
+                .flat_map(move |position| {
+                    let sizes = widths.iter().map(move |width| (*width, height));
+                    sizes.map(move |size| position.place(*node, size, stage))
+                })
         });
         let found = tries.find(is_free)?;
         notes.push(found);
@@ -124,7 +146,7 @@ enum Position {
 }
 
 /// Returns the positions for a node's note, the best first. The best are outside the ellipse.
-fn positions(node: NodePlace) -> [Position; 6] {
+fn positions(node: NodePlace, is_short: bool) -> [Position; 6] {
     use Position::{Above, Below, Side};
     let (x, y) = node.outward;
     let side = if x < -0.05 { -1.0 } else { 1.0 };
@@ -134,7 +156,11 @@ fn positions(node: NodePlace) -> [Position; 6] {
         (Below, Above)
     };
     let beside = [y * 8.0, 0.0, y * 22.0].map(|down| Side(side, down));
-    if x.abs() > 0.05 {
+    if x.abs() > 0.05 && is_short {
+        // A note above its node leaves room for the crown, and a short one would seem to float there.
+        let last = if y < 0.0 { Above } else { Side(-side, 0.0) };
+        [beside[0], beside[1], beside[2], Below, last, last]
+    } else if x.abs() > 0.05 {
         [beside[0], beside[1], beside[2], outer, inner, inner]
     } else if y > 0.0 {
         [Below, beside[1], beside[0], Side(-side, 0.0), Above, Above]

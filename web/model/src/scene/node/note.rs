@@ -29,7 +29,7 @@ const MAX_METER_WIDTH: f32 = 112.0;
 enum NoteRow<'a> {
     Line(Pen, Text),
     Fact(&'a Fact),
-    Cells(&'a Rings),
+    Cells(&'a Rings, Vec<Cell>),
     Meter(Row),
 }
 
@@ -50,10 +50,20 @@ impl<'a> SmallNode<'a> {
             let least = (0..rows.len()).min_by_key(|index| rows[*index].0);
             rows.remove(least.unwrap_or(0));
         }
+        spread_inputs(&mut rows, place, voter);
         // A note above its node hangs from the bottom of its room, so that it stays near the node.
         let is_above = place.area.bottom() < self.place.at.y - self.place.radius;
         let unused = (place.rows() - rows.len()) as f32 * ROW_HEIGHT;
-        let top = place.area.y + if is_above { unused } else { 0.0 };
+        // A node that lists no inputs would have its only line far above its middle.
+        let has_no_ring = voter.rings.is_none_or(|rings| rings.rounds.is_empty());
+        let lists_none = voter.rings_of_inputs > 0 && (has_no_ring || self.status.byzantine);
+        let top = if is_above {
+            place.area.y + unused
+        } else if lists_none && place.align != Align::Middle {
+            place.area.y + unused / 2.0
+        } else {
+            place.area.y
+        };
         let style = CardStyle {
             status: self.status.clone(),
             full_width: true,
@@ -105,6 +115,9 @@ impl<'a> SmallNode<'a> {
         if status.down {
             return rows;
         }
+        if !rings.heading.is_empty() && !status.byzantine {
+            rows.push((2, NoteRow::Line(Pen::LINE, rings.heading.clone())));
+        }
         let line = rings.line();
         // A traitor's count of votes means nothing, and a false answer is known only to the observer.
         let has_line = if line.observed {
@@ -113,15 +126,23 @@ impl<'a> SmallNode<'a> {
             !status.byzantine && !line.is_empty()
         };
         if let Some(fact) = status.fact {
-            rows.push((8, NoteRow::Fact(fact)));
+            // Unless the body has the look of the fact too, that look would contradict its colour.
+            let row = if status.conflict.is_some() {
+                NoteRow::Fact(fact)
+            } else {
+                NoteRow::Line(LINE, fact.text.clone().bad_if(true))
+            };
+            rows.push((8, row));
         } else if has_line {
             let pen = if self.is_client { Pen::LINE } else { LINE };
             let importance = if line.observed { 8 } else { 3 };
             rows.push((importance, NoteRow::Line(pen, line)));
         }
-        if !rings.cells.is_empty() && (rings.has_stored_values || !status.byzantine) {
+        // What a traitor stores may be false, but what he was told decides nothing.
+        let shows_traitors = rings.has_stored_values && voter.rings_of_inputs == 0;
+        if !rings.cells.is_empty() && (shows_traitors || !status.byzantine) {
             let importance = if rings.has_stored_values { 4 } else { 0 };
-            rows.push((importance, NoteRow::Cells(rings)));
+            rows.push((importance, NoteRow::Cells(rings, rings.cells.clone())));
         }
         let meters = queue_meters(actor).into_iter();
         rows.extend(meters.map(|meter| (5, NoteRow::Meter(meter))));
@@ -160,7 +181,13 @@ impl NoteRow<'_> {
                 conflict::painter()?.fact(scene, fact, used.inflate(-0.5));
                 Some(used)
             }
-            Self::Cells(rings) => draw_cells(scene, rings, room, style, view),
+            Self::Cells(rings, mut cells) => {
+                let too_wide = cells
+                    .iter_mut()
+                    .filter(|cell| natural_width(cell) > room.area.w);
+                too_wide.for_each(shorten);
+                draw_cells(scene, rings, &cells, room, style, view)
+            }
             Self::Meter(meter) => {
                 let used = room.part(room.area.w.min(MAX_METER_WIDTH));
                 card::draw_row(scene, (0, &meter), used, style)?;
@@ -192,20 +219,63 @@ impl Room {
     }
 }
 
+fn natural_width(cell: &Cell) -> f32 {
+    width(&cell.text.full, SMALL, true) + 9.0
+}
+
+/// Gives a cell its short text, if it has one.
+fn shorten(cell: &mut Cell) {
+    if !cell.text.short.is_empty() {
+        cell.text.full = std::mem::take(&mut cell.text.short);
+    }
+}
+
+/// Breaks the cells that list the inputs of a decision into the free rows of a note, in their short
+/// forms if need be. A part of the inputs would mislead, so they are left out unless all fit.
+fn spread_inputs<'a>(rows: &mut Vec<(u8, NoteRow<'a>)>, place: NotePlace, voter: &Voter<'a>) {
+    let Some(rings) = voter.rings.filter(|_| voter.rings_of_inputs > 0) else {
+        return;
+    };
+    let Some(index) = rows
+        .iter()
+        .position(|(_, row)| matches!(row, NoteRow::Cells(..)))
+    else {
+        return;
+    };
+    let (importance, _) = rows.remove(index);
+    let free_rows = place.rows() - rows.len();
+    let mut short = rings.cells.clone();
+    short.iter_mut().for_each(shorten);
+    let fits = |line: &[Cell]| {
+        let widths = line.iter().map(|cell| natural_width(cell) + CELL_GAP);
+        widths.sum::<f32>() - CELL_GAP <= place.area.w
+    };
+    for cells in [&rings.cells, &short] {
+        for count in 1..=free_rows {
+            let lines = cells.chunks(cells.len().div_ceil(count));
+            if lines.clone().all(fits) {
+                let lines = lines.map(|line| (importance, NoteRow::Cells(rings, line.to_vec())));
+                rows.splice(index..index, lines);
+                return;
+            }
+        }
+    }
+}
+
 /// Draws the cells that fit: the newest entries of a log, or the first stored values.
 fn draw_cells(
     scene: &mut Scene,
     rings: &Rings,
+    mut cells: &[Cell],
     room: Room,
     style: &CardStyle<'_>,
     view: &StageView<'_>,
 ) -> Option<Rect> {
-    let cell_width = |cell: &Cell| (width(&cell.text.full, SMALL, true) + 9.0).min(room.area.w);
+    let cell_width = |cell: &Cell| natural_width(cell).min(room.area.w);
     let total = |cells: &[Cell]| {
         let widths = cells.iter().map(|cell| cell_width(cell) + CELL_GAP);
         widths.sum::<f32>() - CELL_GAP
     };
-    let mut cells = &rings.cells[..];
     while total(cells) > room.area.w + 0.01 {
         let (_, rest) = if rings.has_stored_values {
             cells.split_last()?

@@ -8,17 +8,26 @@ use crate::geometry::{Point, Rect, rect};
 use crate::run::conflict::Look;
 use crate::run::present::Present;
 use crate::scene::layout::NodePlace;
+use crate::scene::ring::inputs::MIN_LETTERED_WIDTH;
 use crate::scene::ring::{self, Track};
+use crate::scene::shapes::on_circle;
+use crate::scene::signs::Symbol;
 use crate::scene::stage_view::StageView;
 use crate::scene::{Ink, Scene, Seg};
 use quorumscope_engine::check::condition::Condition;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Hue, Principal, Rings, Text};
+use quorumscope_engine::model::stage::{Hue, Principal, Ring, Rings, Text};
 
 /// A smaller node is a dot in the colour of its value, without rings.
 pub(in crate::scene) const MIN_RINGED_RADIUS: f32 = 4.5;
 /// How strong the colour of a tentative value is.
 const TINT: f32 = 0.24;
+/// The room that a ring with letters takes with the gap inside it, relative to its width.
+const LETTERED_PITCH: f32 = 1.22;
+/// The smallest body inside rings with letters, which still holds its name.
+const MIN_LETTERED_BODY: f32 = 11.5;
+/// The number of dots around a node that is in doubt.
+const WAITING_DOTS: u8 = 12;
 
 /// What a node that counts votes adds to a small node.
 #[derive(Clone, Default)]
@@ -31,10 +40,61 @@ pub(in crate::scene) struct Voter<'a> {
     pub(in crate::scene) heard: Text,
     /// Whether it is the only client, which has a picture of a laptop in place of its name.
     pub(in crate::scene) is_laptop: bool,
+    /// How many rings of the stage's nodes show the values in their slots. All nodes leave room for
+    /// that many, so that their bodies have one size.
+    pub(in crate::scene) rings_of_inputs: usize,
+}
+
+impl Voter<'_> {
+    /// Returns the radius of the body.
+    pub(super) fn body_radius(&self, place: NodePlace, is_client: bool) -> f32 {
+        let count = self.rings_of_inputs;
+        match lettered_width(place, count) {
+            Some(width) => place.radius - count as f32 * width * LETTERED_PITCH,
+            None => body_radius(place, is_client),
+        }
+    }
+}
+
+/// Returns the width of each of so many rings with letters, if a node has room for them.
+fn lettered_width(place: NodePlace, count: usize) -> Option<f32> {
+    let room = (place.radius - MIN_LETTERED_BODY) / (count.max(1) as f32 * LETTERED_PITCH);
+    (count > 0 && room >= MIN_LETTERED_WIDTH).then_some(
+        room.min(place.radius * 0.36)
+            .clamp(MIN_LETTERED_WIDTH, 13.0),
+    )
+}
+
+/// Returns the circle of one of a node's rings, which is wide if its slots show letters.
+pub(in crate::scene) fn track_of(
+    place: NodePlace,
+    is_client: bool,
+    rounds: &[Ring],
+    index: usize,
+) -> Track {
+    let has_inputs = !rounds[index].inputs.is_empty();
+    // A single ring that a vote can break is the subject of its stage, and the break needs room.
+    if rounds.len() == 1 && !has_inputs && !rounds[0].other_kinds.is_empty() {
+        let width = place.radius * 0.22;
+        return Track {
+            centre: place.at,
+            radius: place.radius - width / 2.0,
+            width,
+        };
+    }
+    let Some(width) = lettered_width(place, rounds.len()).filter(|_| has_inputs) else {
+        return track(place, is_client, index, rounds.len());
+    };
+    let outside = (rounds.len() - 1 - index) as f32 * width * LETTERED_PITCH;
+    Track {
+        centre: place.at,
+        radius: place.radius - outside - width / 2.0,
+        width,
+    }
 }
 
 /// Returns the radius of the body of a node whose rings reach to the edge of its place.
-pub(super) fn body_radius(place: NodePlace, is_client: bool) -> f32 {
+fn body_radius(place: NodePlace, is_client: bool) -> f32 {
     let radius = place.radius;
     if radius < MIN_RINGED_RADIUS {
         return radius;
@@ -81,11 +141,13 @@ impl<'a> SmallNode<'a> {
         &mut self,
         node: NodeId,
         rings: &'a Rings,
+        rings_of_inputs: usize,
         present: &Present,
         view: &StageView<'_>,
     ) {
         let mut voter = Voter {
             is_laptop: self.is_client && present.membership.clients() == 1,
+            rings_of_inputs,
             ..Voter::default()
         };
         if let Some((_, received)) = view.viewpoint.filter(|_| !view.knows(node)) {
@@ -122,33 +184,70 @@ impl<'a> SmallNode<'a> {
 
     /// Returns how far the body and the rings that the node has now reach from its centre.
     pub(super) fn reach(&self, voter: &Voter<'_>) -> f32 {
-        let count = voter.rings.map_or(0, |rings| rings.rounds.len());
-        if count == 0 || self.place.radius < MIN_RINGED_RADIUS {
-            return body_radius(self.place, self.is_client);
+        let Some(rings) = voter
+            .rings
+            .filter(|_| self.place.radius >= MIN_RINGED_RADIUS)
+        else {
+            return voter.body_radius(self.place, self.is_client);
+        };
+        if rings.is_in_doubt {
+            return self.place.radius;
         }
-        let outermost = track(self.place, self.is_client, count - 1, count);
+        let Some(last) = rings.rounds.len().checked_sub(1) else {
+            return voter.body_radius(self.place, self.is_client);
+        };
+        let outermost = track_of(self.place, self.is_client, &rings.rounds, last);
         outermost.radius + outermost.width / 2.0
     }
 
     /// Draws the rings and the body of a correct node, and returns the colour of a text on the body.
     pub(super) fn draw_voter(&self, scene: &mut Scene, voter: &Voter<'_>) -> Ink {
-        let centre = self.place.at;
-        let rounds = voter.rings.map_or(&[][..], |rings| &rings.rounds);
-        if !rounds.is_empty() && self.place.radius >= MIN_RINGED_RADIUS {
-            // The links end under the body, and must not show between the rings.
-            if self.place.radius >= super::MIN_NAMED_RADIUS {
-                scene.disc(centre, self.reach(voter) + 1.0, Some(Ink::Paper), None);
-            }
-            for (index, round) in rounds.iter().enumerate() {
+        let Some(rings) = voter
+            .rings
+            .filter(|_| self.place.radius >= MIN_RINGED_RADIUS)
+        else {
+            return self.draw_body(scene, voter);
+        };
+        // The links end under the body, and must not show between the rings.
+        let is_surrounded = !rings.rounds.is_empty() || rings.is_in_doubt;
+        if is_surrounded && self.place.radius >= super::MIN_NAMED_RADIUS {
+            scene.disc(
+                self.place.at,
+                self.reach(voter) + 1.0,
+                Some(Ink::Paper),
+                None,
+            );
+        }
+        let track_at = |index| track_of(self.place, self.is_client, &rings.rounds, index);
+        let ink = self.draw_body(scene, voter);
+        for (index, round) in rings.rounds.iter().enumerate() {
+            if round.inputs.is_empty() {
                 let hue = round.hue.or(self.principal.hue).unwrap_or(Hue::SLATE);
                 let is_dotted = voter.look == Some(Look::Second) && round.hue.is_none();
-                let track = track(self.place, self.is_client, index, rounds.len());
-                ring::draw(scene, round, track, hue, is_dotted);
+                ring::draw(scene, round, track_at(index), hue, is_dotted);
+            } else {
+                ring::inputs::draw(scene, round, track_at(index));
             }
         }
-        let radius = body_radius(self.place, self.is_client);
+        for (index, round) in rings.rounds.iter().enumerate() {
+            ring::inputs::write_letters(scene, round, track_at(index));
+        }
+        if rings.is_in_doubt {
+            draw_waiting(scene, self.place);
+        }
+        ink
+    }
+
+    /// Draws the body of a correct node, and returns the colour of a text on it.
+    fn draw_body(&self, scene: &mut Scene, voter: &Voter<'_>) -> Ink {
+        let centre = self.place.at;
+        let radius = voter.body_radius(self.place, self.is_client);
+        let is_square = match voter.look {
+            Some(look) => look == Look::First,
+            None => voter.rings.is_some_and(|rings| rings.is_square),
+        };
         let shape = |scene: &mut Scene, fill: Ink, edge: Option<(Ink, f32)>, alpha: f32| {
-            let mark = if voter.look == Some(Look::First) {
+            let mark = if is_square {
                 let side = radius * 1.68;
                 let square = Rect::from_center(centre, (side, side));
                 scene.rounded_rect(square, side * 0.16, Some(fill), edge)
@@ -183,6 +282,35 @@ impl<'a> SmallNode<'a> {
         shape(scene, Ink::Kind(hue.0), None, TINT);
         Ink::Ink
     }
+}
+
+/// Draws the sign of a node in doubt: a circle of growing dots, as on a screen that is waiting, and
+/// an hourglass where there is room.
+fn draw_waiting(scene: &mut Scene, place: NodePlace) {
+    let lane = track(place, false, 0, 1);
+    let radius = lane.radius + lane.width * 0.6;
+    for index in 0..WAITING_DOTS {
+        let turn = f32::from(index) / f32::from(WAITING_DOTS);
+        let (x, y) = on_circle(turn + 0.375, radius);
+        let size = lane.width * (0.3 + 0.5 * turn);
+        scene.disc(place.at.offset(x, y), size, Some(Ink::Warn), None);
+    }
+    if place.radius < 2.0 * super::MIN_NAMED_RADIUS {
+        return;
+    }
+    let (x, y) = on_circle(0.375, radius);
+    let middle = place.at.offset(x, y);
+    let size = (place.radius * 0.33).min(10.0);
+    scene.sign(middle, Symbol::Hourglass);
+    scene.disc(middle, size, Some(Ink::Warn), Some((Ink::Paper, 1.5)));
+    let glass = [(-0.42, -0.58), (0.42, -0.58), (-0.42, 0.58), (0.42, 0.58)];
+    scene.polygon(
+        middle,
+        size,
+        &glass,
+        Some(Ink::Paper),
+        Some((Ink::Paper, 0.75)),
+    );
 }
 
 /// Draws the picture of a client in a body of this radius.

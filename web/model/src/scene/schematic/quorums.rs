@@ -1,6 +1,6 @@
 //! A replicated store: the replicas in a row, within the outlines of a write quorum and a read quorum.
 
-use super::arrows::arrow;
+use super::arrow;
 use super::canvas::{Canvas, LINE, Message, Node, ink, plain_key};
 use super::chip::{self, Chip};
 use super::{Picture, arrange, at_most, column, sample};

@@ -100,12 +100,14 @@ pub(in crate::scene) fn draw(
     } else {
         MAX_NAMES
     };
+    // In a figure with rings, the name of a heartbeat would distract from the votes.
+    let names_routine = tokens.len() <= MAX_NAMED_ROUTINE && !(view.is_figure && layout.has_rings);
     let mut named: Vec<&str> = Vec::new();
     for (index, token) in indices.iter().zip(&tokens) {
         let label = label_of(present, *index).map(|label| &label.text);
         let kind = t(present.kinds[usize::from(token.flight.transit.kind)].title);
         let forms = label.map_or([kind, ""], |text| [&*text.full, &*text.short]);
-        let is_worth_it = !token.faint || !view.is_figure && tokens.len() <= MAX_NAMED_ROUTINE;
+        let is_worth_it = !token.faint || names_routine;
         if is_worth_it && named.len() < max_names && !named.contains(&forms[0]) {
             // Another copy may have room for the whole name, so only the last takes the short one.
             let is_same = |other: &usize| label_of(present, *other).map(|own| &own.text) == label;
@@ -354,10 +356,14 @@ impl Token<'_> {
         for x in [size.0 / 2.0, -size.0 / 2.0] {
             shifts.extend([(x, -upwards), (x, upwards)]);
         }
-        let position = self.position();
-        let mut areas = shifts
-            .into_iter()
-            .map(|(x, y)| Rect::from_center(position.offset(x, y), size));
+        // Between near cards, the name may have to stand closer to the middle of the path.
+        let tries: u8 = if layout.has_rings { 1 } else { 5 };
+        let middle = self.lane.at(0.5);
+        let anchors = (0..tries).map(|step| self.position().lerp(middle, f32::from(step) / 4.0));
+        let mut areas = anchors.flat_map(|anchor| {
+            let centres = shifts.iter().map(move |(x, y)| anchor.offset(*x, *y));
+            centres.map(|centre| Rect::from_center(centre, size))
+        });
         let Some(area) = areas.find(|area| !text.is_empty() && is_free(*area, layout, taken))
         else {
             return false;
