@@ -25,6 +25,7 @@ struct Evidence {
     received: Vec<(&'static str, Transit)>,
     sent: Vec<(&'static str, Label)>,
     reached: Vec<(&'static str, Label)>,
+    applied: Vec<u64>,
     entered: Vec<u32>,
     answered: Vec<u64>,
 }
@@ -39,6 +40,7 @@ impl Evidence {
                 let stage = world.scenario().spec.stages[usize::from(*stage)].name;
                 self.reached.push((stage, *label));
             }
+            EventKind::Claimed(Claim::Applied { label, .. }) => self.applied.push(label.sequence),
             EventKind::Claimed(Claim::Entered { round, .. }) => self.entered.push(*round),
             EventKind::Claimed(Claim::Answered { op, .. }) => self.answered.push(op.number.into()),
             _ => {}
@@ -71,8 +73,59 @@ impl Evidence {
             ("hotstuff", "timeout") => Some(self.entered.contains(&label.view)),
             ("hotstuff", "vote") => self.has_chained_certificate(label.sequence),
             ("hotstuff", _) => self.has_certificate(rings, index),
+            ("raft", _) => self.has_majority(rings, index),
+            ("paxos", _) | ("commit", "precommit-ack" | "state-report") => {
+                Some(self.has_replies(ring))
+            }
+            ("commit", "vote-yes") => Some(self.has_every_vote()),
+            ("vote", _) => self.has_finished_phase(ring),
+            ("generals", _) => Some(false),
             (system, kind) => panic!("no rule tells when {system}'s ring of {kind} closes"),
         }
+    }
+
+    /// In Raft, a majority of votes elects a leader, and a majority of copies commits an entry. A
+    /// majority of pre-votes starts the election, so that ring is never seen closed.
+    fn has_majority(&self, rings: &Rings, index: usize) -> Option<bool> {
+        let ring = &rings.rounds[index];
+        let has_effect = match ring.kind.name {
+            "vote" => self.entered.contains(&ring.label.view),
+            "appended" => self.applied.contains(&ring.label.sequence),
+            _ => false,
+        };
+        // During joint consensus, one of the two majorities has no effect by itself.
+        let is_other_open = |other: &Ring| other.kind == ring.kind && !other.is_closed;
+        let is_half = ring.is_closed && rings.rounds.iter().any(is_other_open);
+        (has_effect || !is_half).then_some(has_effect)
+    }
+
+    /// Returns whether as many nodes have sent the reply that a ring counts as it has slots.
+    fn has_replies(&self, ring: &Ring) -> bool {
+        // The reports of three-phase commit differ in their digests, and all of them count.
+        let is_matching =
+            |transit: &Transit| transit.label == ring.label || ring.label == Label::default();
+        self.senders(ring.kind.name, is_matching).len() as u32 >= ring.needed
+    }
+
+    /// The coordinator of atomic commit goes on towards a commit only with every vote.
+    fn has_every_vote(&self) -> bool {
+        let mut sent = self.sent.iter();
+        sent.any(|(kind, _)| ["commit", "precommit"].contains(kind))
+    }
+
+    /// A process of the vote counts its own message and those of others, whatever their values.
+    fn has_finished_phase(&self, ring: &Ring) -> Option<bool> {
+        let is_counted =
+            |kind: &str, label: Label| ring.counts_kind(kind) && label.view == ring.label.view;
+        let has_own = self
+            .sent
+            .iter()
+            .any(|(kind, label)| is_counted(kind, *label));
+        let received = self.received.iter();
+        let others = received.filter(|(kind, transit)| is_counted(kind, transit.label));
+        let others = BTreeSet::from_iter(others.map(|(_, transit)| transit.from));
+        // A process keeps its tallies on disk, so they are older than its last restart.
+        (self.crashes == 0).then_some(has_own && others.len() as u32 + 1 >= ring.needed)
     }
 
     fn has_view_changes(&self, ring: &Ring) -> Option<bool> {
@@ -221,7 +274,19 @@ fn a_ring_is_closed_exactly_when_its_node_has_had_the_quorum() {
             wrong.extend(found.map(|ring| format!("{name}: {ring}")));
         }
         let decided = counts.open + counts.closed;
-        let is_telling = counts.open > 500 && counts.closed > 500 && counts.undecided < decided;
+        // A run without clients makes a single decision, in few steps.
+        let start = open(&Scenario::of(spec));
+        let has_clients = start.scenario().membership.clients() > 0;
+        let least = if has_clients { 500 } else { 50 };
+        let never_closes = start
+            .visuals()
+            .rings(NodeId(1), None)
+            .rounds
+            .iter()
+            .any(|ring| !ring.has_quorum);
+        let is_telling = counts.open > least
+            && (counts.closed > least || never_closes)
+            && counts.undecided < decided;
         assert!(is_telling, "{}: {counts:?}", spec.name);
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
@@ -231,7 +296,8 @@ fn a_ring_is_closed_exactly_when_its_node_has_had_the_quorum() {
 #[test]
 fn a_closed_ring_stays_closed_until_the_next_request() {
     for spec in systems() {
-        if open(&Scenario::of(spec)).visuals().ring_kinds().is_empty() {
+        let scenario = Scenario::of(spec);
+        if scenario.membership.clients() == 0 || open(&scenario).visuals().ring_kinds().is_empty() {
             continue;
         }
         // The tenth request is followed by a checkpoint, which discards its votes.
@@ -242,12 +308,17 @@ fn a_closed_ring_stays_closed_until_the_next_request() {
         for node in (0..world.nodes() as u16).map(NodeId) {
             let rings = world.visuals().rings(node, None);
             let is_closed = rings.rounds.iter().all(|ring| ring.is_closed);
-            let is_final = rings.value.level >= 1.0 && rings.value.text.full == "m10";
-            assert!(
-                is_closed && is_final && !rings.rounds.is_empty(),
-                "{}: {rings:?}",
-                spec.name
-            );
+            let is_final = rings.value.level >= 1.0;
+            let has_rings = !rings.rounds.is_empty();
+            let shows_last_request = if spec.numbers_requests {
+                is_final && has_rings && rings.value.text.full == "m10"
+            } else if node.0 < scenario.servers() {
+                // Where the leader alone counts, its followers have no rings.
+                is_final && has_rings == world.summary(node).leads
+            } else {
+                has_rings && rings.slot == 10
+            };
+            assert!(is_closed && shows_last_request, "{}: {rings:?}", spec.name);
         }
     }
 }

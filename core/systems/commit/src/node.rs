@@ -13,7 +13,7 @@ use quorumscope_engine::model::protocol::{
     NodeId, NodeSummary, Out, Protocol, Rule, To, Voters, Votes,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::shared::stages::reached;
 use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
@@ -62,6 +62,8 @@ pub(super) struct Tally {
     pub(super) reply: Msg,
     pub(super) heard: Voters,
     pub(super) needed: u32,
+    /// Whether a no vote has ended the count; for display only.
+    pub(super) is_vetoed: bool,
 }
 
 /// The coordinator, or a participant.
@@ -74,6 +76,8 @@ pub struct Node {
     has_started: bool,
     pub(super) timer: Option<Timer>,
     pub(super) tally: Option<Tally>,
+    /// The replies that it collected before `tally`, in at most two rounds; for display only.
+    pub(super) earlier_tallies: Vec<Tally>,
     /// The state reports that it has as a backup coordinator.
     reports: Vec<(NodeId, Phase)>,
     /// The participants that a restarted coordinator knows to have restarted in doubt [9].
@@ -85,8 +89,7 @@ impl Protocol for Node {
     type Timer = Timer;
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 
@@ -103,6 +106,7 @@ impl Protocol for Node {
             has_started: false,
             timer: None,
             tally: None,
+            earlier_tallies: Vec::new(),
             reports: Vec::new(),
             recovered: Voters::default(),
         }
@@ -248,6 +252,9 @@ impl Node {
             }
             (Msg::VoteNo, Some(Timer::Votes)) => {
                 because(rules::VETO, out);
+                if let Some(tally) = &mut self.tally {
+                    tally.is_vetoed = true;
+                }
                 self.decide(Phase::Aborted, out);
             }
             (Msg::Commit, _) => self.adopt(Phase::Committed, from, out),
@@ -425,11 +432,13 @@ impl Node {
     }
 
     fn collect(&mut self, timer: Timer, reply: Msg, needed: u32, out: &mut Out<Self>) {
-        self.tally = Some(Tally {
+        let earlier = self.tally.replace(Tally {
             reply,
             heard: Voters::default(),
             needed,
+            is_vetoed: false,
         });
+        self.earlier_tallies.extend(earlier);
         self.wait(timer, out);
     }
 

@@ -1,6 +1,7 @@
 //! Atomic commit on the stage: each node's phase and log, and the locks of those in doubt.
 
 pub(crate) mod conclusion;
+mod rings;
 
 use super::node::{COORDINATOR, Record};
 use super::spec::properties::Termination;
@@ -9,14 +10,15 @@ use crate::kinds::KINDS;
 use crate::spec::settings;
 use quorumscope_engine::base::json::object::object;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
-use quorumscope_engine::model::protocol::{Message, NodeId, Protocol};
+use quorumscope_engine::model::protocol::{Message, NodeId};
 use quorumscope_engine::model::stage::{
-    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Principal, Row, Staging, Text, Tone, duration,
+    Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, Link, MessageLabel,
+    Observer, Row, Staging, Text, Tone, duration,
 };
 use quorumscope_engine::shared::stage::Connectivity;
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
+pub(super) use rings::RINGS;
 
 type Run<'a> = Observer<'a, Node>;
 
@@ -47,11 +49,17 @@ pub(crate) const OPENING: Opening = Opening {
     ],
 };
 
+/// Without a failure, only the coordinator and each participant exchange messages.
 fn arrangement(run: &Run<'_>) -> Arrangement {
-    let tiers = [(0, 236), (1, 186)];
-    let tiers =
-        tiers.map(|(role, width)| vec![Group::each(run.membership().nodes_of(role), width)]);
-    Arrangement::new(Flow::Down, tiers.into())
+    let nodes = Group::each(0..run.membership().total(), 236);
+    let links = participants(run).map(|(id, _)| Link {
+        ends: (COORDINATOR, id),
+        label: String::new(),
+    });
+    Arrangement {
+        links: Some(links.collect()),
+        ..Arrangement::new(Flow::Ring, vec![vec![nodes]])
+    }
 }
 
 fn participants<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Node)> + Clone + use<'a> {
@@ -112,11 +120,12 @@ fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
     if is_coming || reaches && !is_stuck || participants(run).any(helps) {
         return None;
     } else if reaches {
-        return Some(t!("Blocked in doubt").into());
+        let why = t!("The coordinator is in doubt too, and cannot reach every participant");
+        return Some(Text::from(why).or(t!("Blocked in doubt")));
     }
     let why = match run.world.node_status(COORDINATOR).up {
-        true => t!("Blocked: in doubt, and the coordinator is unreachable"),
-        false => t!("Blocked: in doubt, and the coordinator is down"),
+        true => t!("Participants are blocked, because the coordinator is unreachable"),
+        false => t!("Participants are blocked, because the coordinator is down"),
     };
     Some(Text::from(why).or(t!("Blocked in doubt")))
 }
@@ -141,14 +150,6 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
             card.rows.push(tally(node));
         }
     }
-    let timer = node.timer.filter(|_| run.world.node_status(id).up);
-    let timer = timer.map_or("", |timer| t(Node::timer_name(timer)));
-    card.rows.push(Row::Meter {
-        label: t!("timer").into(),
-        level: run.timeout_left(id),
-        tone: Tone::Plain,
-        note: timer.into(),
-    });
     card
 }
 
@@ -186,7 +187,6 @@ fn log(node: &Node) -> Row {
     Row::Cells(Cells {
         label: t!("log").into(),
         cells: (0..).zip(&node.log).map(record).collect(),
-        note: if node.log.is_empty() { t!("empty") } else { "" }.into(),
         keep_last: true,
         ..Cells::default()
     })
@@ -254,21 +254,4 @@ const fn look(phase: Phase) -> (Hue, &'static str) {
         Phase::Working => (Hue::SLATE, "W"),
         Phase::Prepared => (Hue::SKY, "P"),
     }
-}
-
-/// A node's phase in the colour of its log record; it is full once it has decided.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let phase = run.node(node).phase;
-    let level = match phase {
-        Phase::Working => 0.0,
-        Phase::Prepared => 0.5,
-        Phase::Precommitted => 0.75,
-        Phase::Committed | Phase::Aborted => 1.0,
-    };
-    let (hue, short) = look(phase);
-    Principal::new(
-        Principal::of_row(phase_row(run, node)).text.or(short),
-        hue,
-        level,
-    )
 }

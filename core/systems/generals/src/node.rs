@@ -17,7 +17,7 @@ use quorumscope_engine::model::protocol::{
     Protocol, To,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::model::stage::{Observer, Principal, RingSource, Staging};
 use quorumscope_engine::{skipped, text};
 use std::rc::Rc;
 
@@ -71,6 +71,7 @@ impl Protocol for General {
     const SPEC: &'static Spec = SPEC;
     const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
         |run, node| Some(stage::principal(run, node));
+    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 

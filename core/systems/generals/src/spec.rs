@@ -72,7 +72,6 @@ pub const SPEC: &Spec = &Spec::bare::<General>("generals")
     .phrases(crate::spec::PHRASES)
     .values(&VALUES)
     .schematic(Schematic::Arrows(schematic::build))
-    .summary_rows(|card| card.rows.len())
     .labels(LABELS);
 
 /// Measures the cost of OM(m) with the largest tolerable m. It stops at ten generals, since the

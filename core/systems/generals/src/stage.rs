@@ -4,6 +4,7 @@ mod cards;
 pub(crate) mod conclusion;
 mod logs;
 mod received;
+mod rings;
 pub(crate) mod schematic;
 mod state;
 
@@ -12,7 +13,6 @@ use super::order::{Msg, Order};
 use super::{Algorithm, General, Setup};
 use crate::spec::settings::{ALGORITHM, M, ORDER};
 use crate::spec::{faulty, properties};
-pub(super) use cards::principal;
 pub(super) use logs::LOG_FORMAT;
 use quorumscope_engine::check::property::Witness;
 use quorumscope_engine::declarations::opening::{Opening, Panel};
@@ -24,6 +24,7 @@ use quorumscope_engine::model::stage::{
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::world::World;
+pub(super) use rings::{RINGS, principal};
 
 type Run<'a> = Observer<'a, General>;
 

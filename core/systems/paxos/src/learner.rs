@@ -39,7 +39,7 @@ impl Decisions {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Learner {
     pub(super) decided: Decisions,
-    votes: Votes,
+    pub(super) votes: Votes,
 }
 
 impl Learner {

@@ -84,6 +84,8 @@ pub(super) struct Proposer {
     pub(super) decided: Decisions,
     /// The last value that it was asked to propose; for display only.
     pub(super) wanted: Option<Value>,
+    /// The last proposal for which it has counted a quorum of acceptances; for display only.
+    pub(super) last_decided: Option<Proposal>,
 }
 
 impl Proposer {
@@ -107,6 +109,7 @@ impl Proposer {
             pending: VecDeque::new(),
             decided: Decisions::default(),
             wanted: None,
+            last_decided: None,
         }
     }
 
@@ -374,6 +377,7 @@ impl Proposer {
         }
         self.open.remove(place);
         self.decided.insert(proposal);
+        self.last_decided = Some(proposal);
         let is_settled = |it: &Pending| !context.settings.multi || it.slot == Some(proposal.slot);
         if let Some(own) = self.pending.iter().position(is_settled) {
             self.pending.remove(own);

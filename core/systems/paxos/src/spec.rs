@@ -12,7 +12,7 @@ use crate::spec::stages::index::{ACCEPTED, DECIDED, LEARNED, PROMISED};
 use quorumscope_engine::model::decision::Decision;
 use quorumscope_engine::model::membership::{Place, Role};
 use quorumscope_engine::model::spec::{Sentences, Spec, Words};
-use quorumscope_engine::t;
+use quorumscope_engine::{t, text};
 
 /// Single-decree Paxos and Multi-Paxos.
 pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
@@ -55,6 +55,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
     .workload(&[])
     .decision(Some(&DECISION))
     .with_votings()
+    // A value is chosen before any node knows it, which "No decision" would seem to deny.
+    .labels(&[("No decision", text!("No value learned"))])
     .actions(&[&action::PROPOSE])
     .check_action(action::check)
     .forced_timeouts(true)
@@ -69,7 +71,7 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
         let (number, some) = (ballot.number, value.shown());
         match stage {
             PROMISED => Some(t!("promised {number}", number)),
-            ACCEPTED => Some(t!("accepted {number}:{some}", number, some)),
+            ACCEPTED => Some(t!("accepted {some}, ballot {number}", number, some)),
             DECIDED | LEARNED => Some(t!("decided {some}", some)),
             _ => None,
         }

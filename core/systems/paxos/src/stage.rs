@@ -2,6 +2,7 @@
 
 mod cards;
 pub(crate) mod conclusion;
+mod rings;
 
 use super::message::accepted;
 use super::node::Role;
@@ -23,6 +24,7 @@ use quorumscope_engine::model::stage::{
 };
 use quorumscope_engine::t;
 use quorumscope_engine::trace::Transit;
+pub(super) use rings::RINGS;
 use serde_json::Value as Json;
 
 type Run<'a> = Observer<'a, Node>;
@@ -73,12 +75,13 @@ fn quorums(run: &Run<'_>) -> Quorums {
     run.node(NodeId(0)).context.settings.quorums
 }
 
-/// Learners stand beside the proposers, because both exchange messages with the acceptors.
+/// The proposers stand between the learners and the acceptors, because they send to both.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let wider = if is_multi(run) { 30 } else { 0 };
-    let group = |role, width: u16| Group::each(run.membership().nodes_of(role), width + wider);
-    let top = vec![group(PROPOSERS, 186), group(LEARNERS, 104)];
-    Arrangement::new(Flow::Down, vec![top, vec![group(ACCEPTORS, 170)]])
+    let widths = [(LEARNERS, 104), (PROPOSERS, 186), (ACCEPTORS, 186)];
+    let tiers = widths
+        .map(|(role, width)| vec![Group::each(run.membership().nodes_of(role), width + wider)]);
+    Arrangement::new(Flow::Across, tiers.into())
 }
 
 fn headline(run: &Run<'_>) -> Headline {
@@ -189,9 +192,11 @@ fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
         Msg::Prepare(ballot) | Msg::Nack(ballot) => ballot.number.to_string(),
         Msg::Promise(ballot, table) => {
             let mut reports = accepted(table).rev();
-            let last = reports
-                .next()
-                .map(|report| format!(", {}:{}", report.ballot.number, placed(&report)));
+            let last = reports.next().map(|report| {
+                let number = report.ballot.number;
+                let text = t!("{some} in ballot {number}", some = placed(&report), number);
+                format!(", {text}")
+            });
             let more = reports.next().map_or("", |_| ", …");
             format!("{}{more}{}", ballot.number, last.unwrap_or_default())
         }

@@ -25,6 +25,13 @@ impl Votes {
         voters.insert(by) && voters.count() == quorum
     }
 
+    /// Returns the proposal of the last slot that has the most acceptances, and their number.
+    pub(super) fn latest(&self) -> Option<(Proposal, u32)> {
+        let tallies = self.0.last()?.iter();
+        let counted = tallies.map(|(proposal, voters)| (*proposal, voters.count()));
+        counted.max_by_key(|(_, count)| *count)
+    }
+
     /// The proposals for a slot that a quorum has accepted.
     pub(super) fn chosen(&self, slot: u32, quorum: u32) -> impl Iterator<Item = Proposal> {
         let tallies = self.0.get(slot as usize - 1).into_iter().flatten();

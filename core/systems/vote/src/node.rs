@@ -8,11 +8,11 @@ use quorumscope_engine::base::time::Span;
 use quorumscope_engine::model::membership::Membership;
 use quorumscope_engine::model::parameter::Args;
 use quorumscope_engine::model::protocol::{
-    AuthenticatedSender, Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeId, NodeSummary,
-    Out, Protocol, Voters, counted,
+    AuthenticatedSender, Cell, Claim, DiskState, Input, Moment, NodeDetails, NodeSummary, Out,
+    Protocol, Voters, counted,
 };
 use quorumscope_engine::model::spec::Spec;
-use quorumscope_engine::model::stage::{Observer, Principal, Staging};
+use quorumscope_engine::model::stage::{Observer, RingSource, Staging};
 use quorumscope_engine::{skips, t, text};
 use std::rc::Rc;
 
@@ -61,8 +61,7 @@ impl Protocol for Voter {
     type Timer = ();
     type Settings = Rc<Settings>;
     const SPEC: &'static Spec = SPEC;
-    const PRINCIPAL: fn(&Observer<'_, Self>, NodeId) -> Option<Principal> =
-        |run, node| Some(stage::principal(run, node));
+    const RINGS: Option<RingSource<Self>> = Some(stage::RINGS);
     const STAGING: Staging<Self> = stage::STAGING;
     const CONCLUSION: fn(&Observer<'_, Self>) -> Option<String> = stage::conclusion::conclusion;
 

@@ -54,8 +54,7 @@ pub const SPEC: &Spec = &Spec::bare::<Voter>("vote")
         untimed: true,
         ..Uses::MESSAGES
     })
-    .with_votings()
-    .summary_rows(|card| card.rows.len());
+    .with_votings();
 
 const ROLES: &[Role] = &[Role {
     name: "voter",

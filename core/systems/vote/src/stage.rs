@@ -1,6 +1,7 @@
 //! Visualizes the vote: each process's estimate, and the reports and proposals that it counts.
 
 pub(crate) mod conclusion;
+mod rings;
 mod state;
 
 use super::charts::{BOTH, possible};
@@ -11,13 +12,17 @@ use quorumscope_engine::declarations::opening::{Opening, Panel};
 use quorumscope_engine::model::protocol::{Message, NodeId, Voters};
 use quorumscope_engine::model::stage::{
     Arrangement, Card, Cell, Cells, Figure, Fill, Flow, Group, Headline, Hue, MessageLabel,
-    Observer, Principal, Row, Staging, Text, Tone,
+    Observer, Row, Staging, Text, Tone,
 };
 use quorumscope_engine::shared::stage::followed;
 use quorumscope_engine::trace::Transit;
 use quorumscope_engine::{t, text};
+pub(super) use rings::RINGS;
 
 type Run<'a> = Observer<'a, Voter>;
+
+/// The values of a tally, in the order of its senders, each with its letter.
+const VALUES: [(Option<bool>, char); 3] = [(Some(false), '0'), (Some(true), '1'), (None, '?')];
 
 pub(super) const STAGING: Staging<Voter> = Staging {
     arrangement,
@@ -149,14 +154,14 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     let (all, needed) = (run.nodes.len(), run.node(NodeId(0)).quorum());
     Some(match up < needed {
         true => Text::from(t!(
-            "Stalled: only {up} of {all} processes can vote, {needed} needed",
+            "Only {up} of {all} processes can vote, but a quorum needs {needed}",
             up,
             all,
             needed
         ))
         .or(t!("Stalled: no quorum")),
         false => Text::from(t!(
-            "Stalled: {waiting:one process waits|# processes wait} for lost messages",
+            "{waiting:One process waits|# processes wait} for lost messages",
             waiting
         ))
         .or(t!("Stalled: messages lost")),
@@ -203,8 +208,8 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
     } else {
         Fill::Solid
     };
-    let values = [(Some(false), "0"), (Some(true), "1"), (None, "?")];
-    for (senders, (value, text)) in tally.senders.iter().zip(values) {
+    for (senders, (value, letter)) in tally.senders.iter().zip(VALUES) {
+        let text = &*letter.to_string();
         let msg = Msg {
             round,
             proposes,
@@ -269,35 +274,24 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
     })
 }
 
-fn value_row(voter: &Voter) -> Row {
-    let estimate = u8::from(voter.estimate);
-    match voter.decided {
-        Some(value) => {
-            let decided = if value {
-                t!("decided 1")
-            } else {
-                t!("decided 0")
-            };
-            let decided = Text::from(decided).or(format!("✓ {}", u8::from(value)));
-            Row::value(decided.toned(Tone::Good))
-        }
-        None => Row::Value(
-            Text::from(t!("estimate {estimate}", estimate)).or(estimate.to_string()),
-            origin(voter).into(),
-        ),
-    }
+/// Returns a process's decision, or else its estimate.
+fn state_text(voter: &Voter) -> Text {
+    let Some(value) = voter.decided else {
+        let estimate = u8::from(voter.estimate);
+        return Text::from(t!("estimate {estimate}", estimate)).or(estimate.to_string());
+    };
+    let decided = if value {
+        t!("decided 1")
+    } else {
+        t!("decided 0")
+    };
+    Text::from(decided).or(format!("✓ {}", u8::from(value)))
 }
 
-/// A process's estimate: half full once it has proposed in its round, and full once decided.
-pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let voter = run.node(node);
-    let (value, level) = match voter.decided {
-        Some(value) => (value, 1.0),
-        None => (voter.estimate, f32::from(voter.proposed) / 2.0),
-    };
-    Principal::new(
-        Principal::of_row(value_row(voter)).text,
-        crate::SPEC.kind_hue(value.into()),
-        level,
-    )
+fn value_row(voter: &Voter) -> Row {
+    if voter.decided.is_some() {
+        Row::value(state_text(voter).toned(Tone::Good))
+    } else {
+        Row::Value(state_text(voter), origin(voter).into())
+    }
 }

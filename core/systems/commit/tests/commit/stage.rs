@@ -1,24 +1,15 @@
 //! The stage of atomic commit shows who is in doubt, holds locks and waits for what.
 
 use super::preset;
+use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_testkit::short_runs::{alert, assert_card, at, figures, labels, with};
 
 #[test]
-fn cards_show_phase_log_timer_locks_and_replies() {
+fn cards_show_phase_log_locks_and_replies() {
     let normal = preset("normal");
-    assert_card(
-        &normal,
-        5,
-        0,
-        &["working", "log: start", "0 of 3", "timer", "vote"],
-    );
-    assert_card(&normal, 5, 1, &["working", "free to abort", "log: empty"]);
-    assert_card(
-        &normal,
-        15,
-        1,
-        &["in doubt", "locks held", "log: prepared", "decision"],
-    );
+    assert_card(&normal, 5, 0, &["working", "log: start", "0 of 3"]);
+    assert_card(&normal, 5, 1, &["working", "free to abort"]);
+    assert_card(&normal, 15, 1, &["in doubt", "locks held", "log: prepared"]);
     assert_card(&normal, 25, 0, &["log: start; committed", "ack 0 of 3"]);
     assert_card(
         &normal,
@@ -51,6 +42,43 @@ fn cards_show_phase_log_timer_locks_and_replies() {
         1,
         &["in doubt, precommitted", "locks held"],
     );
+}
+
+#[test]
+fn rings_need_every_vote_and_one_no_breaks_them() {
+    for (name, ms, node, closed, is_broken, line) in [
+        ("normal", 5, 0, &[false][..], false, "0 of 3 yes votes"),
+        ("normal", 25, 0, &[true], false, "Committed · 0 of 3 acks"),
+        ("normal", 45, 0, &[true], false, "Committed"),
+        ("vote-no", 45, 0, &[false], true, "Aborted"),
+        (
+            "3pc",
+            25,
+            0,
+            &[true, false],
+            false,
+            "Precommitted · 0 of 3 acks",
+        ),
+        ("3pc", 65, 0, &[true, true], false, "Committed"),
+        (
+            "3pc-takeover",
+            265,
+            1,
+            &[false],
+            false,
+            "Backup · 0 of 2 reports",
+        ),
+        ("blocked", 510, 2, &[], false, "In doubt for 500 ms"),
+    ] {
+        let rings = at(&preset(name), ms).visuals().rings(NodeId(node), None);
+        let case = format!("{name} at {ms} ms");
+        let states = Vec::from_iter(rings.rounds.iter().map(|ring| ring.is_closed));
+        assert_eq!(states, closed, "{case}");
+        let has_break = rings.rounds.iter().any(|ring| ring.is_broken);
+        assert_eq!(has_break, is_broken, "{case}");
+        assert_eq!(rings.line().full, line, "{case}");
+        assert_eq!(rings.is_in_doubt, line.starts_with("In doubt"), "{case}");
+    }
 }
 
 #[test]
@@ -99,8 +127,8 @@ fn the_headline_counts_participants_in_doubt_committed_and_aborted() {
 
 #[test]
 fn the_headline_says_blocked_only_if_no_reachable_node_can_end_the_doubt() {
-    let down = "Blocked: in doubt, and the coordinator is down";
-    let unreachable = "Blocked: in doubt, and the coordinator is unreachable";
+    let down = "Participants are blocked, because the coordinator is down";
+    let unreachable = "Participants are blocked, because the coordinator is unreachable";
     let alone = with(preset("cooperative"), "settings.cooperative", false);
     let split = with(preset("3pc-partition"), "settings.phases", 2);
     assert_eq!(alert(&preset("blocked"), 100).unwrap(), down);

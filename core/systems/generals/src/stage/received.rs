@@ -7,7 +7,7 @@ use super::super::order::Order;
 use super::super::{AlgorithmState, General};
 use super::{Run, named};
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Cell, Cells, Fill, Hue, Text};
+use quorumscope_engine::model::stage::{Cell, Cells, Fill, Hue, InputSource, Text};
 use quorumscope_engine::{t, text};
 
 /// Among more generals than this, a cell has room only for the initial of an order.
@@ -24,6 +24,52 @@ pub(super) struct Received {
     pub(super) final_note: Text,
 }
 
+/// One input of a general's decision.
+#[derive(Clone, Copy)]
+pub(super) struct Heard {
+    pub(super) sender: NodeId,
+    /// The order that he counts, or `None` while he waits for it.
+    pub(super) order: Option<Order>,
+    pub(super) source: InputSource,
+}
+
+impl Heard {
+    /// Returns the input of a sender from whom nothing has arrived. Once his round is over, the
+    /// default takes the place of his order.
+    pub(super) fn missing(sender: NodeId, is_over: bool) -> Self {
+        Self {
+            sender,
+            order: is_over.then_some(Order::Retreat),
+            source: if is_over {
+                InputSource::Default
+            } else {
+                InputSource::Awaited
+            },
+        }
+    }
+}
+
+/// Returns the colour of the messages that carry an order.
+pub(super) const fn hue(order: Order) -> Hue {
+    [Hue::BLUE, Hue::ORANGE, Hue::SLATE][order.index()]
+}
+
+/// Returns how many of the inputs have each order.
+pub(super) fn count(heard: &[Heard]) -> [u32; Order::ALL.len()] {
+    let mut votes = [0; Order::ALL.len()];
+    for order in heard.iter().filter_map(|heard| heard.order) {
+        votes[order.index()] += 1;
+    }
+    votes
+}
+
+/// Returns the order that has more than half of the votes.
+pub(super) fn majority(votes: [u32; Order::ALL.len()]) -> Option<Order> {
+    let all: u32 = votes.iter().sum();
+    let mut orders = Order::ALL.into_iter();
+    orders.find(|order| 2 * votes[order.index()] > all)
+}
+
 /// A cell in the colour of the messages that carry its order; without an order, an empty one.
 pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) -> Cell {
     let Some(order) = order else {
@@ -38,8 +84,7 @@ pub(super) fn order_cell(order: Option<Order>, spelled_out: bool, what: &str) ->
         (true, Order::Hold) => Text::from(t!("hold")).or(name.short),
         (false, _) => name.short.into(),
     };
-    let hue = [Hue::BLUE, Hue::ORANGE, Hue::SLATE][order.index()];
-    Cell::new(word, hue, Fill::Solid, description)
+    Cell::new(word, hue(order), Fill::Solid, description)
 }
 
 /// The order from one sender, headed by his name.
@@ -88,73 +133,85 @@ fn with_headings(cells: Vec<Cell>) -> Cells {
     }
 }
 
-/// Cells for the commander's order and for each other lieutenant's relay of it. With more than two
-/// rounds, a relayed order is tentative until the majority of its subtree replaces it.
-pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
-    let (me, commander, generals) = (
-        general.context.id(),
-        general.commander,
-        run.membership().total(),
-    );
-    let others = (0..generals).map(NodeId);
-    let others = others.filter(|other| *other != me && *other != commander);
-    let told = tree.received.iter().take(2).flatten();
-    let (mut cells, mut votes) = (Vec::new(), [0; Order::ALL.len()]);
-    for (place, (sender, told)) in [commander].into_iter().chain(others).zip(told).enumerate() {
+/// Returns the commander's order and each other lieutenant's relay of it, each after its sender.
+pub(super) fn told_orally(
+    general: &General,
+    tree: &Tree,
+) -> impl Iterator<Item = (NodeId, Option<Order>)> {
+    let commander = general.commander;
+    let all = (0..general.context.membership.total()).map(NodeId);
+    let others = all.filter(move |other| *other != general.context.id() && *other != commander);
+    let senders = [commander].into_iter().chain(others);
+    senders.zip(tree.received.iter().take(2).flatten().copied())
+}
+
+/// Returns the inputs of a lieutenant's majority. With more than two rounds, a relayed order is
+/// provisional until the majority of its subtree replaces it.
+pub(super) fn heard_orally(general: &General, tree: &Tree) -> Vec<Heard> {
+    let mut heard = Vec::new();
+    for (place, (sender, told)) in told_orally(general, tree).enumerate() {
         let level = place.min(1);
-        let nested = level == 1 && tree.received.len() > 2;
-        let resolved = nested.then(|| tree.resolved[1].get(place - 1)).flatten();
-        let mut order = resolved.map(|verdict| verdict.order).or(*told);
-        let over = general.round as usize > level + 1 || tree.decision().is_some();
-        let missing = order.is_none() && over;
-        if missing {
-            order = Some(Order::Retreat);
-        }
-        let mut cell = cell_from(run, sender, order, generals <= SPELLED_OUT);
-        if missing {
-            cell.description = t!(
-                "nothing from {sender}: counts as RETREAT",
-                sender = run.membership().name(sender)
-            );
-            cell.text = match generals <= SPELLED_OUT {
-                true => Text::from(t!("nothing")).or("–"),
-                false => "–".into(),
+        let is_nested = level == 1 && tree.received.len() > 2;
+        let resolved = is_nested.then(|| tree.resolved[1].get(place - 1)).flatten();
+        let order = resolved.map(|verdict| verdict.order).or(told);
+        let is_over = general.round as usize > level + 1 || tree.decision().is_some();
+        let source = if is_nested && resolved.is_none() {
+            InputSource::Provisional
+        } else {
+            InputSource::Counted
+        };
+        heard.push(if order.is_some() {
+            Heard {
+                sender,
+                order,
+                source,
+            }
+        } else {
+            Heard::missing(sender, is_over)
+        });
+    }
+    heard
+}
+
+/// Returns a cell for each input of a lieutenant's majority.
+pub(super) fn oral(run: &Run<'_>, general: &General, tree: &Tree) -> Received {
+    let spelled_out = run.membership().total() <= SPELLED_OUT;
+    let inputs = heard_orally(general, tree);
+    let cell = |heard: &Heard| {
+        let mut cell = cell_from(run, heard.sender, heard.order, spelled_out);
+        let sender = run.membership().name(heard.sender);
+        let is_resolved = tree.received.len() > 2
+            && heard.sender != general.commander
+            && heard.source == InputSource::Counted;
+        if heard.source == InputSource::Default {
+            cell.description = t!("nothing from {sender}: counts as RETREAT", sender);
+            cell.text = if spelled_out {
+                Text::from(t!("nothing")).or("–")
+            } else {
+                "–".into()
             };
+        } else if let Some(order) = heard.order.filter(|_| is_resolved) {
+            let order = t(order.name());
+            cell.description = t!("majority on {sender}: {order}", sender, order);
+        } else {
+            let expected = expected_from(run.node(heard.sender), general.commander);
+            cell.flag = lie(run, heard.sender, heard.order, expected);
         }
-        if missing || nested && order.is_some() && resolved.is_none() {
+        if matches!(
+            heard.source,
+            InputSource::Default | InputSource::Provisional
+        ) {
             cell.fill = Fill::Tentative;
         }
-        match resolved {
-            Some(verdict) => {
-                let order = t(verdict.order.name());
-                cell.description = t!(
-                    "majority on {sender}: {order}",
-                    sender = run.membership().name(sender),
-                    order
-                );
-            }
-            None => {
-                cell.flag = lie(
-                    run,
-                    sender,
-                    *told,
-                    expected_from(run.node(sender), commander),
-                );
-            }
-        }
-        if let Some(order) = order {
-            votes[order.index()] += 1;
-        }
-        cells.push(cell);
-    }
-    counted(cells, votes)
+        cell
+    };
+    counted(inputs.iter().map(cell).collect(), count(&inputs))
 }
 
 /// Combines `cells` with their majority order; `votes` holds the count of each order.
 fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
     let all: u32 = votes.iter().sum();
-    let mut orders = Order::ALL.into_iter();
-    let majority = orders.find(|order| 2 * votes[order.index()] > all);
+    let majority = majority(votes);
     let tie = majority.is_none();
     let undecided = || match votes.contains(&0) {
         true => Text::from(t!("tie")),

@@ -1,55 +1,52 @@
-//! The arrows of the figures by Lamport, Shostak and Pease: who has told whom which order.
+//! What the traitors have told whom, as in the figures by Lamport, Shostak and Pease. The orders of
+//! loyal generals need no arrows, because the slots of their recipients show them.
 
 use super::Run;
+use super::received::told_orally;
 use crate::AlgorithmState;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::schematic::Arrows;
 use quorumscope_engine::trace::{EventKind, event_index};
 use quorumscope_engine::world::{InFlight, World};
 
-/// Among more generals, single arrows cannot be followed.
-const MAX_GENERALS: usize = 7;
-
-/// Oral messages keep the order and its first relay. Phase king, in which all tell all in every
-/// round, has no such figure.
+/// Returns the traitors' orders that have arrived: for oral messages the order and its first relay,
+/// and for phase king the values of the present round.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Arrows> {
-    let run = Run::of(world).filter(|run| run.nodes.len() <= MAX_GENERALS)?;
-    let (mut arrows, all) = (Arrows::default(), (0..run.membership().total()).map(NodeId));
-    for (to, general) in all
-        .clone()
-        .zip(run.nodes)
-        .filter(|(node, general)| *node != general.commander)
-    {
-        match &general.state {
-            AlgorithmState::Oral(tree) => {
-                let others = all
-                    .clone()
-                    .filter(|other| ![to, general.commander].contains(other));
-                let told = [general.commander]
-                    .into_iter()
-                    .chain(others)
-                    .zip(tree.received.iter().take(2).flatten());
-                arrows
-                    .received
-                    .extend(told.filter_map(|(from, order)| Some((from, to, (*order)? as u8))));
+    let run = Run::of(world)?;
+    let all = (0..run.membership().total()).map(NodeId);
+    let is_traitor = |node: NodeId| !world.node_status(node).honest;
+    let mut arrows = Arrows::default();
+    for to in all.clone().filter(|node| !is_traitor(*node)) {
+        let general = run.node(to);
+        let told = match &general.state {
+            AlgorithmState::Oral(_) if general.is_commander() => Vec::new(),
+            AlgorithmState::Oral(tree) => told_orally(general, tree).collect(),
+            AlgorithmState::King(state) => {
+                Vec::from_iter(all.clone().map(|from| (from, state.received_from(from))))
             }
-            AlgorithmState::Signed(_) if !general.context.settings.interactive_consistency => {
-                return Some(delivered(world));
+            AlgorithmState::Signed(_) if general.context.settings.interactive_consistency => {
+                return None;
             }
-            _ => return None,
+            AlgorithmState::Signed(_) => return Some(delivered(world)),
+        };
+        for (from, order) in told.into_iter().filter(|(from, _)| is_traitor(*from)) {
+            arrows
+                .received
+                .extend(order.map(|order| (from, to, order as u8)));
         }
     }
     Some(arrows)
 }
 
-/// All signed orders that have arrived. A general keeps only new ones, so they come from the log,
-/// which is short: he relays each order once.
+/// Returns all signed orders that have arrived from a traitor, also at an accomplice. A general keeps
+/// only new ones, so they come from the log, which is short: he relays each order once.
 fn delivered(world: &dyn World) -> Arrows {
-    let (mut arrows, events) = (Arrows::default(), &world.event_log().events);
+    let mut arrows = Arrows::default();
+    let events = &world.event_log().events;
     for event in &events[..event_index(events, world.events())] {
         if let EventKind::Delivered(message) = event.kind {
             let arrow = (message.from, message.to, message.kind);
-            if !arrows.received.contains(&arrow) {
+            if !world.node_status(message.from).honest && !arrows.received.contains(&arrow) {
                 arrows.received.push(arrow);
             }
         }

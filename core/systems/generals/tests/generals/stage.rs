@@ -3,8 +3,9 @@
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Card, Cell, Fill, Row, Text, Tone};
+use quorumscope_engine::model::stage::{Card, Cell, Fill, InputSource, Row, Text, Tone};
 use quorumscope_engine::registry::presets::find;
+use quorumscope_engine::trace::EventKind;
 use quorumscope_engine::world::{World, open};
 use quorumscope_generals::{self as generals, path::Path};
 use quorumscope_testkit::assertions::metric;
@@ -75,9 +76,50 @@ fn decisions_and_figures_agree_with_the_verdicts_of_every_preset() {
 }
 
 #[test]
+fn each_slot_holds_an_order_that_has_arrived_and_the_body_has_the_decision() {
+    let mut checked = 0;
+    for preset in generals::SYSTEM.presets {
+        let mut world = open(&preset.scenario());
+        world.record(true);
+        for ms in (40..=800).step_by(40) {
+            world.run_until(Time(ms * 1000), u64::MAX);
+            // A majority of relays is not the order of any single message.
+            let has_majorities = preset.name == "seven-generals" && ms >= 300;
+            for node in replicas(&*world).filter(|_| !has_majorities) {
+                let rings = world.visuals().rings(node, None);
+                let inputs = rings.rounds.iter().flat_map(|ring| &ring.inputs);
+                let received = inputs.filter(|input| {
+                    matches!(
+                        input.source,
+                        InputSource::Counted | InputSource::Provisional
+                    ) && input.from != Some(node)
+                });
+                for input in received {
+                    let mut events = world.event_log().events.iter();
+                    let has_arrived = events.any(|event| {
+                        matches!(event.kind, EventKind::Delivered(message)
+                            if message.to == node
+                                && input.from.is_none_or(|from| from == message.from)
+                                && world.kinds()[usize::from(message.kind)].title.starts_with(input.letter))
+                    });
+                    assert!(has_arrived, "{} at {ms} ms: {input:?}", preset.name);
+                    checked += 1;
+                }
+                let summary = world.summary(node);
+                if summary.done == 1 && preset.name != "each-commands-in-turn" {
+                    assert_eq!(rings.value.text.full, summary.phase, "{}", preset.name);
+                    assert!(rings.value.level >= 1.0);
+                }
+            }
+        }
+    }
+    assert!(checked > 1_000, "{checked}");
+}
+
+#[test]
 fn nested_relays_are_tentative_until_their_majority_replaces_them() {
     let early = card(&*at("seven-generals", 250), 1);
-    let mut relayed = cells(&early, 1)[1..].iter();
+    let mut relayed = cells(&early, 0)[1..].iter();
     assert!(relayed.all(|cell| cell.fill == Fill::Tentative));
     let world = at("seven-generals", 300);
     for node in replicas(&*world).skip(1) {
@@ -87,8 +129,11 @@ fn nested_relays_are_tentative_until_their_majority_replaces_them() {
             .filter(|cell| Path::from_number(cell.slot).len() == 2);
         let weighed = relays.map(|cell| if cell.stage == Some(0) { "A" } else { "R" });
         let card = card(&*world, node.0);
-        assert_eq!(words(&card, 1)[1..], Vec::from_iter(weighed));
-        assert!(cells(&card, 1).iter().all(|cell| cell.fill == Fill::Solid));
+        assert_eq!(words(&card, 0)[1..], Vec::from_iter(weighed));
+        let ring = world.visuals().rings(node, None).rounds.remove(0);
+        let letters = String::from_iter(ring.inputs.iter().map(|input| input.letter));
+        assert_eq!(letters, words(&card, 0).concat());
+        assert!(cells(&card, 0).iter().all(|cell| cell.fill == Fill::Solid));
     }
 }
 
@@ -106,13 +151,16 @@ fn only_the_observer_can_tell_indistinguishable_runs_apart() {
     let [liar, traitor] =
         ["three-generals-liar", "three-generals-traitor"].map(|name| at(name, 200));
     assert_eq!(card(&*liar, 1).tag.full, "disobeys");
-    assert_eq!(card(&*traitor, 0).rows[1].spoken(), "but tells G2 RETREAT");
-    for node in [0, 1] {
-        let (mut one, mut other) = (card(&*liar, node), card(&*traitor, node));
-        assert_ne!(one, other);
-        one.conceal();
-        other.conceal();
-        assert_eq!(one, other);
+    let mut one = card(&*liar, 1);
+    let mut other = card(&*traitor, 1);
+    assert_ne!(one, other);
+    one.conceal();
+    other.conceal();
+    assert_eq!(one, other);
+    assert_eq!(card(&*liar, 0), card(&*traitor, 0));
+    for node in [0, 1].map(NodeId) {
+        let rings = [&liar, &traitor].map(|world| world.visuals().rings(node, None));
+        assert_eq!(rings[0], rings[1]);
     }
 }
 
@@ -165,7 +213,7 @@ fn the_conclusion_says_that_a_loyal_commander_with_a_bad_link_counts_as_faulty()
     };
     assert_eq!(
         conclusion(json!([{ "do": "isolate", "node": 0 }])),
-        "Generals 1, 2 and 3 decided on RETREAT; the commander counts as faulty"
+        "Generals 1, 2 and 3 decided on RETREAT. The commander counts as faulty"
     );
     for script in [
         json!([]),

@@ -33,8 +33,9 @@ fn written(Ballot { number, .. }: Ballot) -> Text {
     Text::from(t!("ballot {number}", number)).or(number.to_string())
 }
 
+/// Returns the dash that stands in a row until the row has a value.
 fn nothing() -> Text {
-    Text::from(t!("nothing")).or("–")
+    "–".into()
 }
 
 /// The promised ballot, and its proposer, which breaks ties between equal numbers.
@@ -73,12 +74,7 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
         );
         Cell {
             heading: slot.to_string().into(),
-            ..cell(
-                proposal.value,
-                slot,
-                Text::from(format!("{number}:{some}")).or(short(proposal.value)),
-                description,
-            )
+            ..cell(proposal.value, slot, in_ballot(*proposal), description)
         }
     };
     let note = match last.last() {
@@ -97,8 +93,16 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     })
 }
 
+/// Returns the value of a proposal together with its ballot: `X in ballot 2`.
+pub(super) fn in_ballot(proposal: Proposal) -> Text {
+    let number = proposal.ballot.number;
+    let some = proposal.value.shown();
+    let brief = t!("{some} in {number}", some = short(proposal.value), number);
+    Text::from(t!("{some} in ballot {number}", some, number)).or(brief)
+}
+
 /// A value in at most six characters, for small cards.
-fn short(value: Value) -> String {
+pub(super) fn short(value: Value) -> String {
     let name = value.name();
     match name.chars().count() {
         _ if value == Value::NO_OP => "∅".into(),

@@ -9,7 +9,7 @@ use serde_json::json;
 #[test]
 fn cards_show_ballots_values_and_replies() {
     let adopt = preset("adopt");
-    assert_card(&adopt, 5, 0, &["promised, nothing", "accepted: nothing"]);
+    assert_card(&adopt, 5, 0, &["promised, –", "accepted: –"]);
     assert_card(
         &adopt,
         5,
@@ -36,11 +36,54 @@ fn cards_show_ballots_values_and_replies() {
 }
 
 #[test]
+fn round_nodes_show_counts_ballots_and_values() {
+    let adopt = preset("adopt");
+    let multi = preset("multi");
+    let all_learn = with(preset("normal"), "settings.learn", "all");
+    for (document, ms, node, held, line, cells) in [
+        (
+            &adopt,
+            5,
+            3,
+            &[0, 0][..],
+            "0 of 2 promises",
+            "wants X in ballot 1",
+        ),
+        (
+            &adopt,
+            25,
+            3,
+            &[2, 0],
+            "0 of 2 acceptances",
+            "X in ballot 1",
+        ),
+        (&adopt, 45, 3, &[2, 2], "Decided X", "X in ballot 1"),
+        (&adopt, 145, 4, &[2, 2], "Decided X", "X in ballot 2, not Y"),
+        (&adopt, 5, 0, &[], "", ""),
+        (&adopt, 115, 2, &[], "Promised ballot 2", "X in ballot 1"),
+        (&adopt, 55, 6, &[], "Learned X", ""),
+        (&multi, 150, 3, &[2, 1], "1 of 2 acceptances", "A@1; B@2"),
+        (&multi, 290, 6, &[], "Learned C", "A@1; ?; C@3"),
+        (&all_learn, 45, 6, &[2], "Learned A", ""),
+    ] {
+        let rings = at(document, ms).visuals().rings(NodeId(node), None);
+        let case = format!("node {node} at {ms} ms");
+        let counts = Vec::from_iter(rings.rounds.iter().map(|ring| ring.held));
+        assert_eq!(counts, held, "{case}");
+        assert_eq!(rings.line().full, line, "{case}");
+        let texts = Vec::from_iter(rings.cells.iter().map(|cell| &*cell.text.full));
+        assert_eq!(texts.join("; "), cells, "{case}");
+        let is_known = line.starts_with("Decided") || line.starts_with("Learned");
+        assert_eq!(rings.value.level >= 1.0, is_known, "{case}");
+    }
+}
+
+#[test]
 fn labels_carry_ballots_and_values() {
     for (name, ms, expected) in [
         ("adopt", 45, &["decided(X)"][..]),
         ("adopt", 105, &["prepare(2)"]),
-        ("adopt", 115, &["promise(2)", "promise(2, 1:X)"]),
+        ("adopt", 115, &["promise(2)", "promise(2, X in ballot 1)"]),
         ("adopt", 125, &["accept(2, X)"]),
         ("adopt", 135, &["accepted(2, X)"]),
         ("late-accept", 127, &["accept(2, B)", "nack(2)"]),
@@ -79,6 +122,6 @@ fn a_value_that_a_majority_holds_from_different_ballots_is_not_marked() {
 fn the_headline_reports_a_lost_majority() {
     let crashes = document(json!({}), json!([act(0, "crash", 0), act(15, "crash", 1)]));
     assert_eq!(alert(&crashes, 10), None);
-    let stalled = "Stalled: only 1 of 3 acceptors answers, 2 needed";
+    let stalled = "Only 1 of 3 acceptors answers, but a quorum needs 2";
     assert_eq!(alert(&crashes, 20).unwrap(), stalled);
 }

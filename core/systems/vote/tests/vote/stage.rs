@@ -3,7 +3,7 @@
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::declarations::opening::Opening;
 use quorumscope_engine::model::protocol::NodeId;
-use quorumscope_engine::model::stage::{Fill, Hue, Row};
+use quorumscope_engine::model::stage::{Fill, Hue, InputSource, Row};
 use quorumscope_engine::registry::presets::find;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_engine::trace::EventKind;
@@ -39,7 +39,7 @@ fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Ve
 }
 
 #[test]
-fn cards_and_figures_follow_the_events_of_every_preset() {
+fn cards_rings_and_figures_follow_the_events_of_every_preset() {
     for preset in vote::SYSTEM.presets {
         for ms in [0, 15, 25, 54, 75, 130, 555] {
             let world = at(preset.name, ms);
@@ -61,6 +61,15 @@ fn cards_and_figures_follow_the_events_of_every_preset() {
                     let counted = Vec::from_iter(counted.iter().map(look));
                     assert_eq!(shown, counted, "{} at {ms} ms", preset.name);
                     assert_eq!(row.cells.len(), 2);
+                    let rings = world.visuals().rings(node, None);
+                    let inputs = rings.rounds[usize::from(proposals)].inputs.iter();
+                    let slots = inputs.filter(|input| input.source == InputSource::Counted);
+                    let letters = String::from_iter(slots.map(|input| input.letter));
+                    assert_eq!(
+                        letters,
+                        String::from_iter(counted.iter().map(|look| look.0))
+                    );
+                    assert_eq!(rings.value.level >= 1.0, details.summary.done > 0);
                 }
             }
             let figures = figures(&*world);
@@ -105,15 +114,15 @@ fn a_stall_names_its_cause() {
     assert_eq!(alert(json!([fault("crash", 0)])), None);
     assert_eq!(
         alert(json!([fault("crash", 0), fault("crash", 1)])).unwrap(),
-        "Stalled: only 1 of 3 processes can vote, 2 needed"
+        "Only 1 of 3 processes can vote, but a quorum needs 2"
     );
     assert_eq!(
         alert(json!([fault("isolate", 0), fault("isolate", 1)])).unwrap(),
-        "Stalled: 3 processes wait for lost messages"
+        "3 processes wait for lost messages"
     );
     assert_eq!(
         alert(json!([fault("silence", 0), fault("silence", 1)])).unwrap(),
-        "Stalled: only 1 of 3 processes can vote, 2 needed"
+        "Only 1 of 3 processes can vote, but a quorum needs 2"
     );
 }
 

@@ -287,7 +287,7 @@ fn every_size_of_cluster_is_legible_and_only_small_ones_build_cards() {
         }
     }
     for nodes in [3, 5, 10, 13] {
-        let document = format!(r#"{{ "protocol": "raft", "nodes": {nodes} }}"#);
+        let document = format!(r#"{{ "protocol": "detector", "nodes": {nodes} }}"#);
         let cards = render(&with_focus(&document, None, None), STAGES[0])
             .0
             .cards;
@@ -505,7 +505,7 @@ fn an_arrival_highlights_the_cell_that_it_changed_and_no_other() {
 #[test]
 fn no_path_between_two_servers_crosses_a_card() {
     for nodes in 2..=16 {
-        let document = format!(r#"{{ "protocol": "raft", "nodes": {nodes} }}"#);
+        let document = format!(r#"{{ "protocol": "detector", "nodes": {nodes} }}"#);
         let present = with_focus(&document, None, None);
         for size in STAGES.into_iter().chain([(390.0, 270.0), (560.0, 330.0)]) {
             let layout = Layout::of(size, &present);
@@ -526,32 +526,15 @@ fn no_path_between_two_servers_crosses_a_card() {
 
 #[test]
 fn a_card_shows_its_summary_until_it_is_pointed_at() {
-    let has_timer = |hovered| {
-        let present = with_focus(r#"{ "protocol": "commit" }"#, None, hovered);
-        texts(&render(&present, STAGES[0]).1)
-            .iter()
-            .any(|text| text.0 == "timer")
+    let opened = |name: &str, hovered| {
+        let present = with_focus(&format!(r#"{{ "protocol": "{name}" }}"#), None, hovered);
+        let (layout, scene) = render(&present, STAGES[0]);
+        let board = &present.board;
+        let has_cards = !layout.cards.is_empty() && layout.schematic.is_none();
+        let hides_rows = has_cards && board.summary_rows[0] < board.cards[0].rows.len();
+        hides_rows.then(|| texts(&scene).len())
     };
-    assert_eq!([None, Some(1)].map(has_timer), [false, true]);
-}
-
-#[test]
-fn both_leaders_of_a_partition_show_their_terms_on_a_phone() {
-    let document = r#"{ "protocol": "raft", "clients": 2, "workload": { "requests": 100 },
-        "script": [{ "at_ms": 600, "do": "partition", "groups": [["leader"]] }] }"#;
-    let scenario = Scenario::parse(document).unwrap();
-    let present = seek(&mut Session::open(&scenario), Time(2_000_000));
-    let (layout, scene) = render(&present, (390.0, 270.0));
-    let leaders = Vec::from_iter(present.actors.iter().filter(|actor| actor.summary.leads));
-    assert_eq!(leaders.len(), 2);
-    for leader in leaders {
-        let (card, term) = (
-            layout.nodes[leader.id.index()].bounds(),
-            leader.summary.round,
-        );
-        let forms = [format!("T{term}"), format!("leader, term {term}")];
-        let is_term =
-            |text: &(&str, f32, Rect)| card.intersects(text.2) && forms.contains(&text.0.into());
-        assert!(texts(&scene).iter().any(is_term), "{forms:?}");
-    }
+    let mut names = LISTED.iter().map(|listed| listed.name);
+    let name = names.find(|name| opened(name, None).is_some()).unwrap();
+    assert!(opened(name, Some(0)) > opened(name, None), "{name}");
 }

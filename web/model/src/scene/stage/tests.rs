@@ -1,9 +1,11 @@
 //! Queues, losses and lagging nodes are drawn in the right places.
 
+mod marks;
 mod narrow;
 mod pictures;
 mod quantities;
 mod rings;
+mod voters;
 
 use super::super::Mark;
 use super::*;

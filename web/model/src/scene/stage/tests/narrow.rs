@@ -60,9 +60,8 @@ fn no_message_of_a_single_tier_passes_behind_a_card() {
 }
 
 #[test]
-fn a_cropped_card_keeps_a_decision_and_an_offset() {
-    // The commander's card has the word too.
-    assert_eq!(count("generals", 200, "ATTACK"), 4);
+fn a_narrow_stage_keeps_a_decision_and_an_offset() {
+    assert_eq!(count("generals", 200, "Decides ATTACK"), 3);
     assert_eq!(count("clocks", 10, " ms"), 4);
 }
 
@@ -104,7 +103,7 @@ fn the_hidden_caption_of_a_crashed_node_repeats_no_other() {
 }
 
 #[test]
-fn redundant_tiers_have_wires_and_a_mesh_has_none() {
+fn redundant_tiers_and_a_small_mesh_have_wires() {
     let wires = |document: &str| {
         let present = Session::open(&Scenario::parse(document).unwrap()).present(Span::ZERO);
         let layout = Layout::of(SIZE, &present);
@@ -117,7 +116,7 @@ fn redundant_tiers_have_wires_and_a_mesh_has_none() {
     };
     let tiers = r#"{ "protocol": "service", "cast": { "balancers": 2, "clients": 1 } }"#;
     assert_eq!(wires(tiers), 2 + 2 * 4);
-    assert_eq!(wires(r#"{ "protocol": "raft" }"#), 0);
+    assert_eq!(wires(r#"{ "protocol": "detector", "nodes": 4 }"#), 6);
 }
 
 #[test]
@@ -155,11 +154,16 @@ fn a_message_shows_its_vector_up_to_six_nodes() {
 #[test]
 fn every_leader_shows_its_tag_or_its_value() {
     let mut leaders = 0;
-    for (spec, ms) in systems::known()
-        .into_iter()
-        .flat_map(|spec| [(spec, 100), (spec, 400)])
+    let defaults = systems::known().into_iter().map(Scenario::of);
+    let with_leaders = ["broadcast-sequencer", "one-false-clock"];
+    let with_leaders = with_leaders.map(|name| presets::find(name).unwrap().scenario());
+    let scenarios = Vec::from_iter(defaults.chain(with_leaders));
+    for (scenario, ms) in scenarios
+        .iter()
+        .flat_map(|scenario| [(scenario, 100), (scenario, 400)])
     {
-        let present = seek(&mut Session::open(&Scenario::of(spec)), Time(ms * 1_000));
+        let spec = scenario.spec;
+        let present = seek(&mut Session::open(scenario), Time(ms * 1_000));
         let (layout, scene) = legibility::render(&present, NARROW_FRAME);
         let board = &present.board;
         let cards = board

@@ -16,10 +16,11 @@ use quorumscope_engine::model::spec::Spec;
 use quorumscope_systems as systems;
 use serde_json::{Value, json};
 
+/// Returns the replicated services among the systems with rings. `voters` tests the others.
 fn systems_with_rings() -> Vec<&'static Spec> {
     let has_rings = |spec: &&'static Spec| {
         let present = Session::open(&Scenario::of(spec)).present(Span::ZERO);
-        present.board.has_rings()
+        present.board.has_rings() && present.membership.clients() > 0
     };
     let all = Vec::from_iter(systems::known().into_iter().filter(has_rings));
     assert!(all.len() >= 3);
@@ -114,7 +115,7 @@ fn servers_are_evenly_spaced_and_legible_at_every_size() {
                 let (layout, scene) = legibility::render(&present, size);
                 assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
                 assert_eq!(covered(&layout, &scene), [""; 0], "{case}");
-                assert!(layout.cards.is_empty() && layout.tally.is_none(), "{case}");
+                assert!(layout.cards.is_empty(), "{case}");
                 let servers = &layout.nodes[..nodes];
                 let gaps = (0..nodes)
                     .map(|index| servers[index].at.distance(servers[(index + 1) % nodes].at));
@@ -179,15 +180,69 @@ fn a_vote_flies_into_the_next_free_slot() {
 }
 
 #[test]
+fn neither_a_refusal_nor_a_repeated_acknowledgement_flies_into_a_slot() {
+    // Returns whether a message that is about to reach server 0 lands on that server's last ring.
+    let lands = |document: Value, ms: u64| {
+        let present = seek(&mut open(document), Time(ms * 1_000 - 10));
+        let mut flights = present.flights.iter();
+        assert!(flights.any(|flight| flight.arrives_at == Time(ms * 1_000)));
+        let (layout, scene) = legibility::render(&present, STAGES[0]);
+        let rounds = &present.board.rings.nodes[0].rounds;
+        let ring = rounds.last().filter(|ring| !ring.is_closed).unwrap();
+        let track = track(layout.nodes[0], false, rounds.len() - 1, rounds.len());
+        let slot = track.slot(ring.held, ring.needed);
+        let mut regions = scene.hit_regions.iter();
+        regions.any(|region| {
+            matches!(region.target, Target::Message(..)) && region.at.distance(slot) < 2.0
+        })
+    };
+    // Only server 1 can answer server 0, which starts an election at 200 ms.
+    let with_one_follower = || {
+        let settings = json!({ "timeouts_ms": [200, 900, 900, 900, 900] });
+        let crashes = [3, 4].map(|node| json!({ "do": "crash", "node": node }));
+        let mut script = crashes.to_vec();
+        script.push(json!({ "at_ms": 250, "do": "crash", "node": 2 }));
+        json!({ "protocol": "raft", "clients": 0, "settings": settings, "script": script })
+    };
+    assert!(lands(with_one_follower(), 360));
+    let mut session = open(with_one_follower());
+    let later = at_ms(&mut session, 361);
+    let repeated = (362..900).find_map(|ms| {
+        let flights = at_ms(&mut session, ms).flights;
+        let reply = flights
+            .iter()
+            .find(|flight| flight.transit.to == NodeId(0))?;
+        Some(reply.arrives_at.0 / 1_000)
+    });
+    assert_eq!(later.board.rings.nodes[0].note.full, "2 of 3 copies");
+    assert!(!lands(with_one_follower(), repeated.unwrap()));
+    let election = |logs: Value| {
+        let settings = json!({ "logs": logs, "terms": [1, 1, 1], "timeouts_ms": [200, 900, 900] });
+        json!({ "protocol": "raft", "nodes": 3, "clients": 0, "settings": settings })
+    };
+    assert!(lands(election(json!([[1], [1], [1]])), 280));
+    assert!(!lands(election(json!([[], [1], [1]])), 280));
+}
+
+#[test]
 fn a_crashed_node_loses_its_links_and_its_rings() {
     for spec in systems_with_rings() {
-        let script = json!([{ "at_ms": 450, "do": "crash", "node": 2 }]);
+        // In some systems only the leader has rings, and only after its election.
+        let mut undisturbed = open(json!({ "protocol": spec.name }));
+        let found = (450..2_000).step_by(100).find_map(|ms| {
+            let present = at_ms(&mut undisturbed, ms - 1);
+            let (layout, scene) = legibility::render(&present, STAGES[0]);
+            let counts = &closed_rings(&layout, &scene)[..present.servers()];
+            Some((ms, counts.iter().rposition(|count| *count > 0)? as u16))
+        });
+        let (crash_ms, node) = found.unwrap();
+        let script = json!([{ "at_ms": crash_ms, "do": "crash", "node": node }]);
         let mut session = open(json!({ "protocol": spec.name, "script": script }));
-        for (ms, is_up) in [(449, true), (451, false)] {
+        for (ms, is_up) in [(crash_ms - 1, true), (crash_ms + 1, false)] {
             let (layout, scene) = legibility::render(&at_ms(&mut session, ms), STAGES[0]);
             let links = lines(&layout, &scene, Ink::Edge);
-            let is_linked = links.iter().any(|(from, to)| *from == 2 || *to == 2);
-            let has_rings = closed_rings(&layout, &scene)[2] > 0;
+            let is_linked = links.iter().any(|(from, to)| *from == node || *to == node);
+            let has_rings = closed_rings(&layout, &scene)[usize::from(node)] > 0;
             assert_eq!([is_linked, has_rings], [is_up; 2], "{} at {ms}", spec.name);
         }
     }
