@@ -24,7 +24,7 @@ pub use interface::Ui;
 pub use reading::Events;
 pub(crate) use restricted::shown_timeline;
 
-use crate::narration::stage::{describe, describe_without_tally};
+use crate::narration::stage::describe;
 use crate::playback::Pace;
 use crate::run::focus::Focus;
 use crate::run::knowledge::LastReceived;
@@ -403,23 +403,10 @@ impl View {
         Layout::clone(&self.layouts.get(self.ui.viewport.stage, &self.present))
     }
 
-    /// Whether the main run's votes are counted on the stage.
-    pub(crate) fn shows_tally(&self) -> bool {
-        let has_room = || self.ui.viewport.stage.0 > 0.0 && self.layout().tally.is_some();
-        let may_be_compared = self.comparison.is_some() && !self.present.board.has_rings();
-        self.present.has_votes() && (may_be_compared || has_room())
-    }
-
-    /// The stage in words. A tally that is not shown is left out: it would be there only if an earlier
-    /// screen had loaded its code.
+    /// The stage in words.
     #[must_use]
     pub fn stage_description(&self) -> String {
-        let viewpoint = self.ui.visibility().viewpoint();
-        if self.shows_tally() || self.present.board.is_vote_table() {
-            describe(&self.present, viewpoint)
-        } else {
-            describe_without_tally(&self.present, viewpoint)
-        }
+        describe(&self.present, self.ui.visibility().viewpoint())
     }
 
     /// A node's card, if built, restricted to what the viewpoint node can see.

@@ -18,18 +18,9 @@ const MAX_LIARS: usize = 3;
 /// Describes the stage in words, from one node's viewpoint if given.
 #[must_use]
 pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
-    let text = describe_without_tally(present, viewpoint);
-    match present.tally(viewpoint) {
-        Some(tally) if present.board.is_vote_table() => {
-            present.names().sentence(&tally.description)
-        }
-        Some(tally) => format!("{text} {}", present.names().sentence(&tally.description)),
-        None => text,
+    if let Some(tally) = present.tally().filter(|_| present.board.is_vote_table()) {
+        return present.names().sentence(&tally.description);
     }
-}
-
-/// The same, for a stage that has no room for a tally.
-pub(crate) fn describe_without_tally(present: &Present, viewpoint: Option<NodeId>) -> String {
     let mut text = describe_nodes(present, viewpoint);
     let panel = present.node_panel(viewpoint);
     for sentence in panel.iter().flat_map(|it| &it.description) {

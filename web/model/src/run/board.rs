@@ -5,7 +5,7 @@ use crate::run::card_sizes::Partner;
 use crate::run::colours;
 use crate::run::conflict::{Conflict, Told};
 use crate::run::names::Names;
-use crate::run::node_panel::Panel;
+use crate::run::node_panel::{Chosen, Panel};
 use crate::run::present::{Actor, Present};
 use crate::run::rings::AllRings;
 use crate::run::schematic::Subject;
@@ -73,6 +73,13 @@ impl ActiveNodes {
     pub(crate) const fn seen_through(self, viewpoint: Option<NodeId>) -> Self {
         Self { viewpoint, ..self }
     }
+
+    const fn chosen(self) -> Chosen {
+        Chosen {
+            viewpoint: self.viewpoint,
+            selected: self.selected[0],
+        }
+    }
 }
 
 /// A cell that has just changed.
@@ -118,9 +125,9 @@ pub struct Board {
     pub illustration: Option<Rc<Illustration>>,
     /// The picture of its mechanism. Only the observer has one.
     pub schematic: Option<Subject>,
-    /// What the selected node knows, if the system has a panel for that.
+    /// What the selected node knows, or the servers' logs, if the system has a panel for that.
     pub node_panel: Option<Panel>,
-    /// The votes of the current phase or of the selected node, if the system counts any.
+    /// The votes of the current phase, if the system counts any.
     pub tally: Option<Rc<Tally>>,
     /// The conflicting values, and the facts of a violation.
     pub conflict: Option<Conflict>,
@@ -185,7 +192,7 @@ impl Board {
             timeouts: timeouts(world, present),
             conflict: Conflict::of(world, present, callouts),
             illustration: illustrate.map(|it| Rc::new(it(world, active.selected[0]))),
-            node_panel: Panel::of(world, present, active.viewpoint.or(active.selected[0])),
+            node_panel: Panel::of(world, present, active.chosen()),
             regions,
             staging: present.board.staging.clone(),
             ..Self::default()
@@ -214,10 +221,10 @@ impl Board {
             let flights = present.flights.iter();
             board.labels = flights.map(|one| visuals.label(&one.transit)).collect();
         }
-        let chosen = [active.viewpoint, active.selected[0]];
-        board.tally = hooks::installed()
-            .build_tally
-            .and_then(|it| it(world, present, board.conflict.as_ref(), chosen));
+        let build_tally = hooks::installed().build_tally;
+        if let Some(build) = build_tally.filter(|_| active.viewpoint.is_none()) {
+            board.tally = build(world, present, board.conflict.as_ref());
+        }
         if active.viewpoint.is_none() && !board.cards.is_empty() && board.staging.suits_schematic()
         {
             board.schematic = Subject::of(world, present);
@@ -519,7 +526,7 @@ impl Present {
         notes.extend(self.furthest_behind());
         let each = self.sample_stride * self.drawing_stride();
         if each > 1 && (!self.board.is_field() || self.board.labels.is_empty()) {
-            notes.push(t!("one mark per {each} messages", each));
+            notes.push(t!("each dot stands for {each} messages", each));
         }
         notes.join(" · ")
     }

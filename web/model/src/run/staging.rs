@@ -13,7 +13,7 @@ pub enum Staging {
     Usual,
     /// A kind that this larger run can have too.
     Like(Rc<Largest>),
-    /// Small nodes, which leave room for the tally.
+    /// Small nodes, for a picture that has no room for cards.
     Small,
     /// The table of who voted for what, in place of the nodes.
     Votes,

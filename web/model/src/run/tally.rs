@@ -1,4 +1,4 @@
-//! The live tally: the votes cast in the current phase, or those that one node holds.
+//! The tally of the votes cast in one phase, for the table of votes and the picture of a view change.
 //!
 //! A feature installs its builder, which so stays out of the first download.
 
@@ -32,7 +32,7 @@ pub(crate) struct Row {
     pub(crate) votes: usize,
     /// How many of them the viewer knows to be traitors'.
     pub(crate) traitors: usize,
-    /// Who has cast them, in ascending order; a vote that a node implies has no voter.
+    /// Who has cast them, in ascending order.
     pub(crate) voters: Vec<NodeId>,
 }
 
@@ -82,8 +82,6 @@ impl Row {
 /// The tally of one instant.
 #[derive(Debug)]
 pub struct Tally {
-    /// The node that holds the votes; `None` for all that were cast.
-    pub(crate) holder: Option<NodeId>,
     pub(crate) voting: &'static Voting,
     pub(crate) title: Text,
     /// Which vote a table shows, such as `number 1 in view 0`. It stays on one while others follow.
@@ -103,9 +101,8 @@ impl PartialEq for Tally {
     }
 }
 
-/// Builds the tally, given the viewpoint and the selected node.
-pub(crate) type Builder =
-    fn(&dyn World, &Present, Option<&Conflict>, [Option<NodeId>; 2]) -> Option<Rc<Tally>>;
+/// Builds the tally.
+pub(crate) type Builder = fn(&dyn World, &Present, Option<&Conflict>) -> Option<Rc<Tally>>;
 
 impl Present {
     /// Whether its system counts votes.
@@ -114,10 +111,9 @@ impl Present {
         self.spec.has_votings
     }
 
-    /// The tally, unless it shows what the viewpoint node cannot know.
-    pub(crate) fn tally(&self, viewpoint: Option<NodeId>) -> Option<&Tally> {
-        let tally = self.board.tally.as_deref();
-        tally.filter(|tally| viewpoint.is_none() || viewpoint == tally.holder)
+    /// The tally. A single node's view has none, because no node sees all votes that are cast.
+    pub(crate) fn tally(&self) -> Option<&Tally> {
+        self.board.tally.as_deref()
     }
 }
 
@@ -125,16 +121,13 @@ pub(crate) fn build(
     world: &dyn World,
     present: &Present,
     conflict: Option<&Conflict>,
-    [viewpoint, selected]: [Option<NodeId>; 2],
 ) -> Option<Rc<Tally>> {
     let votings = Some(systems::votings(present.spec.name)).filter(|it| !it.is_empty())?;
     let is_table = present.board.is_vote_table();
-    let holder =
-        viewpoint.or(selected.filter(|node| node.index() < present.servers() && !is_table));
     let mut handover = None;
-    let (key, mut count) = index::read(world, votings, holder, |phases, slots| {
+    let (key, mut count) = index::read(world, votings, |phases, slots| {
         // Those rows compare what a node knows with what it says, which would solve an exercise.
-        if holder.is_none() && !present.board.is_concealed {
+        if !present.board.is_concealed {
             let source = handover::Source {
                 world,
                 present,
@@ -144,27 +137,26 @@ pub(crate) fn build(
             };
             handover = source.rows();
         }
-        let key = match holder {
-            _ if let Some(rows) = &handover => Some(rows.key),
-            Some(node) => counted_by(node, present, votings, slots),
-            None if is_table || conflict.is_some_and(|conflict| conflict.is_settled) => {
-                table::slot(world, present, votings, slots)
-                    .or_else(|| followed(phases, present, conflict))
-            }
-            None => followed(phases, present, conflict).map(|key| {
+        let key = if let Some(rows) = &handover {
+            Some(rows.key)
+        } else if is_table || conflict.is_some_and(|conflict| conflict.is_settled) {
+            table::slot(world, present, votings, slots)
+                .or_else(|| followed(phases, present, conflict))
+        } else {
+            followed(phases, present, conflict).map(|key| {
                 let is_over = (phases.current(present.position()))
                     .is_none_or(|it| it.voting(present.spec).is_none());
-                let values = |it: &Key| count(world, &votings[it.0], *it, slots, None).0.len();
+                let values = |it: &Key| count(world, &votings[it.0], *it, slots).0.len();
                 // Once a contested slot is decided, the count that decided it says more than the last.
                 let mut steps = (0..=key.0).rev().map(|step| (step, key.1));
                 let contested =
                     (is_over && conflict.is_some()).then(|| steps.find(|it| values(it) > 1));
                 contested.flatten().unwrap_or(key)
-            }),
+            })
         };
         (
             key,
-            key.map(|it| count(world, &votings[it.0], it, slots, holder))
+            key.map(|it| count(world, &votings[it.0], it, slots))
                 .unwrap_or_default(),
         )
     });
@@ -172,24 +164,15 @@ pub(crate) fn build(
     let voting = &votings[step];
     let (voters, quorum) = electorate(world, voting, &mut count)?;
     // An exercise has removed the faults from `present`.
-    let is_traitor =
-        |it: &&NodeId| viewpoint.is_none() && !present.actors[it.index()].status.honest;
-    let own = count
-        .0
-        .iter()
-        .find(|it| holder.is_some_and(|node| it.1.contains(&node)))
-        .map(|it| it.1.len());
+    let is_traitor = |it: &&NodeId| !present.actors[it.index()].status.honest;
     let rows = values(world, present, (voting, slot), count).into_iter();
     let mut rows = Vec::from_iter(rows.map(|(value, voters)| Row::of(value, voters, is_traitor)));
-    if let Some(node) = holder {
-        add_implied(world, present, voting, (node, own), &mut rows);
-    } else if let Some(conflict) = conflict {
+    if let Some(conflict) = conflict {
         add_loser(conflict, &mut rows);
     }
     let mut tally = Tally {
-        holder,
         voting,
-        title: title(present, voting, holder),
+        title: title(present, voting),
         slot: slot_name(present, voting, slot).filter(|_| is_table),
         rows,
         voters,
@@ -245,43 +228,6 @@ fn add_loser(conflict: &Conflict, rows: &mut Vec<Row>) -> Option<()> {
     Some(())
 }
 
-/// Adds the one vote that a node's card may count without a message: its own, as a new leader or
-/// while it cannot send, or the proposer's. `own` is the count for the value that it has voted for.
-fn add_implied(
-    world: &dyn World,
-    present: &Present,
-    voting: &Voting,
-    (node, own): (NodeId, Option<usize>),
-    rows: &mut Vec<Row>,
-) -> Option<()> {
-    let (_, card) = present.votes(&present.actors.get(node.index())?.summary)?;
-    let has_proposal = voting.votes.len() > 1 && voting.calls.is_empty();
-    let held = card.held as usize;
-    let is_complete = match own {
-        Some(own) => !has_proposal || own + 1 != held,
-        None => rows.iter().any(|row| row.votes == held),
-    };
-    if card.kind != voting.votes[0] || is_complete {
-        return None;
-    }
-    let value = world.visuals().principal(node);
-    let name = value.text.full;
-    let named = rows.iter().position(|row| row.name == name);
-    let counted = || rows.iter().position(|row| row.votes + 1 == held);
-    match named.or_else(counted).and_then(|it| rows.get_mut(it)) {
-        Some(row) => row.votes += usize::from(row.votes + 1 == held),
-        None if held == 1 => rows.push(Row {
-            name,
-            hue: value.hue?,
-            votes: 1,
-            traitors: 0,
-            voters: Vec::new(),
-        }),
-        None => {}
-    }
-    Some(())
-}
-
 /// The voters, and the size of a quorum. It removes the votes of other nodes from `count`.
 fn electorate(
     world: &dyn World,
@@ -301,7 +247,7 @@ fn electorate(
 }
 
 /// The label of the line. Where kinds of message are the values, it need not be the system's quorum.
-pub(crate) fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
+fn threshold(voting: &Voting, quorum: usize, n: usize) -> String {
     match voting.subject {
         Subject::Kind(..) => t!("needs {quorum} of {n}", quorum, n),
         _ => t!("quorum {quorum} of {n}", quorum, n),
@@ -322,59 +268,18 @@ fn followed(phases: &Phases, present: &Present, conflict: Option<&Conflict>) -> 
     })
 }
 
-/// The voting that a node's card counts, or else the latest that the node knows of.
-fn counted_by(node: NodeId, present: &Present, votings: &[Voting], slots: &[Slot]) -> Option<Key> {
-    let summary = &present.actors.get(node.index())?.summary;
-    let step = present.votes(summary).and_then(|(_, votes)| {
-        votings
-            .iter()
-            .position(|voting| voting.votes.contains(&votes.kind))
-    });
-    let keys = slots.iter().rev().take(MAX_OPEN).map(|slot| slot.key);
-    let Some(step) = step else {
-        // Early votes of other nodes do not take the place of those that it is counting.
-        let has_voted = |it: &&Slot| {
-            it.votes
-                .iter()
-                .any(|vote| vote.1 == node && vote.0 < present.events)
-        };
-        let own = slots.iter().rev().take(votings.len()).find(has_voted);
-        return own.or(slots.last()).map(|slot| slot.key);
-    };
-    let (round, own) = (summary.round, keys.filter(|key| key.0 == step));
-    let working = (step, (round, summary.slot));
-    let exact = own.clone().find(|it| *it == working || it.1 == (round, 0));
-    // A collector may have left the round of its votes, and a change of view is about a later one.
-    let may_differ = summary.slot == 0
-        || !votings[step].calls.is_empty()
-        || matches!(votings[step].subject, Subject::View);
-    let has_votes = may_differ && summary.votes.is_some_and(|vote| vote.held > 0);
-    Some(exact.or(own.max().filter(|_| has_votes)).unwrap_or(working))
-}
-
 /// The votes so far in one slot.
-fn count(
-    world: &dyn World,
-    voting: &Voting,
-    key: Key,
-    slots: &[Slot],
-    holder: Option<NodeId>,
-) -> VoteCount {
+fn count(world: &dyn World, voting: &Voting, key: Key, slots: &[Slot]) -> VoteCount {
     let (step, (round, _)) = key;
     let last = if voting.is_cumulative {
         (step, (round, u64::MAX))
     } else {
         key
     };
-    let limit = holder.and(voting.limit).map_or(usize::MAX, |it| it(world));
-    let (mut count, mut others, now) = (VoteCount::default(), 0, world.events());
+    let mut count = VoteCount::default();
     for slot in slots.iter().filter(|slot| (key..=last).contains(&slot.key)) {
-        for &(_, voter, value) in slot.until(now) {
-            let is_own = Some(voter) == holder;
-            others += usize::from(!is_own);
-            if is_own || others <= limit {
-                count.add(voter, value);
-            }
+        for &(_, voter, value) in slot.until(world.events()) {
+            count.add(voter, value);
         }
     }
     count
@@ -427,7 +332,7 @@ fn slot_name(present: &Present, voting: &Voting, (round, slot): (u32, u64)) -> O
     has_position.then(|| say(present.spec.sentences.slot, &fields).text)
 }
 
-fn title(present: &Present, voting: &Voting, holder: Option<NodeId>) -> Text {
+fn title(present: &Present, voting: &Voting) -> Text {
     const VOTES: &str = text!("Votes");
     let name = voting.votes[0];
     let (key, is_noun) = match voting.subject {
@@ -441,16 +346,14 @@ fn title(present: &Present, voting: &Voting, holder: Option<NodeId>) -> Text {
         }
     };
     let kind = t(key);
-    let node = holder.map(|holder| present.membership.short(holder));
-    match (node.as_deref(), is_noun) {
-        (None, true) if key == VOTES => Text::from(t!("Votes cast")).or(kind),
-        (None, true) if matches!(voting.subject, Subject::Value) => {
-            Text::from(t!("{kind}s cast", kind)).or(kind)
-        }
-        (None, true) => Text::from(t!("{kind} so far", kind)).or(kind),
-        (None, false) => Text::from(t!("{kind} votes cast", kind)).or(kind),
-        (Some(node), _) => {
-            Text::from(t!("{kind} counted by {node}", kind, node)).or(format!("{node}: {kind}"))
-        }
-    }
+    let full = if !is_noun {
+        t!("{kind} votes cast", kind)
+    } else if key == VOTES {
+        t!("Votes cast").into()
+    } else if matches!(voting.subject, Subject::Value) {
+        t!("{kind}s cast", kind)
+    } else {
+        t!("{kind} so far", kind)
+    };
+    Text::from(full).or(kind)
 }

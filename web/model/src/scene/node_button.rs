@@ -120,7 +120,6 @@ pub fn free_place(
             .copied()
             .chain(layout.panel)
             .chain(layout.schematic)
-            .chain(layout.tally)
             .chain(layout.notes.iter().flatten().map(|note| note.area))
             .chain(labels.iter().map(|label| label.inflate(4.0)));
         !nodes.chain(others).any(|node| node.intersects(*place))
@@ -171,12 +170,13 @@ mod tests {
 
     #[test]
     fn the_hint_avoids_a_card_in_the_corner() {
-        let scenario = Scenario::parse(r#"{ "protocol": "raft", "nodes": 3 }"#).unwrap();
+        let scenario = Scenario::parse(r#"{ "protocol": "detector", "nodes": 3 }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
-        let layout = Layout::of((390.0, 380.0), &present);
+        let mut layout = Layout::of((390.0, 380.0), &present);
+        let corner = free_place((120.0, 32.0), &present, &layout, false).unwrap();
+        layout.cards.push(corner);
         let hint = free_place((120.0, 32.0), &present, &layout, false).unwrap();
-        assert!(layout.cards.iter().all(|it| !it.intersects(hint)));
-        assert!(hint.bottom() < 370.0, "{hint:?}");
+        assert!(layout.cards.iter().all(|card| !card.intersects(hint)));
     }
 
     #[test]
@@ -218,7 +218,7 @@ mod tests {
     fn between_two_tiers_the_hint_waits_for_the_last_message() {
         let scenario = Scenario::parse(r#"{ "protocol": "paxos" }"#).unwrap();
         let present = seek(&mut Session::open(&scenario), Time(1_000));
-        let layout = Layout::of(NARROW_FRAME, &present);
+        let layout = Layout::of((390.0, 400.0), &present);
         let has_place = |is_busy| free_place((120.0, 32.0), &present, &layout, is_busy).is_some();
         assert_eq!([true, false].map(has_place), [false, true]);
     }

@@ -1,12 +1,13 @@
-//! The panels beside the ordinary stage: the tally, and what one node knows of votes or blocks.
+//! The panels beside the ordinary stage: the grid of logs, and what one node knows of
+//! votes or blocks.
 //!
 //! The stage reaches this code only through a hook that a system's part installs, so each kind
 //! of panel loads with the systems that have it.
 
 mod chain;
+mod log_grid;
 mod marks;
 mod table;
-mod tally;
 #[cfg(test)]
 mod tests;
 mod votes;
@@ -19,7 +20,7 @@ use crate::geometry::{Rect, rect};
 use crate::hooks;
 use crate::run::present::Present;
 use crate::run::tally::Tally;
-use quorumscope_engine::model::illustration::{Chain, VoteTable};
+use quorumscope_engine::model::illustration::{Chain, LogGrid, VoteTable};
 use quorumscope_engine::model::protocol::NodeId;
 use std::any::Any;
 
@@ -34,8 +35,6 @@ const ROOMY_WIDTH: f32 = 1.5 * MIN_WIDTH;
 /// The least height that a panel below them leaves to a few nodes, and to more.
 const MIN_HEIGHTS: (f32, f32) = (150.0, 200.0);
 
-/// The height of a tally of two values.
-const TALLY_HEIGHT: f32 = 108.0;
 /// The least room for nodes beside a panel.
 const MIN_NODES: (f32, f32) = (160.0, 120.0);
 
@@ -59,23 +58,6 @@ pub(crate) struct Place {
 }
 
 impl Place {
-    /// The place of the tally, beside or below the nodes.
-    pub(super) fn of_tally((w, h): (f32, f32), top: f32) -> Option<Self> {
-        let (width, rest) = (
-            (w * 0.29).clamp(136.0, 250.0).floor(),
-            h - TALLY_HEIGHT - MARGIN / 2.0,
-        );
-        let left = w - width - MARGIN;
-        let (nodes, panel) = match rest - top > left * 0.8 {
-            true => (
-                (w, rest),
-                rect(MARGIN, rest, w - 2.0 * MARGIN, TALLY_HEIGHT),
-            ),
-            false => ((left - MARGIN, h), rect(left, top, width, h - top - MARGIN)),
-        };
-        (nodes.0 >= MIN_NODES.0 && nodes.1 - top >= MIN_NODES.1).then_some(Self { nodes, panel })
-    }
-
     /// A panel of this height at the right of a low stage, if that leaves the servers enough room.
     fn beside((w, h): (f32, f32), top: f32, servers: usize, height: f32) -> Option<Self> {
         let left = (w * 0.5 - 20.0).floor().max(MIN_NODES.0);
@@ -110,9 +92,6 @@ fn read<T: Content + 'static>(data: &dyn Any) -> Option<&dyn Content> {
     Some(data.downcast_ref::<T>()?)
 }
 
-/// Draws a tally in an area.
-pub(crate) type TallyPainter = fn(&mut Scene, &Tally, Rect, (&Present, &StageView<'_>));
-
 /// The table of who voted for what, which a figure can have in place of its nodes.
 pub(crate) trait TablePainter {
     /// Places each voter at the head of its column, and no other node.
@@ -133,59 +112,23 @@ pub(crate) type HandoverPainter = fn(&mut Scene, &Tally, Rect, &Present) -> Opti
 /// The table of the change of view that is under way, as a picture of its own, and in words.
 #[must_use]
 pub fn view_change_picture(present: &Present, (w, h): (f32, f32)) -> Option<(Scene, String)> {
-    let (mut scene, tally) = (Scene::default(), present.tally(None)?);
+    let (mut scene, tally) = (Scene::default(), present.tally()?);
     let area = rect(0.0, 0.0, w, h).inflate(-MARGIN / 2.0);
     hooks::installed().draw_handover?(&mut scene, tally, area, present)?;
     Some((scene, present.names().sentence(&tally.description)))
 }
 
 // For `hooks` alone: any other use would link the panel into the caller's part.
-pub(crate) const DRAW_TALLY: TallyPainter = tally::draw;
 pub(crate) const DRAW_HANDOVER: HandoverPainter = table::handover::draw;
 pub(crate) const VOTE_TABLE: &dyn TablePainter = &table::Table;
 pub(crate) const READ_VOTES: Reader = read::<VoteTable>;
 pub(crate) const READ_CHAIN: Reader = read::<Chain>;
-
-/// The panels of one instant.
-pub(super) struct Panels<'a> {
-    own: Option<&'a dyn Content>,
-    tally: Option<&'a Tally>,
-}
-
-impl Panels<'_> {
-    /// Draws those that have a place.
-    pub(super) fn draw(
-        &self,
-        scene: &mut Scene,
-        present: &Present,
-        (layout, view): (&Layout, &StageView<'_>),
-    ) {
-        if let Some(own) = self.own {
-            own.draw(scene, present, (layout, view));
-        }
-        if let (Some(draw), Some(tally), Some(area)) =
-            (hooks::installed().draw_tally, self.tally, layout.tally)
-        {
-            draw(scene, tally, area, (present, view));
-        }
-    }
-
-    /// What their marks mean.
-    pub(super) fn legend(&self) -> Vec<Entry> {
-        self.own.map(Content::legend).unwrap_or_default()
-    }
-}
-
-/// The panels of `present` that the viewpoint node may see, if there are any.
-pub(super) fn content(present: &Present, viewpoint: Option<NodeId>) -> Option<Panels<'_>> {
-    let (own, tally) = (own(present, viewpoint), present.tally(viewpoint));
-    (own.is_some() || tally.is_some()).then_some(Panels { own, tally })
-}
+pub(crate) const READ_LOGS: Reader = read::<LogGrid>;
 
 /// The system's own panel, unless it shows what the viewpoint node cannot know.
 pub(super) fn own(present: &Present, viewpoint: Option<NodeId>) -> Option<&dyn Content> {
     let data = &*present.node_panel(viewpoint)?.data;
     let hooks = hooks::installed();
-    let mut readers = [hooks.read_votes, hooks.read_chain].into_iter().flatten();
-    readers.find_map(|read| read(data))
+    let readers = [hooks.read_votes, hooks.read_chain, hooks.read_logs];
+    readers.into_iter().flatten().find_map(|read| read(data))
 }

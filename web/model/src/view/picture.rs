@@ -1,7 +1,7 @@
 //! The picture of a figure in words.
 
 use super::View;
-use crate::narration::stage::{describe, describe_without_tally, headline};
+use crate::narration::stage::{describe, headline};
 use crate::run::present::Present;
 use crate::ui::BottomPanel;
 use quorumscope_engine::declarations::chart::Plot;
@@ -27,7 +27,7 @@ impl View {
             }
             _ if present.board.is_vote_table() => describe(present, None),
             _ => {
-                let stage = describe_without_tally(present, None);
+                let stage = describe(present, None);
                 format!("{} {}", first_sentences(&stage), headline(present, None))
             }
         };

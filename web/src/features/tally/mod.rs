@@ -1,4 +1,4 @@
-//! The live tally of votes beside small nodes.
+//! The tally of votes, for the tables that show them.
 
 use crate::features::Feature;
 use quorumscope_model::state::Controller;

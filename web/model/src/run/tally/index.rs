@@ -36,10 +36,9 @@ impl Slot {
     }
 }
 
-/// The votes that were cast, or those that one node holds.
+/// The votes that were cast.
 #[derive(Default)]
 struct Votes {
-    holder: Option<NodeId>,
     indexed: Range<EventId>,
     /// In the order of their first votes.
     slots: Vec<Slot>,
@@ -60,11 +59,10 @@ thread_local! {
     static RUNS: RefCell<Vec<Index>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Reads a run's phases, and the slots in which votes were cast or have reached `holder` by now.
+/// Reads a run's phases, and the slots in which votes were cast by now.
 pub(super) fn read<T>(
     world: &dyn World,
     votings: &[Voting],
-    holder: Option<NodeId>,
     reader: impl FnOnce(&Phases, &[Slot]) -> T,
 ) -> T {
     let mut runs = RUNS.take();
@@ -90,7 +88,7 @@ pub(super) fn read<T>(
         }
         index.phases.update(world, index.repeats.repeated());
     }
-    index.votes.update(world, votings, holder);
+    index.votes.update(world, votings);
     let slots = &index.votes.slots;
     let begun = slots.partition_point(|slot| slot.votes[0].0 < world.events());
     let result = reader(&index.phases, &slots[..begun]);
@@ -103,20 +101,17 @@ pub(super) fn read<T>(
 }
 
 impl Votes {
-    fn update(&mut self, world: &dyn World, votings: &[Voting], holder: Option<NodeId>) {
+    fn update(&mut self, world: &dyn World, votings: &[Voting]) {
         let events = &world.event_log().events;
         let first = events.first().map_or(0, |event| event.id);
-        if holder != self.holder || world.events() < self.indexed.start || first > self.indexed.end
-        {
+        if world.events() < self.indexed.start || first > self.indexed.end {
             *self = Self {
-                holder,
                 indexed: first..first,
                 slots: Vec::new(),
             };
         }
         let past = &events[..event_index(events, world.events())];
         let handover = votings.iter().find_map(|voting| voting.handover);
-        let handover = handover.filter(|_| holder.is_none());
         for event in &past[event_index(past, self.indexed.end)..] {
             self.indexed.end = event.id + 1;
             if let EventKind::RuleApplied(rule, label) = event.kind
@@ -126,12 +121,9 @@ impl Votes {
                 self.add(key, (event.id, event.node, label.digest));
             }
             for (step, voting) in votings.iter().enumerate() {
-                let vote = match holder {
-                    None => voting.cast(world, event),
-                    Some(node) if node == event.node => voting.held(world, event),
-                    Some(_) => break,
+                let Some(vote) = voting.cast(world, event) else {
+                    continue;
                 };
-                let Some(vote) = vote else { continue };
                 let key = (step, voting.slot(vote.label));
                 self.add(key, (event.id, vote.voter, vote.label.digest));
             }

@@ -37,14 +37,7 @@ pub(super) fn contested(
     let step = step(present, votings)?;
     let own = slots.iter().filter(|slot| slot.key.0 == step);
     let has_two = |slot: &&Slot, least: usize| {
-        let values = count(
-            world,
-            &votings[step],
-            slot.key,
-            std::slice::from_ref(*slot),
-            None,
-        )
-        .0;
+        let values = count(world, &votings[step], slot.key, std::slice::from_ref(*slot)).0;
         let strong = values.iter().filter(|(_, voters)| voters.len() >= least);
         strong.count() > 1
     };

@@ -11,6 +11,7 @@ use crate::scene::{Align, Scene};
 use quorumscope_engine::base::time::Time;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::stage::Text;
+use quorumscope_engine::text::template::capital;
 use quorumscope_engine::{t, text};
 
 const LINE: f32 = 13.0;
@@ -43,7 +44,7 @@ pub(super) fn draw(
     }
     let has_few = groups.len() <= MAX_NAMED;
     let sharing = |group: &[&SmallNode<'_>]| {
-        if group.len() > MAX_REPEATED || group[0].status.byzantine || layout.tally.is_some() {
+        if group.len() > MAX_REPEATED || group[0].status.byzantine {
             group.len()
         } else {
             1
@@ -52,6 +53,11 @@ pub(super) fn draw(
     for group in groups.iter().flat_map(|group| group.chunks(sharing(group))) {
         let (first, count) = (group[0], group.len());
         let mut texts = Vec::from_iter(first.label().into_iter().flatten().cloned());
+        // Beside a node with rings, a label stands in for the note, which begins with a capital.
+        let has_fault = first.voter.is_some() && !first.status.tags.is_empty();
+        if let Some(fault) = texts.last_mut().filter(|_| has_fault) {
+            fault.full = capital(&fault.full);
+        }
         if count > 1 {
             for form in texts
                 .first_mut()

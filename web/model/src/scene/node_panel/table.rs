@@ -109,8 +109,7 @@ fn within((w, h): (f32, f32)) -> Rect {
 impl TablePainter for Table {
     fn layout(&self, present: &Present, size: (f32, f32)) -> Layout {
         let mut layout = Layout::empty(size, &present.membership);
-        layout.tally = Some(within(size));
-        let Some(tally) = present.tally(None) else {
+        let Some(tally) = present.tally() else {
             return layout;
         };
         let grid = handover::grid(tally, within(size)).unwrap_or_else(|| Grid::of(tally, size));
@@ -133,7 +132,7 @@ impl TablePainter for Table {
 
     fn draw(&self, present: &Present, size: (f32, f32)) -> Scene {
         let mut scene = Scene::default();
-        let Some(tally) = present.tally(None) else {
+        let Some(tally) = present.tally() else {
             return scene;
         };
         if handover::draw(&mut scene, tally, within(size), present).is_some() {

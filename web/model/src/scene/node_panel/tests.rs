@@ -1,5 +1,7 @@
 //! Panels are legible at every size, leave the stage as it is, and hide what they must.
 
+mod tally;
+
 use super::*;
 use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
@@ -12,6 +14,7 @@ use crate::scene::stage::legibility::{STAGES, covered, problems, render, seek, t
 use crate::scene::{Ink, Mark};
 use crate::ui::Target;
 use quorumscope_engine::base::time::{Span, Time};
+use quorumscope_engine::model::illustration::NodePanel;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::model::stage::Row;
 use quorumscope_engine::scenario::Scenario;
@@ -22,9 +25,15 @@ use std::collections::BTreeMap;
 const HALF: (f32, f32) = (468.0, 421.0);
 const THIRD: (f32, f32) = (312.0, 421.0);
 
+/// Returns whether a system has a panel of what one node knows. The grid of logs has its own tests.
+fn has_panel_of_one_node(spec: &Spec) -> bool {
+    spec.node_panel
+        .is_some_and(|panel| !matches!(panel, NodePanel::Logs(_)))
+}
+
 fn systems() -> Vec<&'static Spec> {
     let mut all = systems::known();
-    all.retain(|it| it.node_panel.is_some());
+    all.retain(|spec| has_panel_of_one_node(spec));
     assert!(!all.is_empty());
     all
 }
@@ -36,7 +45,7 @@ fn open(spec: &Spec, fields: &str) -> Session {
 
 fn subject(present: &Present) -> u16 {
     let panel = present.board.node_panel.as_ref().expect("a panel");
-    panel.node.0
+    panel.node.expect("the panel of one node").0
 }
 
 /// The texts in the panel.
@@ -81,7 +90,7 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
 #[ignore = "slow tier"]
 fn every_step_of_every_preset_is_legible() {
     let mut all = presets::known();
-    all.retain(|it| it.scenario().spec.node_panel.is_some());
+    all.retain(|it| has_panel_of_one_node(it.scenario().spec));
     for preset in all {
         let (mut session, mut shown) = (Session::open(&preset.scenario()), None);
         for ms in (5..250).step_by(10).chain((255..4_000).step_by(70)) {
@@ -247,7 +256,7 @@ fn conflicting_values_have_their_colours_in_the_panel() {
         for fact in facts {
             let active = ActiveNodes::of(Some(Target::Node(fact.node)), None);
             let present = session.present_after(&end, Span::ZERO, active);
-            let (panel, mut scene) = (content(&present, None).unwrap(), Scene::default());
+            let (panel, mut scene) = (super::own(&present, None).unwrap(), Scene::default());
             let (layout, view) = (Layout::of(STAGES[0], &present), StageView::still(end.now));
             panel.draw(&mut scene, &present, (&layout, &view));
             let own = Ink::OnKind(fact.look.hue().0);

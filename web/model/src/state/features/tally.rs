@@ -1,10 +1,10 @@
-//! Loads what counts and draws the tally, for the systems that vote.
+//! Loads what counts the votes for a table of them, for the systems that vote.
 
 use crate::hooks;
 use crate::state::{Controller, State};
 use crate::ui::Dialog;
 
-/// Enables the tally on the stage.
+/// Enables the tally.
 pub struct Tallies;
 
 impl Controller for Tallies {
@@ -14,7 +14,7 @@ impl Controller for Tallies {
     }
 }
 
-/// Whether a run on the stage may show a tally.
+/// Whether the page may show a table of votes.
 #[must_use]
 pub fn has_votes(state: &State) -> bool {
     let view = &state.view;
@@ -22,11 +22,9 @@ pub fn has_votes(state: &State) -> bool {
     let is_shared = state.ui.place.dialog == Some(Dialog::Share) && view.present.has_votes();
     // The inspector of a message shows the table of a view change.
     let is_inspected = view.details.is_some() && view.present.has_votes();
-    is_shared
-        || is_inspected
-        || view.shows_tally()
-        || view.compared_runs().any(|run| {
-            let board = &run.present.board;
-            run.present.has_votes() && (!board.has_rings() || board.is_vote_table())
-        })
+    let has_table = view.present.board.is_vote_table()
+        || view
+            .compared_runs()
+            .any(|run| run.present.board.is_vote_table());
+    is_shared || is_inspected || has_table
 }

@@ -33,10 +33,7 @@ fn check_boxes(present: &Present, size: (f32, f32)) -> usize {
         },
         _ => None,
     });
-    let rows = present
-        .tally(None)
-        .into_iter()
-        .flat_map(|tally| &tally.rows);
+    let rows = present.tally().into_iter().flat_map(|tally| &tally.rows);
     let voters = rows.flat_map(|row| &row.voters);
     let expected = Vec::from_iter(voters.map(|voter| layout.nodes[voter.index()].at.x));
     let columns = Vec::from_iter(columns);
@@ -75,7 +72,7 @@ fn it_stays_on_the_slot_that_traitors_have_split_at_every_size_of_cluster() {
             &with_traitors(&cluster, f.into(), leading(cluster.spec)[0]),
             3000,
         );
-        let tally = present.tally(None).unwrap();
+        let tally = present.tally().unwrap();
         let [first, second] = &tally.rows[..] else {
             panic!("{n}: {tally:?}");
         };

@@ -1,21 +1,16 @@
-//! The tally agrees with the phase bar and the cards, fits the frames, and hides what it must.
+//! The tally agrees with the phase bar, and hides what it must.
 
-use super::*;
-use crate::narration::stage::describe;
 use crate::run::board::ActiveNodes;
 use crate::run::exercise::Concealment;
 use crate::run::marks::Marks;
 use crate::run::session::Session;
-use crate::scene::layout::Layout;
-use crate::scene::stage::legibility::{STAGES, problems, render, seek, texts};
-use crate::ui::Target;
+use crate::run::tally::Tally;
+use crate::scene::stage::legibility::{problems, render, seek};
 use quorumscope_engine::base::time::{Span, Time};
 use quorumscope_engine::model::illustration::NodePanel;
-use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_engine::model::spec::Spec;
 use quorumscope_engine::scenario::Scenario;
 use quorumscope_systems::{self as systems, presets};
-use quorumscope_testkit::sample;
 use serde_json::json;
 
 const FRAMES: [(f32, f32); 2] = [(640.0, 250.0), (358.0, 200.0)];
@@ -36,43 +31,6 @@ fn open(spec: &'static Spec, voters: u16) -> Session {
     Session::open(&sized.expect(spec.name))
 }
 
-fn selecting(node: NodeId) -> ActiveNodes {
-    ActiveNodes::of(Some(Target::Node(node)), None)
-}
-
-#[test]
-fn small_nodes_have_a_legible_tally_that_does_not_move_them() {
-    for (spec, voters) in voting_systems().flat_map(|system| [(system, 10), (system, 31)]) {
-        let mut session = open(spec, voters);
-        let mut unloaded = session.present(Span::ZERO);
-        unloaded.board.tally = None;
-        for ms in [0, 130, 420] {
-            let present = seek(&mut session, Time(ms * 1_000));
-            for size in STAGES.into_iter().chain(FRAMES) {
-                let (layout, scene) = render(&present, size);
-                if !layout.cards.is_empty() || layout.has_rings {
-                    continue;
-                }
-                let case = format!("{} of {voters} at {ms} on {size:?}", spec.name);
-                let area = layout.tally.expect(&case);
-                assert_eq!(problems(&layout, &scene), [""; 0], "{case}");
-                assert_eq!(layout, Layout::of(size, &unloaded), "{case}");
-                assert_eq!(layout.extent(), size, "{case}");
-                assert!(
-                    layout.nodes.iter().all(|it| !it.bounds().intersects(area)),
-                    "{case}"
-                );
-                assert!(
-                    texts(&scene)
-                        .iter()
-                        .any(|it| it.0.starts_with("quorum ") || it.0.starts_with("needs ")),
-                    "{case}"
-                );
-            }
-        }
-    }
-}
-
 #[test]
 fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
     for spec in voting_systems() {
@@ -81,7 +39,7 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
         for ms in (0..2_500).step_by(13) {
             let present = seek(&mut session, Time(ms * 1_000));
             marks.update(&session.reader());
-            let tally = present.tally(None).unwrap();
+            let tally = present.tally().unwrap();
             if let Some((_, voting)) = marks
                 .phases
                 .current(present.position())
@@ -90,68 +48,13 @@ fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
                 assert_eq!(tally.voting.votes, voting.votes, "{} at {ms}", spec.name);
             }
             has_quorum |= tally.rows.iter().any(|row| row.votes >= tally.quorum);
-            assert!(describe(&present, None).ends_with(&tally.description));
             told.push((present.now, tally.description.clone()));
         }
         assert!(has_quorum, "{}", spec.name);
         for (at, text) in told.into_iter().rev().step_by(9) {
-            assert_eq!(
-                seek(&mut session, at).tally(None).unwrap().description,
-                text
-            );
+            assert_eq!(seek(&mut session, at).tally().unwrap().description, text);
         }
     }
-}
-
-#[test]
-#[ignore = "slow tier"]
-fn a_selected_node_has_the_count_of_its_card() {
-    let (mut wrong, mut compared) = (Vec::new(), 0);
-    for preset in sample::presets() {
-        let scenario = preset.scenario();
-        let votings = systems::votings(scenario.spec.name);
-        if votings.is_empty() || scenario.servers() > 10 {
-            continue;
-        }
-        let mut session = Session::open(&scenario);
-        'run: for ms in (0..400).step_by(17).chain((400..3_000).step_by(61)) {
-            let global = seek(&mut session, Time(ms * 1_000));
-            for actor in global
-                .actors
-                .iter()
-                .filter(|actor| actor.status.honest && actor.status.up)
-            {
-                let card = global.votes(&actor.summary).map(|it| it.1);
-                let Some(card) = card.filter(|card| {
-                    votings
-                        .iter()
-                        .any(|voting| voting.votes.contains(&card.kind))
-                }) else {
-                    continue;
-                };
-                let present = session.present_after(&global, Span::ZERO, selecting(actor.id));
-                let Some(tally) = present.tally(None) else {
-                    continue;
-                };
-                let is_equal =
-                    |row: &Row| (row.votes as u32).min(card.needed) == card.held.min(card.needed);
-                compared += 1;
-                if !(tally.rows.iter().any(is_equal)
-                    || card.held == 0 && tally.rows.iter().all(|row| row.name == "nil"))
-                {
-                    wrong.push(format!(
-                        "{} at {ms}: {card:?}, {}",
-                        preset.name, tally.description
-                    ));
-                    break 'run;
-                }
-            }
-        }
-    }
-    assert!(
-        wrong.is_empty() && compared > sample::least(500),
-        "{compared}: {wrong:#?}"
-    );
 }
 
 #[test]
@@ -165,7 +68,7 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
         let found = runs.find_map(|mut session| {
             let mut instants = (0..30).map(|it| seek(&mut session, Time(it * 20_000)));
             let present = instants.find(|it| {
-                let tally = it.tally(None).unwrap();
+                let tally = it.tally().unwrap();
                 tally
                     .rows
                     .iter()
@@ -183,10 +86,10 @@ fn only_the_observer_sees_the_traitors_in_both_quorums() {
                 Span::ZERO,
                 ActiveNodes::default().seen_through(node),
             );
-            assert!(global.tally(node).is_none() && is_blind(local.tally(node).unwrap()));
+            assert!(local.tally().is_none());
         }
         session.conceal(Concealment::Secret);
-        assert!(is_blind(session.present(Span::ZERO).tally(None).unwrap()));
+        assert!(is_blind(session.present(Span::ZERO).tally().unwrap()));
     }
 }
 
@@ -205,7 +108,7 @@ fn a_system_with_a_panel_shows_its_blocks_or_its_votes_in_both_frames() {
 }
 
 #[test]
-fn the_systems_with_votings_leave_room_for_them() {
+fn a_system_says_whether_it_has_votings() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         let has_votings = !systems::votings(spec.name).is_empty();
         assert_eq!(spec.has_votings, has_votings, "{}", spec.name);
@@ -221,7 +124,7 @@ fn the_value_that_missed_its_quorum_keeps_its_row() {
         "two-faced",
     );
     let present = seek(&mut Session::open(&attacked), Time(140_000));
-    let rows = present.tally(None).unwrap().rows.iter();
+    let rows = present.tally().unwrap().rows.iter();
     assert_eq!(
         Vec::from_iter(rows.map(|it| (&*it.name, it.votes))),
         [("m1", 5), ("m2", 0)]
