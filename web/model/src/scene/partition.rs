@@ -154,6 +154,8 @@ fn sites(present: &Present, layout: &Layout) -> Vec<Site> {
         area.w /= all.count_ones() as f32;
         area.x += area.w * (all & ((1 << (side % 64)) - 1)).count_ones() as f32;
         sites.push((area, side));
+        // A node's text belongs to the node's side, and the line must not strike it through.
+        sites.extend(layout.note(actor.id).map(|note| (note.area, side)));
     }
     sites.dedup();
     sites

@@ -176,7 +176,7 @@ fn labels_that_avoid_the_line_still_name_both_sides() {
     for size in STAGES {
         let (layout, scene) = render(&present, size);
         assert!(layout.cards.is_empty());
-        for side in ["side A", "side B"] {
+        for side in ["Side A", "Side B"] {
             let mut all = texts(&scene).into_iter();
             assert!(
                 all.any(|(text, ..)| text.starts_with(side)),
