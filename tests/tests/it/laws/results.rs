@@ -51,9 +51,6 @@ pub(super) const LAWS: &[Law] = &[
                 && (status.witnesses.first()).is_some_and(|first| said.is_time("time", first.at))
         })
     }),
-    law(&["faults had any effect"], |said| {
-        said.number("count") <= no_effect::warnings(&*said.run.world).len() as u64
-    }),
     law(&["at {time} had no effect"], |said| {
         let mut warnings = no_effect::warnings(&*said.run.world).into_iter();
         warnings.any(|(index, _)| {

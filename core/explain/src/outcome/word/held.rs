@@ -83,7 +83,8 @@ fn add_mechanism(draft: &mut Draft, evidence: &Evidence) {
     }
     if let Some((at, reaction)) = seen.reaction.as_ref().filter(|_| draft.notes.is_empty()) {
         let time = since_start(*at);
-        draft.add([t!("The system reacted at {time}.", time), reaction.clone()]);
+        let lead = t!("The system reacted at {time}, as follows.", time);
+        draft.add([lead, reaction.clone()]);
     }
 }
 
@@ -150,13 +151,6 @@ fn not_attacked(evidence: &Evidence, index: usize, warning: &str) -> Draft {
             let need = no_effect::need(run.setup.spec.name, &fault.action);
             (idle_traitors.clone(), need.map(|need| t(need).into()))
         }
-        Some(_) if run.faults.len() > 1 && run.acted().next().is_none() => {
-            let count = run.faults.len();
-            (
-                Some(t!("None of the {count} faults had any effect.", count)),
-                None,
-            )
-        }
         Some(fault) => {
             let node = fault.action.args.fixed_node("node");
             let fields = (fields(&run.setup).nodes("who", node.as_slice()))
@@ -183,7 +177,10 @@ fn unguaranteed(run: &Record, property: Option<&Property>) -> Vec<String> {
     let attack = possible_attack(run);
     if let Some(property) = property.filter(|_| attack.is_none()) {
         let some = run.setup.spec.property_title(property.name);
-        let caveat = t!("“{some}” is not guaranteed here.", some);
+        let caveat = t!(
+            "“{some}” was not violated in this run, but it is not guaranteed here.",
+            some
+        );
         return Vec::from_iter([caveat].into_iter().chain(broken_assumption(run, property)));
     }
     let shortage = || {

@@ -38,7 +38,7 @@ const ORPHANS: Defence = (
     Premise::Overlap,
 );
 const FAILOVER: Defence = (
-    "The replicas gave up on the leader, {who}, and moved on to view {round}.",
+    "The replicas gave up on the leader, {who}, and moved on to view {round} (each block takes one view).",
     "They move on once a quorum of {quorum} has timed out, and the next leader continues from \
         the newest block that they have certified.",
     Premise::Rules,
