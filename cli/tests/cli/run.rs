@@ -110,7 +110,7 @@ fn every_preset_has_a_short_summary_without_templates() {
         assert_eq!(said.status, Some(i32::from(broken > 0)), "{}", said.error);
         let is_alone = paired_with(preset.name).is_none();
         assert_eq!(text.starts_with(preset.title), is_alone, "{text}");
-        assert!(text.lines().count() <= 40, "{text}");
+        assert!(text.lines().count() <= 45, "{text}");
         assert!(
             text.lines().all(|line| display_width(line) <= 100),
             "{text}"

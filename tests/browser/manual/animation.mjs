@@ -1,7 +1,9 @@
 // The README's animations, made of screenshots.
 
 import gifenc from 'gifenc';
+import { hasStarted } from '../chromium.mjs';
 import { holdFrames } from '../held-frames.mjs';
+import { idle } from '../idle.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {{ pixels: Buffer, delay: number }} Frame */
@@ -12,9 +14,25 @@ const COLOURS = 63;
 /** A scene that takes more pictures than this has missed its end. */
 const MAX_PICTURES = 300;
 
+/** The frame of the README's first animation. */
+const FRAME = '?embed=1&view=stage&latency=40';
+/**
+ * The scenes of that animation: a quorum closes, a lie fails, and a lie succeeds. Each scene shows
+ * the simulated milliseconds `from` to `to`, and then holds its last picture.
+ */
+const SCENES = [
+  { query: '', from: 40, to: 200 },
+  { query: '&f=1&attack=two-faced', from: 40, to: 168 },
+  { query: '&f=2&attack=two-faced', from: 40, to: 168 },
+];
+/** The simulated milliseconds between two pictures of a scene, and how long each picture is shown. */
+const SCENE_STEP = 8;
+const SCENE_DELAY = 160;
+const SCENE_HOLD = 1900;
+
 /** @type {Record<string, import('./run.mjs').Picture>} */
 export const PICTURES = {
-  'pbft-traitor': { path: '?embed=1&view=stage,overview&latency=40', width: 760, height: 450, gif: filmFaults },
+  'pbft-traitor': { path: `${FRAME}&t=0`, width: 760, height: 450, gif: filmLies },
   'figure-steps': { path: '?figure=n,f,latency&preset=lying-primary', width: 640, height: 400, gif: filmSteps },
 };
 
@@ -30,7 +48,7 @@ async function camera(page) {
     if (frames.at(-1)?.pixels.equals(now)) frames.at(-1).delay += delay;
     else frames.push({ pixels: now, delay });
   };
-  const playUntil = async (/** @type {string} */ end, isFilmed = true) => {
+  const playUntil = async (/** @type {string} */ end) => {
     // The code of the story or of the attack is loaded first.
     await page.waitForTimeout(2500);
     let pictures = 0;
@@ -40,7 +58,7 @@ async function camera(page) {
       await page.evaluate(async (steps) => {
         while (steps-- && document.querySelector('button[aria-label="Pause"]')) await globalThis.step();
       }, STEPS);
-      if (isFilmed) await take(DELAY);
+      await take(DELAY);
     } while (!await page.locator(end).count());
     await take(2000);
   };
@@ -51,7 +69,7 @@ async function camera(page) {
   };
   await page.waitForLoadState('networkidle');
   await page.evaluate(holdFrames);
-  return { take, playUntil, finish };
+  return { playUntil, finish };
 }
 
 /**
@@ -66,25 +84,21 @@ async function filmSteps(page) {
 }
 
 /**
- * A frame recovers from a crash, and then the slider for f passes the bound.
+ * Films the scenes one instant at a time, so that the animation's length does not depend on playback.
  * @param {Page} page
  */
-async function filmFaults(page) {
-  const slider = page.getByRole('slider', { name: 'Traitors, f' });
-  const { take, playUntil, finish } = await camera(page);
-  await take(800);
-  await page.locator('.actor[data-node="0"]').dispatchEvent('click');
-  await page.locator('.deeds').waitFor();
-  await take(1200);
-  await page.getByRole('menuitem', { name: 'Crash', exact: true }).dispatchEvent('click', { detail: 1 });
-  await playUntil('.caption:has-text("is answered")');
-  await page.locator('.reset').dispatchEvent('click');
-  // Of the tolerated traitor only the result is shown, which keeps the file small.
-  await slider.press('ArrowRight');
-  await playUntil('.caption:has-text("Why?")', false);
-  await slider.press('ArrowRight');
-  await playUntil('.caption.reason');
-  return finish();
+async function filmLies(page) {
+  /** @type {Frame[]} */
+  const frames = [];
+  for (const { query, from, to } of SCENES) {
+    for (let ms = from; ms <= to; ms += SCENE_STEP) {
+      await page.goto(new URL(`${FRAME}${query}&t=${ms / 1000}`, page.url()).href);
+      await hasStarted(page);
+      await idle(page);
+      frames.push({ pixels: await pixels(page), delay: ms < to ? SCENE_DELAY : SCENE_HOLD });
+    }
+  }
+  return encode(frames, page.viewportSize());
 }
 
 /**

@@ -243,16 +243,21 @@ fn a_traitor_that_never_deviates_is_reported_with_what_it_needs() {
     let signed = json!({ "protocol": "generals", "settings": { "algorithm": "sm" } });
     let powerless = json!({ "protocol": "nakamoto", "settings": { "attacker_percent": 0 } });
     for (document, node, behaviour, need) in [
-        (json!({}), 3, "equivocate", "only as primary"),
-        (json!({}), 3, "slow-primary", "only as primary"),
-        (json!({}), 3, "skipped-numbers", "only as primary"),
-        (json!({}), 3, "ignored-client", "request reaches it"),
+        (json!({}), 3, "equivocate", "only for the primary"),
+        (json!({}), 3, "slow-primary", "only for the primary"),
+        (json!({}), 3, "skipped-numbers", "only for the primary"),
+        (
+            json!({}),
+            3,
+            "ignored-client",
+            "request reaches the traitor",
+        ),
         (json!({}), 3, "hiding-view-change", "a view change"),
         (json!({}), 3, "lying-new-view", "become primary"),
         (json!({}), 3, "lying-checkpoint", "a checkpoint"),
         (json!({}), 3, "lying-state", "a lagging replica"),
         (generals, 3, "always-attack", "another order"),
-        (signed, 3, "flip", "he cannot change"),
+        (signed, 3, "flip", "He cannot change"),
         (powerless, 0, "selfish", "find a block"),
     ] {
         let reasons = reasons(document, node, behaviour);

@@ -49,7 +49,7 @@ fn a_property_holds_is_violated_or_says_why_it_was_not_checked() {
 fn a_run_that_stalls_for_good_says_so() {
     let stalled = &report_of(&json!({ "script": crashes(&[0, 1]) }))["stalled"];
     assert_eq!(stalled["waiting"], 1);
-    assert!(stalled["reason"].as_str().unwrap().contains("only 2 of 4"));
+    assert!(stalled["reason"].as_str().unwrap().contains("Only 2 of 4"));
     let hadoop = report_of(&json!({ "protocol": "hadoop", "script": crashes(&[0]) }));
     let why = hadoop["stalled"]["reason"].as_str().unwrap();
     assert!(why.contains("NameNode"), "{why}");

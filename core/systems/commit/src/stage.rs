@@ -232,8 +232,9 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
 
 fn phase_row(run: &Run<'_>, id: NodeId) -> Row {
     let node = run.node(id);
-    let phase = Text::from(t(node.phase.name()));
-    let in_doubt = Text::from(t!("in doubt")).toned(Tone::Warn);
+    let (_, letters) = look(node.phase);
+    let phase = Text::from(t(node.phase.name())).or(letters);
+    let in_doubt = Text::from(t!("in doubt")).or("?").toned(Tone::Warn);
     match node.phase {
         Phase::Working if !run.world.node_status(id).up => Row::value(t!("undecided")),
         Phase::Working => Row::value(phase),

@@ -117,9 +117,7 @@ declare!(
     )
     .titled(text!("shuffle fetch"))
     .with_article("a shuffle fetch")
-    .caption(text!(
-        "Shuffle: reduce tasks fetch the counts, which are still only partial."
-    ));
+    .caption(text!("Shuffle: reduce tasks fetch counts, to add them up."));
 
     pub(crate) const PARTITION: Kind = Kind::new(
         text!("partition"),

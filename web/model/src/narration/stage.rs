@@ -27,7 +27,8 @@ pub fn describe(present: &Present, viewpoint: Option<NodeId>) -> String {
         text.push(' ');
         text.push_str(sentence);
     }
-    present.names().sentence(&text)
+    // The stage writes the times of a violation's facts exactly, since they may be very close.
+    present.names().sentence_with_exact_times(&text)
 }
 
 /// Describes the stage without the panel beside its nodes.

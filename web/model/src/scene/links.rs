@@ -141,8 +141,13 @@ fn star(hub: NodeId, servers: usize) -> Vec<(NodeId, NodeId)> {
 /// Makes links selectable, and draws the working ones: declared links, a small mesh, and tiers that
 /// form a tree or would do so without a redundant node. A large mesh would only hide the messages.
 fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &StageView<'_>) {
-    let hub = present.node_panel(view.viewer()).and_then(|panel| panel.hub);
-    let pairs = hub.map_or_else(|| pairs(present, layout), |hub| star(hub, present.servers()));
+    let hub = present
+        .node_panel(view.viewer())
+        .and_then(|panel| panel.hub);
+    let pairs = hub.map_or_else(
+        || pairs(present, layout),
+        |hub| star(hub, present.servers()),
+    );
     let Arrangement { flow, links, tiers } = &present.board.arrangement;
     let is_tree = pairs.len() < present.board.arrangement.slots().count();
     let is_narrow =
@@ -295,7 +300,10 @@ fn draw_unnamed_fault(scene: &mut Scene, lane: Lane, fault: LinkFaultKind, targe
         network::draw_cut(scene, lane);
     } else {
         let stroke = Some((fault_look(fault).0, 1.0));
-        scene.path(lane.up_to(1.0), None, stroke).dashed().faded(0.5);
+        scene
+            .path(lane.up_to(1.0), None, stroke)
+            .dashed()
+            .faded(0.5);
         scene.path(lane.head(), None, stroke).faded(0.5);
     }
     scene.hit_line(lane.at(0.3), lane.at(0.9), HIT_RADIUS, target);

@@ -149,6 +149,7 @@ fn draw_nodes(
     } else {
         card::draw_all(top, present, layout, view);
         taken.extend(&layout.cards);
+        taken.extend(layout.cards.iter().copied().map(card::outline::sign_area));
     }
     if let Some(quiet) = hooks::installed().quiet_nodes {
         quiet((top, first), present, (layout, view));

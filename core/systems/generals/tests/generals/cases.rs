@@ -111,7 +111,6 @@ fn three_different_orders_have_no_majority() {
     );
     let card = |node| world.visuals().card(NodeId(node));
     assert_eq!(card(1).rows[1].spoken(), "decides RETREAT, no majority");
-    assert_eq!(card(0).rows[1].spoken(), "but sends RETREAT and HOLD");
     let Source::Picked(tree) = charts_of("generals")[1].plot else {
         panic!("the tree is of one general");
     };

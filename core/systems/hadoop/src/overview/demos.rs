@@ -78,7 +78,7 @@ const PASSAGES: &[WrittenStep] = &[
     )
     .passage(800),
     WrittenStep::at(Trigger::Rule(rules::REDUCE.name), |_| {
-        Some(t!("Shuffle: reduce tasks fetch the counts, which are still only partial.").into())
+        Some(t!("Shuffle: reduce tasks fetch counts, to add them up.").into())
     })
     .passage(20),
     WrittenStep::at(Trigger::Send(kinds::PARTITION.name), |_| {

@@ -137,7 +137,7 @@ fn an_attack_that_is_still_under_way_is_not_counted_as_none_of_none() {
     let world = preset_with("attacker", &json!({ "until_ms": 100 }));
     let conclusion = world.visuals().conclusion().unwrap();
     assert!(
-        conclusion.ends_with("no attempt to double-spend has ended"),
+        conclusion.ends_with("No attempt to double-spend has ended"),
         "{conclusion}"
     );
 }
@@ -148,7 +148,7 @@ fn a_branch_that_reaches_nobody_is_no_successful_double_spend() {
         let world = preset_with("double-spend", &change);
         world.visuals().conclusion().unwrap()
     };
-    assert!(conclusion(json!({})).ends_with("1 of 1 attempt to double-spend succeeded"));
+    assert!(conclusion(json!({})).ends_with("succeeded in 1 of 1 attempt to double-spend"));
     let cut_off = json!({ "at_ms": 650, "do": "isolate", "node": 3 });
     let mut script = super::preset("nakamoto-double-spend").to_value()["script"].take();
     script.as_array_mut().unwrap().push(cut_off);

@@ -48,6 +48,12 @@ pub(in crate::scene) fn draw(scene: &mut Scene, card: &Card, place: Rect, status
     }
 }
 
+/// Returns the area at the corner of a card that the pie of a timeout takes, if there is one.
+pub(in crate::scene) fn sign_area(place: Rect) -> Rect {
+    let side = 2.0 * timer::RADIUS;
+    Rect::from_center(at(place.right() - 3.0, place.y - 1.0), (side, side))
+}
+
 /// Returns the corners of a rectangle, clockwise from the top left.
 fn corners(place: Rect) -> [Point; 4] {
     [

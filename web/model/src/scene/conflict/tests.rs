@@ -124,12 +124,19 @@ fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
     assert!(seen[0] > 3 && seen[1] > 3, "{seen:?}");
 }
 
-/// The bounds of a closed outline: a disc or a rounded rectangle.
+/// The bounds of a closed outline: a disc, a rounded rectangle, or a rectangle with spikes.
 fn outline(segs: &[Seg]) -> Option<Rect> {
     match *segs {
-        [Seg::Arc(centre, radius, ..)] | [Seg::Move(_), Seg::Arc(centre, radius, ..)] => {
-            Some(Rect::from_center(centre, (2.0 * radius, 2.0 * radius)))
+        [Seg::Arc(centre, radius, from, to)]
+        | [Seg::Move(_), Seg::Arc(centre, radius, from, to)] => {
+            let is_circle = to - from > std::f32::consts::PI;
+            is_circle.then(|| Rect::from_center(centre, (2.0 * radius, 2.0 * radius)))
         }
+        // The outline of spikes reaches the corner opposite to its first one after half its way.
+        [Seg::Move(first), .., Seg::Close] if segs.len() > 34 => match segs[segs.len() / 2 - 1] {
+            Seg::Line(far) => Some(rect(first.x, first.y, far.x - first.x, far.y - first.y)),
+            _ => None,
+        },
         [
             Seg::Arc(to, radius, ..),
             _,

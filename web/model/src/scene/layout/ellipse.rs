@@ -23,6 +23,9 @@ const MIN_WIDTH_FOR_SHORT_TEXT: f32 = 300.0;
 const MIN_ROOMY_WIDTH: f32 = 540.0;
 /// The greatest ratio of the ellipse's width to its height, for a few servers and for a crowd.
 const MAX_ASPECTS: [f32; 2] = [2.0, 2.4];
+/// On a low stage, such as half of a twin figure, the ellipse may reach this far to each side
+/// whatever its height, so that the nodes stay apart.
+const LOW_STAGE_RADIUS: f32 = 80.0;
 /// The least distance between a client in a corner and a server.
 const CLIENT_GAP: f32 = 22.0;
 const MARGIN: f32 = 5.0;
@@ -70,14 +73,16 @@ fn place_servers(layout: &mut Layout, count: usize, area: Rect, strip: f32, pres
     let width = area.w - left - right;
     let radii_for = |radius: f32| {
         let crown = (radius * 0.55).clamp(9.0, CROWN_HEIGHT);
-        let ry = ((area.h - crown) / 2.0 - radius).max(24.0);
+        let ry = ((area.h - crown) / 2.0 - radius).max(radius.min(24.0));
         let rx = (width / 2.0 - radius).max(24.0);
-        (
-            rx.min(ry * MAX_ASPECTS[usize::from(is_crowd)]),
-            ry.min(rx * 1.3),
-        )
+        let widest = (ry * MAX_ASPECTS[usize::from(is_crowd)]).max(LOW_STAGE_RADIUS);
+        (rx.min(widest), ry.min(rx * 1.3))
     };
-    let largest = largest_radius(area, present.board.rings.rings_of_inputs());
+    let mut largest = largest_radius(area, present.board.rings.rings_of_inputs());
+    if count > 3 {
+        // One server stands above another, and both must fit on a low stage.
+        largest = largest.min((area.h * 0.19).max(10.0));
+    }
     // The nodes' size and the ellipse's length depend on each other, and two rounds settle them.
     let mut radius = largest;
     for _ in 0..2 {

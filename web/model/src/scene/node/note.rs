@@ -112,6 +112,15 @@ impl<'a> SmallNode<'a> {
             };
             rows.push((7, NoteRow::Line(LINE, line)));
         }
+        if let Some(fact) = status.fact {
+            // Unless the body has the look of the fact too, that look would contradict its colour.
+            let row = if status.conflict.is_some() {
+                NoteRow::Fact(fact)
+            } else {
+                NoteRow::Line(LINE, fact.text.clone().bad_if(true))
+            };
+            rows.push((8, row));
+        }
         if status.down {
             return rows;
         }
@@ -125,15 +134,7 @@ impl<'a> SmallNode<'a> {
         } else {
             !status.byzantine && !line.is_empty()
         };
-        if let Some(fact) = status.fact {
-            // Unless the body has the look of the fact too, that look would contradict its colour.
-            let row = if status.conflict.is_some() {
-                NoteRow::Fact(fact)
-            } else {
-                NoteRow::Line(LINE, fact.text.clone().bad_if(true))
-            };
-            rows.push((8, row));
-        } else if has_line {
+        if has_line && status.fact.is_none() {
             let pen = if self.is_client { Pen::LINE } else { LINE };
             let importance = if line.observed { 8 } else { 3 };
             rows.push((importance, NoteRow::Line(pen, line)));

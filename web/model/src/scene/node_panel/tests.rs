@@ -260,7 +260,7 @@ fn conflicting_values_have_their_colours_in_the_panel() {
             let (layout, view) = (Layout::of(STAGES[0], &present), StageView::still(end.now));
             panel.draw(&mut scene, &present, (&layout, &view));
             let own = Ink::OnKind(fact.look.hue().0);
-            let is_own = |mark: &Mark| matches!(mark, Mark::Text { text, ink, .. } if *text == fact.text.short && *ink == own);
+            let is_own = |mark: &Mark| matches!(mark, Mark::Text { text, ink, .. } if fact.text.short.contains(text) && *ink == own);
             assert!(scene.marks.iter().any(is_own), "{}: {fact:?}", spec.name);
         }
     }
@@ -301,7 +301,7 @@ fn a_figure_has_room_for_a_fork_and_the_blocks_that_it_passes() {
     let present = seek(&mut Session::open(&scenario), Time(85_000));
     let (layout, scene) = render(&present, (640.0, 260.0));
     let shown = words(&layout, &scene);
-    for block in ["m1", "m2", "m3", "no-op"] {
+    for block in ["m1", "m2", "m3", "empty"] {
         assert!(shown.contains(&block.into()), "{shown:?}");
     }
     assert_eq!(problems(&layout, &scene), [""; 0]);

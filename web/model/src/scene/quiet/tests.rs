@@ -63,7 +63,14 @@ fn luminance(colour: [f32; 3]) -> f32 {
 fn contrast(scene: &Scene, index: usize, ink: Ink, theme: Theme) -> f32 {
     let middle = bounds(&scene.marks[index]).center();
     let mut ground = channels(Ink::Paper, theme);
-    for mark in &scene.marks[..index] {
+    // The bounds of a message's slanted tail say nothing, and a halo hides the tail itself.
+    let has_halo = matches!(scene.marks[index], Mark::Text { halo: true, .. });
+    let is_tail =
+        |mark: &Mark| matches!(mark, Mark::Path { segs, alpha: ..1.0, .. } if segs.len() == 4);
+    for mark in scene.marks[..index]
+        .iter()
+        .filter(|mark| !(has_halo && is_tail(mark)))
+    {
         // The dots of a crowd are one path, whose bounds say nothing.
         if let Mark::Path {
             fill: Some(fill),

@@ -136,7 +136,9 @@ impl Picture for Queues {
                 t!("a request, a response and a rejection"),
                 &|scene, middle| {
                     let rejection = (TRIANGLE_DOWN, ink(Hue::PURPLE));
-                    for (place, look) in three(middle).zip([(DOT, blue), (DIAMOND, blue), rejection]) {
+                    for (place, look) in
+                        three(middle).zip([(DOT, blue), (DIAMOND, blue), rejection])
+                    {
                         glyph(scene, look, place, 8.0);
                     }
                 },

@@ -141,7 +141,7 @@ fn straggler_in_a_large_cluster_is_labelled() {
     let max = present.actors[0].summary.done;
     assert!(max >= 2, "there is something to lag behind");
     let scene = render(&present, &Layout::of((640.0, 250.0), &present));
-    assert!(has_text(&scene, "R57") && has_text(&scene, "crashed") && !has_text(&scene, "R56"));
+    assert!(has_text(&scene, "R57") && has_text(&scene, "Crashed") && !has_text(&scene, "R56"));
 }
 
 #[test]

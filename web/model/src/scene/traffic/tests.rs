@@ -51,7 +51,10 @@ fn traffic(present: &Present, view: &StageView<'_>) -> Scene {
 /// Returns how many round dots a scene has.
 fn heads(scene: &Scene) -> usize {
     let count = |mark: &Mark| match mark {
-        Mark::Path { segs, .. } => segs.iter().filter(|seg| matches!(seg, Seg::Arc(..))).count(),
+        Mark::Path { segs, .. } => segs
+            .iter()
+            .filter(|seg| matches!(seg, Seg::Arc(..)))
+            .count(),
         Mark::Text { .. } => 0,
     };
     scene.marks.iter().map(count).sum()
@@ -111,7 +114,10 @@ fn a_large_idle_mesh_is_not_drawn_but_can_be_selected() {
         links::draw(&mut scene, &present, (&layout, &view), &mut Vec::new());
         if it.links.is_none() {
             let is_small = present.actors.len() <= 5 && scene.marks.len() <= 10;
-            assert!(is_small || scene.marks.len() < present.actors.len(), "{name}");
+            assert!(
+                is_small || scene.marks.len() < present.actors.len(),
+                "{name}"
+            );
             assert!(
                 it.flow != Flow::Ring || !scene.hit_regions.is_empty(),
                 "{name}"

@@ -105,7 +105,12 @@ fn an_account_is_shown_whole_or_not_at_all() {
     let run = restart(|document| document["script"][1]["at_ms"] = json!(50));
     let world = finished(&run);
     let account = &accounts("store")[0];
-    assert!((account.endings[0])(&*world).is_some());
+    assert!(
+        account
+            .endings
+            .iter()
+            .any(|ending| ending(&*world).is_some())
+    );
     assert_eq!(account.prove(&*world), None);
     let outcome = quorumscope_explain::outcome::of(&*world).unwrap();
     assert!(ending(&run).starts_with(outcome.main_sentence()));

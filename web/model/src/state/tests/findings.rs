@@ -265,7 +265,7 @@ fn a_figure_leaves_out_the_facts_for_which_it_has_no_room() {
     // Round nodes leave room for their facts even on a phone.
     for (preset, fact, fits_a_phone) in [
         ("not-my-machine", "single point", false),
-        ("hotstuff-fork", "executed 1", true),
+        ("hotstuff-fork", "position 1", true),
         ("dies-with-the-primary", "does not store it", false),
     ] {
         let (page, _) = open_alike(preset);

@@ -92,7 +92,7 @@ fn the_steps_of_two_ballots_do_not_mix() {
     )
     .join("\n");
     assert!(
-        strip.contains("proposes B") && strip.contains("accept B") && !strip.contains("ballot 1"),
+        strip.contains("proposes B") && strip.contains("vote for B") && !strip.contains("ballot 1"),
         "{strip}"
     );
 }

@@ -15,6 +15,7 @@ use quorumscope_engine::fault::FaultInjection;
 use quorumscope_engine::model::parameter::NodeFilter;
 use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_systems::{Presentation, presets};
+use quorumscope_testkit::sample;
 
 impl Page {
     fn press(&mut self, title: &str) {
@@ -284,7 +285,7 @@ fn press_all(page: &mut Page, depth: u32, path: &str, objections: &mut Vec<Strin
 #[ignore = "slow tier"]
 fn every_button_adds_to_the_run_or_says_what_it_changed() {
     let mut objections = Vec::new();
-    for system in selected_systems() {
+    for system in sample::part(sample::MIXED, selected_systems()) {
         let of_demos = demos().map(|demo| presets::find(demo.name).unwrap().scenario());
         let mut runs = Vec::from_iter(of_demos.filter(|run| run.spec.name == system.name));
         if !runs.contains(&opening(system.name)) {

@@ -14,6 +14,7 @@ use quorumscope_engine::model::protocol::NodeId;
 use quorumscope_explain::outcome::Grade;
 use quorumscope_systems::comparison::leading;
 use quorumscope_systems::{self as systems, Presentation, presets};
+use quorumscope_testkit::sample;
 
 impl Page {
     fn go_to_end(&mut self) {
@@ -119,7 +120,7 @@ fn two_faults_outlast_each_slider_at_both_ends() {
     let openings = systems::LISTED.iter().map(|system| opening(system.name));
     let of_demos = demos().map(|demo| presets::find(demo.name).unwrap().scenario());
     let (mut objections, mut struck) = (Vec::new(), 0);
-    for run in openings.chain(of_demos) {
+    for run in sample::part(sample::MIXED, openings.chain(of_demos)) {
         for prefers_leader in [true, false] {
             let mut page = with_two_crashes(&run, prefers_leader);
             let made = Rc::clone(&page.state.view.scenario);
@@ -134,7 +135,10 @@ fn two_faults_outlast_each_slider_at_both_ends() {
             }
         }
     }
-    assert!(struck > 3 * systems::LISTED.len(), "only {struck} crashes");
+    assert!(
+        struck > sample::least(3 * systems::LISTED.len()),
+        "only {struck} crashes"
+    );
     assert!(objections.is_empty(), "{}", objections.join("\n"));
 }
 

@@ -311,7 +311,7 @@ fn positions(run: &Scenario, field: Field) -> Vec<Move> {
 const STALLS: [&str; 4] = [
     "needs a traitor's vote",
     "may decide = 0 or 1",
-    "no time reply arrives",
+    "No time reply arrives",
     "There is no handler",
 ];
 

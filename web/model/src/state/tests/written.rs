@@ -7,7 +7,7 @@ use crate::edit::experiments::fitting;
 use crate::edit::message_faults::{lies, of_network};
 use crate::edit::setup::{Field, byzantine_nodes};
 use crate::edit::sliders::Move;
-use crate::playback::Command;
+use crate::playback::{Command, Pause};
 use crate::state::features::stories;
 use quorumscope_engine::analysis::voters::best_roll;
 use quorumscope_engine::base::time::Span;
@@ -72,6 +72,9 @@ fn a_crash_and_a_slow_network_end_on_one_comparison() {
     let mut page = Page::open("?latency=40&autoplay=1");
     let slow = Move::Latency(Span::from_ms(400));
     page.act(Action::Edit(Edit::moving("mean-latency", slow)));
+    // A pause lifts the deadline of a moved setting, under which playback skips steps.
+    page.state.playback.apply(Command::Pause(Pause::User));
+    page.state.playback.apply(Command::Play);
     let all = assert_tells_account(&mut page);
     assert!(all.contains("The timeout is too short, and a healthy primary is voted out."));
 }

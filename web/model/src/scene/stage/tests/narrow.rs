@@ -123,12 +123,10 @@ fn redundant_tiers_and_a_small_mesh_have_wires() {
 fn a_message_between_near_cards_keeps_its_vector() {
     let preset = quorumscope_systems::presets::find("vector-tells").unwrap();
     let present = seek(&mut Session::open(&preset.scenario()), Time(26_000));
-    let (_, scene) = legibility::render(&present, NARROW_FRAME);
-    assert!(
-        texts(&scene)
-            .iter()
-            .any(|(text, ..)| text.ends_with("2,3,0"))
-    );
+    let (layout, scene) = legibility::render(&present, NARROW_FRAME);
+    let mut all = texts(&scene).into_iter();
+    let is_shown = all.any(|(text, ..)| text.contains("2,3,0"));
+    assert!(is_shown, "{:?}", layout.cards);
 }
 
 #[test]

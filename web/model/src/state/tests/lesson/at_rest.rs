@@ -107,7 +107,8 @@ fn tells_answer(page: &Page) -> bool {
     let names = page.state.view.present.names();
     let mut exhibits = outcome.exhibits.iter();
     exhibits.any(|exhibit| {
-        let told = names.sentence(&format!("{}: {}", exhibit.label, exhibit.text()));
+        let told =
+            names.sentence_with_exact_times(&format!("{}: {}", exhibit.label, exhibit.text()));
         line.text.contains(&told)
     }) || outcome.evidence.is_some_and(|event| event.event == line.id)
         || line.tone == Tone::Violation

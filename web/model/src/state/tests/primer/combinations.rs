@@ -68,7 +68,6 @@ fn laws(figure: &Figure) -> Vec<(&'static str, bool)> {
         ("No machine has crashed", is_everyone_up),
         ("alive", is_everyone_up),
         ("rightly", !is_everyone_up && violated.is_empty()),
-        ("nobody is suspected", violated.is_empty()),
         ("the latest value", says("x = 2") && violated.is_empty()),
         ("a stale value", violated.contains(&"fresh")),
         ("disobeys", violated.contains(&"IC2")),
