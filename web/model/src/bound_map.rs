@@ -58,9 +58,9 @@ pub fn for_figure(scenario: &Scenario) -> BoundMap {
 /// One run of a map, with its result.
 #[derive(Clone, Copy, Debug)]
 pub struct Run<'a> {
-    /// Its cell and its attack.
+    /// The cell and the attack of the run.
     pub attempt: Attempt,
-    /// Its outcome.
+    /// The outcome of the run.
     pub measurement: Measurement,
     result: &'a Value,
 }

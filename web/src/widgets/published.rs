@@ -13,7 +13,7 @@ const MAX_BYTES: usize = 2_000_000;
 pub(crate) enum Published {
     Unknown,
     No,
-    /// Its absolute address.
+    /// The absolute address of the file.
     At(String),
 }
 

@@ -57,7 +57,7 @@ impl Cost {
     /// All costs.
     pub const ALL: [Self; 2] = [Self::Messages, Self::Latency];
 
-    /// Its name in links.
+    /// Returns the name of the cost in links.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -83,7 +83,7 @@ impl Cost {
         metrics.find(|metric| names.contains(&metric.name))
     }
 
-    /// Its value in the result of a job; `None` if that run had nothing to measure.
+    /// Returns the cost in the result of a job, or `None` if that run had nothing to measure.
     #[must_use]
     pub fn in_result(self, result: &Value) -> Option<f64> {
         result[self.name()].as_f64()

@@ -182,7 +182,7 @@ fn acted(run: &Run, types: &[&str]) -> Vec<FaultInjection> {
     }))
 }
 
-/// Those of the actions that have the times and the delay that the sentence gives.
+/// Returns the actions that have the times and the delay that the sentence gives.
 fn told(said: &Statement<'_>, types: &[&str]) -> Vec<FaultInjection> {
     let fits = |name: &str, at: Option<Time>| {
         said.field(name).is_none_or(|text| {

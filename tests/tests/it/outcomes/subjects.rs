@@ -180,7 +180,8 @@ fn a_steady_load_goes_on_while_a_client_is_up() {
 #[test]
 fn a_client_that_is_cut_off_is_not_down() {
     let isolated = [at(0, "isolate", 4)];
-    let (said, unsaid) = ("is cut off, so it gets no response", &["is down"]);
+    let said = "is cut off, so it gets no response";
+    let unsaid = &["is down"];
     check("?protocol=pbft", &isolated, "stuck", said, unsaid);
 }
 

@@ -52,7 +52,7 @@ impl Mark {
         }
     }
 
-    /// Its name in the style sheet.
+    /// Returns the mark's name in the style sheet.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -80,7 +80,7 @@ impl Mark {
         }
     }
 
-    /// Its colour in a picture.
+    /// Returns the mark's colour in a picture.
     pub(super) const fn ink(self) -> Ink {
         match self {
             Self::Tolerated => Ink::Good,
@@ -115,7 +115,7 @@ impl Mark {
         }
     }
 
-    /// Its sign around a point, in a square of this side.
+    /// The mark's sign around a point, in a square of this side.
     pub(super) fn sign(self, middle: Point, side: f32) -> Vec<Seg> {
         let offset = |value: u8| (f32::from(value) / BOX - 0.5) * side;
         let mut segments = Vec::new();
@@ -132,7 +132,7 @@ impl Mark {
         segments
     }
 
-    /// Its sign as the path of an SVG whose view box is 24 by 24.
+    /// Returns the mark's sign as the path of an SVG whose view box is 24 by 24.
     #[must_use]
     pub fn svg_path(self) -> String {
         svg::path(&self.sign(at(BOX / 2.0, BOX / 2.0), BOX))

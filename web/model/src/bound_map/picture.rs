@@ -28,7 +28,7 @@ struct Key {
     /// The mark that it explains; `None` for the line of the bound.
     mark: Option<Mark>,
     text: String,
-    /// Its left edge, and the number of its line.
+    /// The left edge of the entry, and the number of its line.
     x: f32,
     line: u16,
 }

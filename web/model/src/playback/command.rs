@@ -90,7 +90,7 @@ impl Playback {
                 self.clock.reset_progress();
             }
             Command::KeepDeadline(event) => {
-                self.keep_deadline(event, self.clock.wait.map_or(0.0, |wait| wait.ms))
+                self.keep_deadline(event, self.clock.wait.map_or(0.0, |wait| wait.ms));
             }
             Command::SettleRest => self.rest = self.rest.map(Rest::settled),
             Command::Reset => self.reset(),

@@ -156,7 +156,7 @@ pub(crate) fn build(
         };
         (
             key,
-            key.map(|it| count(world, &votings[it.0], it, slots))
+            key.map(|key| count(world, &votings[key.0], key, slots))
                 .unwrap_or_default(),
         )
     });

@@ -112,7 +112,8 @@ pub(crate) type HandoverPainter = fn(&mut Scene, &Tally, Rect, &Present) -> Opti
 /// The table of the change of view that is under way, as a picture of its own, and in words.
 #[must_use]
 pub fn view_change_picture(present: &Present, (w, h): (f32, f32)) -> Option<(Scene, String)> {
-    let (mut scene, tally) = (Scene::default(), present.tally()?);
+    let tally = present.tally()?;
+    let mut scene = Scene::default();
     let area = rect(0.0, 0.0, w, h).inflate(-MARGIN / 2.0);
     hooks::installed().draw_handover?(&mut scene, tally, area, present)?;
     Some((scene, present.names().sentence(&tally.description)))

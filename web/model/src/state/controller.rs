@@ -133,8 +133,8 @@ impl State {
         settings::finish_search(self);
         (self.ui.tools.dragged, self.edits.field) = (None, None);
         let mut all = 0..self.loading.controllers.len();
-        let is_applied =
-            self.is_restored() && all.any(|it| self.loading.controllers[it].1.apply(self, action));
+        let is_applied = self.is_restored()
+            && all.any(|index| self.loading.controllers[index].1.apply(self, action));
         pointer::set_menu(self, None);
         is_applied
     }

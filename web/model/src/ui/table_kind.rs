@@ -20,7 +20,7 @@ impl TableKind {
     /// All kinds.
     pub const ALL: [Self; 3] = [Self::Failures, Self::Bound, Self::Audit];
 
-    /// Its name in the parameter `view`.
+    /// Returns the table's name in the parameter `view`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -36,7 +36,7 @@ impl TableKind {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// Its title.
+    /// Returns the table's title.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {

@@ -209,7 +209,7 @@ impl FigureView {
         self.further.goal.is_some() || self.further.shown().is_some()
     }
 
-    /// Its dots. After a change of the reader's, the positions that were still to come follow the
+    /// The figure's dots. After a change of the reader's, the positions that were still to come follow the
     /// steps of the changed run.
     #[must_use]
     pub fn dots(&self) -> Dots {

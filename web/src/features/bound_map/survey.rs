@@ -35,7 +35,7 @@ pub(super) fn use_survey(scenario: &Rc<Scenario>) -> Survey {
         let on_removal = Rc::clone(&is_over);
         let timer = (!start.is_complete()).then(|| {
             Timeout::new(REST_MS, move || {
-                spawn_local(measure(start, report, is_over))
+                spawn_local(measure(start, report, is_over));
             })
         });
         move || {

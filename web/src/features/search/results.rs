@@ -104,7 +104,7 @@ fn status(query: &str, found: &[Hit], commands: usize) -> (String, bool) {
             ),
             false,
         ),
-        Some(Hit::Related(_)) if !sentence::has_answer(&found) => (
+        Some(Hit::Related(_)) if !sentence::has_answer(found) => (
             t!(
                 "Nothing matches all of “{query}”. These results match some of its words.",
                 query

@@ -59,5 +59,5 @@ fn the_headline_follows_most_validators_and_names_a_stall() {
     );
     assert_eq!([alert(&dead, 5), alert(&dead, 595)], [None, None]);
     let two = document(json!({}), json!([act(0, "crash", 2), act(0, "crash", 3)]));
-    assert!(alert(&two, 200).is_some_and(|it| it.contains("Only 2 of 4 validators")));
+    assert!(alert(&two, 200).is_some_and(|text| text.contains("Only 2 of 4 validators")));
 }

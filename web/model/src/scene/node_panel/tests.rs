@@ -90,7 +90,7 @@ fn panels_are_legible_and_clear_of_the_nodes_at_every_size() {
 #[ignore = "slow tier"]
 fn every_step_of_every_preset_is_legible() {
     let mut all = presets::known();
-    all.retain(|it| has_panel_of_one_node(it.scenario().spec));
+    all.retain(|preset| has_panel_of_one_node(preset.scenario().spec));
     for preset in all {
         let (mut session, mut shown) = (Session::open(&preset.scenario()), None);
         for ms in (5..250).step_by(10).chain((255..4_000).step_by(70)) {
@@ -256,7 +256,8 @@ fn conflicting_values_have_their_colours_in_the_panel() {
         for fact in facts {
             let active = ActiveNodes::of(Some(Target::Node(fact.node)), None);
             let present = session.present_after(&end, Span::ZERO, active);
-            let (panel, mut scene) = (super::own(&present, None).unwrap(), Scene::default());
+            let panel = super::own(&present, None).unwrap();
+            let mut scene = Scene::default();
             let (layout, view) = (Layout::of(STAGES[0], &present), StageView::still(end.now));
             panel.draw(&mut scene, &present, (&layout, &view));
             let own = Ink::OnKind(fact.look.hue().0);

@@ -26,6 +26,13 @@ use quorumscope_engine::model::stage::{Arrangement, Flow, Hue};
 use quorumscope_engine::{t, text};
 use std::f32::consts::TAU;
 
+/// The shapes and the colours of a request, a response and a rejection.
+const MESSAGES: [(u8, Hue); 3] = [
+    (DOT, Hue::BLUE),
+    (DIAMOND, Hue::BLUE),
+    (TRIANGLE_DOWN, Hue::PURPLE),
+];
+
 impl Picture for Queues {
     fn sizes(&self) -> Sizes {
         let machines = || self.machines.iter();
@@ -130,16 +137,12 @@ impl Picture for Queues {
                 .map(|x| middle.offset(x, 0.0))
                 .into_iter()
         };
-        let blue = ink(Hue::BLUE);
         vec![
             sample(
                 t!("a request, a response and a rejection"),
                 &|scene, middle| {
-                    let rejection = (TRIANGLE_DOWN, ink(Hue::PURPLE));
-                    for (place, look) in
-                        three(middle).zip([(DOT, blue), (DIAMOND, blue), rejection])
-                    {
-                        glyph(scene, look, place, 8.0);
+                    for (place, (form, hue)) in three(middle).zip(MESSAGES) {
+                        glyph(scene, (form, ink(hue)), place, 8.0);
                     }
                 },
             ),

@@ -21,7 +21,7 @@ fn each_step_has_its_own_announcement() {
     assert_eq!(all.len(), 12, "{all:?}");
     assert!(
         all.iter()
-            .any(|it| it.contains("proposes request m1 at sequence number 1"))
+            .any(|line| line.contains("proposes request m1 at sequence number 1"))
     );
 }
 
