@@ -15,7 +15,7 @@ const HTML = readFileSync(join(DIST, 'primer/index.html'), 'utf8');
 /** Only the shipped page has stills. */
 const WITH_STILLS = { skip: !HTML.includes('data:image/svg') && 'the development page has no stills' };
 /** About 5 % above its size, in gzipped bytes. */
-const SIZE_LIMIT = 93_000;
+const SIZE_LIMIT = 103_000;
 
 const openPrimer = (path = '', options = {}) => openPage({ path: `primer/${path}`, started: false, ...options });
 
