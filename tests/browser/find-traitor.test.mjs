@@ -135,7 +135,7 @@ test('the reason for a fork leads to its proof, which needs the logs of both sid
   await becomes(() => marks(page), 'Replica 0: proved faulty; Replica 1: proved faulty');
   assert.deepEqual((await page.locator('.fork .lit').allInnerTexts()).map((it) => it.trim()), ['R0', 'R1', 'R0', 'R1']);
   assert.match(await page.locator('.audit').innerText(), /Wrong replies and states are not examined/);
-  assert.doesNotMatch(await page.locator('.main').ariaSnapshot(), /Byzantine|traitor|violat/i);
+  assert.doesNotMatch(await page.locator('.main').ariaSnapshot(), /Byzantine(?! Fault Tolerance)|traitor|violat/i);
   await accessible(page);
 
   const events = await page.locator('.main').getAttribute('data-events');

@@ -258,6 +258,9 @@ mod tests {
             fitting(&entries, 399.0 + MORE_WIDTH),
             [true, true, false, true]
         );
-        assert_eq!(fitting(&entries, 150.0), [false, false, false, true]);
+        assert_eq!(
+            fitting(&entries, 106.0 + MORE_WIDTH),
+            [false, false, false, true]
+        );
     }
 }
