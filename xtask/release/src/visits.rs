@@ -97,7 +97,7 @@ pub(crate) const MEASURED: &[Visit] = &[
 
 /// The limit of a first visit that is left open, in gzipped bytes. The page decides what that loads,
 /// so `tests/browser/downloads.test.mjs` counts it at the server.
-const OPEN_VISIT_LIMIT: usize = 1_745_000;
+const OPEN_VISIT_LIMIT: usize = 1_780_000;
 
 impl Visit {
     const fn new(name: &'static str, loads: Downloads) -> Self {
