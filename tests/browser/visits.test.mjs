@@ -64,7 +64,7 @@ test('the counted files show a chapter\'s question', SHIPPED, async () => {
 
 test('the counted files put its run on the stage', SHIPPED, async () => {
   const page = await openOnly('its run is on the stage', CHAPTER);
-  await page.waitForFunction(() => globalThis.drawn?.has('Server 4'));
+  await page.waitForFunction(() => globalThis.drawn?.has('S4'));
 });
 
 test('the counted files grade its answer', SHIPPED, async () => {
