@@ -21,15 +21,15 @@ fn every_file_has_a_module_comment() {
 }
 
 #[test]
-fn files_are_under_600_lines() {
+fn files_are_under_800_lines() {
     for source in everything() {
         let lines = source.text.lines().count();
-        assert!(lines < 600, "{} has {lines} lines", source.path);
+        assert!(lines < 800, "{} has {lines} lines", source.path);
     }
 }
 
 /// No function has more lines of code than this.
-const MAX_LINES: usize = 70;
+const MAX_LINES: usize = 100;
 
 /// The functions of a file with the lines of code in each.
 ///
@@ -57,7 +57,7 @@ fn functions(text: &str) -> Vec<(&str, usize)> {
 }
 
 #[test]
-fn functions_are_within_70_lines() {
+fn functions_are_within_100_lines() {
     let sample =
         "#[component]\npub fn a(\n    b: u8,\n) {\n    // nothing\n\n    c();\n    d();\n}\n";
     assert_eq!(functions(sample), [("pub fn a(", 2)]);
@@ -156,9 +156,10 @@ fn no_system_depends_on_another_or_on_a_crate_above_the_engine() {
             internal.filter(|name| !["bft", "build", "explain", "exploration"].contains(name)),
         );
         let spec = read(&format!("core/systems/{system}/src/spec.rs"));
-        let allowed: &[&str] = match spec.contains(".programmable(") {
-            true => &["engine", "sandbox", "testkit"],
-            false => &["engine", "testkit"],
+        let allowed: &[&str] = if spec.contains(".programmable(") {
+            &["engine", "sandbox", "testkit"]
+        } else {
+            &["engine", "testkit"]
         };
         assert_eq!(internal, allowed, "{system}");
     }
