@@ -155,7 +155,8 @@ pub fn run(allocated: fn() -> usize) -> ExitCode {
     quorumscope_sandbox::on_shortage(limits::exit_without_memory);
     let outcome = match definition().try_get_matches() {
         Ok(matches) => {
-            let (mut name, mut arguments) = ("", &matches);
+            let mut name = "";
+            let mut arguments = &matches;
             while let Some(inner) = arguments.subcommand() {
                 (name, arguments) = inner;
             }

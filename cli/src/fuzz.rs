@@ -139,9 +139,10 @@ fn check(text: &str, tally: &mut Tally) -> Result<(), String> {
     for notice in &notices {
         check_error(notice, tally)?;
     }
-    match notices.is_empty() {
-        true => Ok(()),
-        false => check_round_trip(&scenario, &LinkExtras::default()),
+    if notices.is_empty() {
+        Ok(())
+    } else {
+        check_round_trip(&scenario, &LinkExtras::default())
     }
 }
 

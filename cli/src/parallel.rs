@@ -22,7 +22,9 @@ pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
     let (sender, results) = sync_channel(WAITING);
     std::thread::scope(|scope| {
         for _ in 0..threads.max(1) {
-            let (sender, next, worker) = (sender.clone(), &next, &worker);
+            let sender = sender.clone();
+            let next = &next;
+            let worker = &worker;
             scope.spawn(move || {
                 let mut work = worker();
                 loop {
@@ -34,7 +36,8 @@ pub(crate) fn in_order<R: Send, W: FnMut(u64) -> R>(
             });
         }
         drop(sender);
-        let (mut due, mut early) = (jobs.start, BTreeMap::new());
+        let mut due = jobs.start;
+        let mut early = BTreeMap::new();
         for (job, result) in results {
             early.insert(job, result);
             while let Some(result) = early.remove(&due) {

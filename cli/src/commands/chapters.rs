@@ -17,15 +17,16 @@ impl Args {
     pub(super) fn perform(self) -> Outcome {
         print(|out| {
             for chapter in library::course().lessons.iter().map(|entry| &entry.lesson) {
-                match self.json {
-                    true => writeln!(
+                if self.json {
+                    writeln!(
                         out,
                         "{}",
                         json!({ "name": chapter.id, "title": chapter.title, "story": chapter.summary,
                             "minutes": chapter.minutes, "covers": chapter.topics,
                             "steps": chapter.steps.len(), "teacher": chapter.instructor_notes.plain(&Figures::default()) })
-                    )?,
-                    false => writeln!(out, "{:24}{}", chapter.id, chapter.title)?,
+                    )?
+                } else {
+                    writeln!(out, "{:24}{}", chapter.id, chapter.title)?
                 }
             }
             Ok(())

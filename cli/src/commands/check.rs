@@ -93,9 +93,10 @@ impl Args {
             }
             return Ok(ExitCode::from(interrupt::EXIT));
         }
-        Ok(ExitCode::from(match found.has_errors || !is_written {
-            true => 2,
-            false => u8::from(marks(&book).any(Mark::is_refuted)),
+        Ok(ExitCode::from(if found.has_errors || !is_written {
+            2
+        } else {
+            u8::from(marks(&book).any(Mark::is_refuted))
         }))
     }
 
@@ -111,7 +112,8 @@ impl Args {
         {
             return Err("--only is empty: name a chapter or a lab, or leave it out".into());
         }
-        let (mut bundles, mut lessons) = (Vec::new(), Vec::new());
+        let mut bundles = Vec::new();
+        let mut lessons = Vec::new();
         let names = wildcards::all(&self.lesson);
         for file in &names {
             let bundle = lesson::files::bundle(file)?;

@@ -66,13 +66,17 @@ impl Args {
                 }
             }
         }
-        let columns = match self.costs.counts_bytes() {
-            true => HEAD.len(),
-            false => BASIC + usize::from(self.costs.is_given()),
+        let columns = if self.costs.counts_bytes() {
+            HEAD.len()
+        } else {
+            BASIC + usize::from(self.costs.is_given())
         };
-        print(|out| match self.csv {
-            true => (rows.iter()).try_for_each(|row| writeln!(out, "{}", row[..columns].join(","))),
-            false => write_table(out, &rows, columns, self.costs),
+        print(|out| {
+            if self.csv {
+                (rows.iter()).try_for_each(|row| writeln!(out, "{}", row[..columns].join(",")))
+            } else {
+                write_table(out, &rows, columns, self.costs)
+            }
         })?;
         Ok(ExitCode::SUCCESS)
     }
@@ -116,14 +120,16 @@ fn row(spec: &Spec, nodes: u16, costs: Costs, runner: Runner) -> Result<Option<R
     };
     // Delays are counted by the clock, so nothing but the network may take time.
     let cost = Cost::between(&*runner.run(&with)?, &*runner.run(&without)?);
-    let bytes = match costs.counts_bytes() {
-        true => run(&with)?.bytes_sent().zip(run(&without)?.bytes_sent()),
-        false => None,
+    let bytes = if costs.counts_bytes() {
+        run(&with)?.bytes_sent().zip(run(&without)?.bytes_sent())
+    } else {
+        None
     };
     let bytes = bytes.map(|(with, without)| with.saturating_sub(without));
-    let throughput = match costs.is_given() {
-        true => costs.throughput(spec, nodes, runner)?,
-        false => None,
+    let throughput = if costs.is_given() {
+        costs.throughput(spec, nodes, runner)?
+    } else {
+        None
     };
     let failover = match declared::failover(spec.name) {
         Some(failover) => failover.cost(spec, nodes, run)?,

@@ -46,15 +46,19 @@ impl Args {
 fn list(as_json: bool) -> String {
     let known = systems::known();
     let width = known.iter().map(|spec| spec.name.len()).max().unwrap_or(0);
-    let line = |spec: &'static Spec| match as_json {
-        true => format!("{}\n", json::of(spec)),
-        false => format!("{:width$}  {}\n", spec.name, t(spec.title)),
+    let line = |spec: &'static Spec| {
+        if as_json {
+            format!("{}\n", json::of(spec))
+        } else {
+            format!("{:width$}  {}\n", spec.name, t(spec.title))
+        }
     };
     known.into_iter().map(line).collect()
 }
 
 fn whole(spec: &'static Spec, mut page: Page) -> String {
-    let (name, sections) = (spec.name, sections::of(spec));
+    let name = spec.name;
+    let sections = sections::of(spec);
     page.heading(t(spec.title));
     page.paragraph(t(spec.description), 0);
     page.paragraph(&format!("Source: {}.", spec.source), 0);
@@ -87,7 +91,8 @@ fn topic(spec: &'static Spec, name: &str) -> Result<Vec<Section>, String> {
     }
     sections.retain(|section| !section.entries.is_empty());
     if sections.is_empty() {
-        let (system, name) = (spec.name, clipped(name));
+        let system = spec.name;
+        let name = clipped(name);
         return Err(format!(
             "{system} has no topic \"{name}\"; choose from {topics}, or name an entry such as crash"
         ));

@@ -75,7 +75,8 @@ impl Target {
         let is_stage = matches!(self, Self::Still(Still::Stage));
         let is_story = matches!(self, Self::Still(Still::Story(_)));
         let is_snippet = matches!(self, Self::Snippet);
-        let (tabs, is_reason) = (view.tabs, matches!(self, Self::Still(Still::Reason)));
+        let tabs = view.tabs;
+        let is_reason = matches!(self, Self::Still(Still::Reason));
         let is_other =
             |it| it != BottomPanel::Hidden && !(is_diagram && it == BottomPanel::SpaceTime);
         let has_reason = view.rest.is_some() || tabs.reason == ReasonMode::Asked;
@@ -156,7 +157,9 @@ pub(super) fn sizes() -> impl TypedValueParser<Value = Size> {
 fn advice(refusal: &Refusal) -> String {
     match refusal.fitting {
         Some(Stretch { from, to }) => {
-            let (problem, from, to) = (&refusal.problem, from.ms(), to.ms());
+            let problem = &refusal.problem;
+            let from = from.ms();
+            let to = to.ms();
             format!("{problem} Use --from {from} --to {to}")
         }
         None => refusal.problem.to_string(),
@@ -281,7 +284,8 @@ fn stream(
         Err(exceeded) => return Ok(exceeded.exit()),
     };
     let mut progress = runner.printing().progress();
-    let (end, mut within) = (stretch.to.min(scenario.until), Ok(()));
+    let end = stretch.to.min(scenario.until);
+    let mut within = Ok(());
     print(|out| {
         out.write_all(header.as_bytes())?;
         while within.is_ok() {

@@ -117,8 +117,10 @@ impl Args {
 
 /// Writes the pictures of a note, and then the note, so that it never names a missing one.
 fn refresh(note: &Note, pictures: &mut Pictures, report: &mut Report) -> Result<(), String> {
-    let (mut text, mut copied) = (String::new(), 0);
-    let (mut line, mut counted) = (1, 0);
+    let mut text = String::new();
+    let mut copied = 0;
+    let mut line = 1;
+    let mut counted = 0;
     let is_mdx = note
         .path
         .extension()

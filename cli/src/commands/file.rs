@@ -28,9 +28,10 @@ pub(super) fn beside(path: &Path, extension: &str) -> PathBuf {
 
 /// Fails for a read-only file, which a rename would replace nonetheless.
 pub(super) fn check_writable(path: &Path) -> io::Result<()> {
-    match fs::metadata(path).is_ok_and(|old| old.permissions().readonly()) {
-        true => Err(io::Error::other("is read-only")),
-        false => Ok(()),
+    if fs::metadata(path).is_ok_and(|old| old.permissions().readonly()) {
+        Err(io::Error::other("is read-only"))
+    } else {
+        Ok(())
     }
 }
 

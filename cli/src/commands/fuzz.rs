@@ -41,9 +41,10 @@ impl Args {
             text.map_err(|error| format!("{file}: {error}"))
         })?;
         let seeds = Seeds::new(&corpus);
-        match self.show {
-            true => show(&seeds, self.from, self.inputs),
-            false => search(&seeds, self.from, self.inputs),
+        if self.show {
+            show(&seeds, self.from, self.inputs)
+        } else {
+            search(&seeds, self.from, self.inputs)
         }
     }
 }
@@ -58,7 +59,8 @@ fn show(seeds: &Seeds, from: u64, count: u64) -> Outcome {
 
 /// Runs `count` heavy scenarios, and stops at the first that exceeds its budget.
 fn play(from: u64, count: u64, show: bool, budget: Budget) -> Outcome {
-    let (mut slowest, mut longest) = ((Duration::ZERO, 0), (Duration::ZERO, 0));
+    let mut slowest = (Duration::ZERO, 0);
+    let mut longest = (Duration::ZERO, 0);
     let mut outcomes = Vec::new();
     for number in from..from.saturating_add(count) {
         let scenario = heavy(number);

@@ -151,11 +151,12 @@ impl Input {
 
 /// Fails for the link of an exercise, whose answer the output of `what` would give away.
 pub(super) fn refuse_exercise(link: Option<&str>, what: &str) -> Result<(), String> {
-    match link.is_some_and(exercise::is_requested) {
-        true => Err(format!(
+    if link.is_some_and(exercise::is_requested) {
+        Err(format!(
             "the link is an exercise, and {what} would show what it hides: for that, remove its parameter reveal"
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }
 
@@ -169,9 +170,10 @@ fn has_comparison(text: &str) -> bool {
 
 /// The link that a text is or holds, repaired; `None` if the text is a scenario or has no link.
 pub(super) fn link_in(text: &str) -> Result<Option<String>, String> {
-    let found = match is_link(text) {
-        true => link::repaired(text).map(Some),
-        false => source::link_in(text),
+    let found = if is_link(text) {
+        link::repaired(text).map(Some)
+    } else {
+        source::link_in(text)
     };
     found.map_err(|problem| problem.to_string())
 }
@@ -216,9 +218,12 @@ fn text_of(name: &str, file: impl Read) -> Result<String, String> {
         let last_line = bytes.iter().rposition(|byte| *byte == b'\n');
         bytes.truncate(last_line.unwrap_or(MAX_BYTES));
     }
-    source::decode(&bytes).map_err(|problem| match source::is_binary(&bytes) {
-        true => problem.to_string(),
-        false => format!("{name}: {problem}"),
+    source::decode(&bytes).map_err(|problem| {
+        if source::is_binary(&bytes) {
+            problem.to_string()
+        } else {
+            format!("{name}: {problem}")
+        }
     })
 }
 

@@ -91,9 +91,10 @@ fn with_own_id(text: &str) -> Result<String, String> {
 }
 
 fn advise_hosting(length: usize, withhold: bool) {
-    let file = match withhold {
-        true => "a copy without the answers (Hand out, in the lesson editor)",
-        false => "the file",
+    let file = if withhold {
+        "a copy without the answers (Hand out, in the lesson editor)"
+    } else {
+        "the file"
     };
     style::warn(&format!(
         "chats and mail programs may cut a link of {length} characters: put {file} beside the page, and link to ?lesson=PATH"

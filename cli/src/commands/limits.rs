@@ -89,7 +89,8 @@ impl Resource {
 
     /// An amount as a multiple of a power of the base, and the index of that power's suffix.
     fn scaled(self, amount: u64) -> (f64, usize) {
-        let (mut value, mut power) = (amount as f64, 0);
+        let mut value = amount as f64;
+        let mut power = 0;
         while value >= self.base() && power + 1 < SUFFIXES.len() {
             (value, power) = (value / self.base(), power + 1);
         }
@@ -179,7 +180,8 @@ impl Exceeded {
 
 impl fmt::Display for Exceeded {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (resource, limit) = (self.resource, self.resource.words(self.limit));
+        let resource = self.resource;
+        let limit = self.resource.words(self.limit);
         match self.finding {
             Finding::Forecast => {
                 let coarse = 10_u64.pow(self.used.max(1).ilog10().saturating_sub(1));
@@ -194,7 +196,8 @@ impl fmt::Display for Exceeded {
                 )?;
             }
             Finding::Reached(at, until) => {
-                let (at, until) = (at.ms().round(), until.ms());
+                let at = at.ms().round();
+                let until = until.ms();
                 write!(f, "the run reached the limit of {limit} and was stopped ")?;
                 write!(f, "at {at} ms of {until} ms of simulated time")?;
             }

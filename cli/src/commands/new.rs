@@ -33,9 +33,10 @@ pub(crate) struct Args {
 }
 
 fn one_line(text: &str) -> Result<String, &'static str> {
-    match text.is_empty() || text.contains(char::is_control) {
-        true => Err("must be one line of text"),
-        false => Ok(text.into()),
+    if text.is_empty() || text.contains(char::is_control) {
+        Err("must be one line of text")
+    } else {
+        Ok(text.into())
     }
 }
 
@@ -68,7 +69,8 @@ impl Args {
 
     /// The opening comment: how to use the file.
     fn header(&self) -> Vec<String> {
-        let (name, title) = (self.system.name, t(self.system.title));
+        let name = self.system.name;
+        let title = t(self.system.title);
         let file = format!("{name}.{}", self.format.extension());
         let mut lines = vec![
             format!("A Quorumscope scenario: {title}."),

@@ -106,9 +106,10 @@ impl Destination {
         let is_open = ["/dev/stdout", "/dev/stderr", "/dev/fd", "/proc/self/fd"];
         let is_device = is_open.iter().any(|name| path.starts_with(name))
             || fs::metadata(path).is_ok_and(|old| !old.is_file() && !old.is_dir());
-        let sink = match is_device {
-            true => File::options().append(true).open(path),
-            false => spool_for(path),
+        let sink = if is_device {
+            File::options().append(true).open(path)
+        } else {
+            spool_for(path)
         };
         let sink = sink.map_err(|error| failure(path, &error))?;
         if !is_device {

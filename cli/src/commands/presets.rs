@@ -19,9 +19,12 @@ impl Args {
         let width = names.max().unwrap_or(0);
         print(|out| {
             let mut all = presets::known().into_iter();
-            all.try_for_each(|preset| match self.json {
-                true => writeln!(out, "{}", entry(preset)),
-                false => writeln!(out, "{:width$}  {}", preset.name, preset.title),
+            all.try_for_each(|preset| {
+                if self.json {
+                    writeln!(out, "{}", entry(preset))
+                } else {
+                    writeln!(out, "{:width$}  {}", preset.name, preset.title)
+                }
             })
         })?;
         Ok(ExitCode::SUCCESS)

@@ -85,9 +85,10 @@ impl Runner {
 
     /// Runs, and keeps all events up to a time.
     pub(super) fn record(self, scenario: &Scenario, to: Time) -> Result<Box<dyn World>, Exceeded> {
-        match to < scenario.until {
-            true => self.admit(scenario, history_bytes)?,
-            false => self.admit(scenario, recorded_bytes)?,
+        if to < scenario.until {
+            self.admit(scenario, history_bytes)?
+        } else {
+            self.admit(scenario, recorded_bytes)?
         }
         let mut world = open(scenario);
         world.record(true);
@@ -140,9 +141,10 @@ impl Runner {
     ) -> Result<Box<dyn World>, Exceeded> {
         let mut progress = self.progress();
         let mut left = self.limits.of(Resource::Events);
-        let max_steps = match world.scenario().spec.is_programmable() {
-            true => PROGRAM_STEPS,
-            false => STEPS,
+        let max_steps = if world.scenario().spec.is_programmable() {
+            PROGRAM_STEPS
+        } else {
+            STEPS
         };
         loop {
             // One step may send a message to every node.
@@ -168,10 +170,8 @@ impl Runner {
             left = self.limits.of(Resource::Events) - events;
             progress.show(|| {
                 let (fraction, done) = how_far(world.as_ref());
-                let (events, bytes) = (
-                    Resource::Events.words(events),
-                    Resource::Memory.words((self.allocated)() as u64),
-                );
+                let events = Resource::Events.words(events);
+                let bytes = Resource::Memory.words((self.allocated)() as u64);
                 (fraction, format!("{done}, {events}, {bytes}"))
             });
         }
@@ -216,13 +216,16 @@ impl Runner {
 
 /// The fraction of a run that is done: by its requests if they will end first, or else by its time.
 fn how_far(world: &dyn World) -> (f64, String) {
-    let (scenario, now) = (world.scenario(), world.now());
+    let scenario = world.scenario();
+    let now = world.now();
     let nodes = (0..scenario.total_nodes()).map(NodeId);
     let asked: u64 = nodes.map(|node| world.request_count(node) as u64).sum();
-    let (all, by_time) = (requests(scenario), now.ms() / scenario.until.ms());
+    let all = requests(scenario);
+    let by_time = now.ms() / scenario.until.ms();
     let by_requests = asked as f64 / all as f64;
     if asked < all && by_requests > by_time {
-        let (asked, all) = (HumanCount(asked), HumanCount(all));
+        let asked = HumanCount(asked);
+        let all = HumanCount(all);
         return (by_requests, format!("request {asked} of {all}"));
     }
     let [now, until] = [now, scenario.until].map(|at| duration(at.since(Time::ZERO)));

@@ -107,7 +107,8 @@ impl Args {
                 "the scenario's faults exceed the fault model, and are left out: see --faults",
             );
         }
-        let (began, mut coverage) = (Instant::now(), Coverage::default());
+        let began = Instant::now();
+        let mut coverage = Coverage::default();
         if self.explore(&search, &main, &mut coverage)? {
             return Ok(status(1));
         }
@@ -120,9 +121,10 @@ impl Args {
         let mut lines = vec![format!("Counterexamples: none in {runs} runs.")];
         lines.extend(coverage.describe(&search));
         // The outputs of shards are concatenated, and a file is run, so they hold counterexamples only.
-        match self.workers.shard.is_some() || self.all || output::is_redirected() {
-            true => eprintln!("{}", lines.join("\n")),
-            false => print(|out| writeln!(out, "{}", lines.join("\n")))?,
+        if self.workers.shard.is_some() || self.all || output::is_redirected() {
+            eprintln!("{}", lines.join("\n"))
+        } else {
+            print(|out| writeln!(out, "{}", lines.join("\n")))?
         }
         if runs > 0 {
             eprintln!("{}.", speed(runs, began.elapsed()));
@@ -139,7 +141,8 @@ impl Args {
     ) -> Result<bool, String> {
         let runs = self.runs.unwrap_or(MAX_RUNS);
         let time = self.seconds.or(self.runs.is_none().then_some(USUAL_TIME));
-        let (began, document) = (Instant::now(), search.to_value());
+        let began = Instant::now();
+        let document = search.to_value();
         let is_decided = AtomicBool::new(false);
         let is_late = || time.is_some_and(|time| began.elapsed() >= time);
         let must_stop = || interrupt::requested() || is_decided.load(Ordering::Relaxed);
@@ -156,7 +159,8 @@ impl Args {
         };
         let trials = self.workers.part(runs.div_ceil(RUNS_PER_TRIAL));
         let own_runs = (trials.end - trials.start) * RUNS_PER_TRIAL;
-        let (mut progress, mut outcome) = (Progress::new(!self.all), Ok(false));
+        let mut progress = Progress::new(!self.all);
+        let mut outcome = Ok(false);
         let mut is_read = true;
         in_order(trials, self.workers.threads(), worker, |result| {
             // A trial without a result began after the time was up, and so did all later ones.
@@ -166,7 +170,8 @@ impl Args {
             coverage.add(&covered);
             progress.show(|| {
                 let by_time = time.map_or(0.0, |time| began.elapsed().div_duration_f64(time));
-                let (runs, speed) = (coverage.runs, speed(coverage.runs, began.elapsed()));
+                let runs = coverage.runs;
+                let speed = speed(coverage.runs, began.elapsed());
                 let part = by_time.max(runs as f64 / own_runs as f64);
                 (part, format!("{runs} runs, {speed}"))
             });
@@ -195,7 +200,8 @@ impl Args {
         if self.all {
             shrinking = shrinking.only_this_finding();
         } else {
-            let (name, run) = (finding.property.name, finding.run + 1);
+            let name = finding.property.name;
+            let run = finding.run + 1;
             eprintln!(
                 "Found a violation of {name} in run {run}. Shrinking it; Ctrl-C prints the smallest so far."
             );
@@ -233,7 +239,8 @@ impl Args {
                 .and_then(|()| out.flush())
                 .inspect_err(|_| *is_read = false)
         })?;
-        let (name, run) = (shrinking.property().name, shrinking.run() + 1);
+        let name = shrinking.property().name;
+        let run = shrinking.run() + 1;
         eprintln!("Run {run} violates {name}.");
         if !is_minimal {
             eprintln!("Shrinking was cut short, so a smaller counterexample may exist.");
@@ -256,11 +263,10 @@ impl Args {
                 style::plain(&main.with_path(&step.text))
             );
         }
-        let bug = match example.scenario.spec.is_programmable() {
-            true => "The workload requires this property, so this is a bug in the program.",
-            false => {
-                "Theory guarantees this property here, so this is a bug of Quorumscope. Please report it."
-            }
+        let bug = if example.scenario.spec.is_programmable() {
+            "The workload requires this property, so this is a bug in the program."
+        } else {
+            "Theory guarantees this property here, so this is a bug of Quorumscope. Please report it."
         };
         eprintln!("{}", example.reason.as_deref().unwrap_or(bug));
         let extras = LinkExtras {

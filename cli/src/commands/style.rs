@@ -33,9 +33,12 @@ pub(super) fn refusal(text: &str) -> String {
 
 /// Prints styled text as the command's result. A file gets no styles.
 pub(super) fn print(text: &str) -> Result<(), String> {
-    output::print(|out| match output::is_redirected() {
-        true => write!(out, "{}", anstream::adapter::strip_str(text)),
-        false => anstream::stdout().write_all(text.as_bytes()),
+    output::print(|out| {
+        if output::is_redirected() {
+            write!(out, "{}", anstream::adapter::strip_str(text))
+        } else {
+            anstream::stdout().write_all(text.as_bytes())
+        }
     })
 }
 

@@ -69,13 +69,15 @@ impl Args {
     pub(super) fn perform(self) -> Outcome {
         let sweep = Sweep::from_value(&self.document()?).map_err(|problem| refusal(&problem))?;
         interrupt::watch();
-        match self.svg || self.link {
-            true => self.chart(&sweep)?,
-            false => self.table(&sweep)?,
+        if self.svg || self.link {
+            self.chart(&sweep)?
+        } else {
+            self.table(&sweep)?
         }
-        Ok(match interrupt::requested() {
-            true => ExitCode::from(interrupt::EXIT),
-            false => ExitCode::SUCCESS,
+        Ok(if interrupt::requested() {
+            ExitCode::from(interrupt::EXIT)
+        } else {
+            ExitCode::SUCCESS
         })
     }
 
@@ -149,14 +151,18 @@ impl Args {
         shows_progress: bool,
         mut consume: impl FnMut(Row) -> io::Result<()>,
     ) -> io::Result<()> {
-        let (document, runs) = (sweep.to_value(), self.workers.part(sweep.runs()));
+        let document = sweep.to_value();
+        let runs = self.workers.part(sweep.runs());
         let worker = || {
             let sweep = Sweep::from_value(&document).ok();
             move |run| row_of(sweep.as_ref()?, run)
         };
-        let (began, all) = (Instant::now(), runs.end - runs.start);
-        let (mut progress, mut remarks) = (Progress::new(shows_progress), Remarks::default());
-        let (mut done, mut outcome) = (0u64, Ok(()));
+        let began = Instant::now();
+        let all = runs.end - runs.start;
+        let mut progress = Progress::new(shows_progress);
+        let mut remarks = Remarks::default();
+        let mut done = 0u64;
+        let mut outcome = Ok(());
         in_order(runs, self.workers.threads(), worker, |row| {
             let Some(row) = row else {
                 return ControlFlow::Break(());

@@ -120,9 +120,10 @@ pub fn play(
             return Ok((Outcome::Ended, longest));
         }
         if !budget.has_room_for(world.as_ref()) {
-            return match budget.of(budget.bytes() + MAX_OVERSHOOT).is_spent() {
-                true => Err("memory use jumped far beyond the budget".into()),
-                false => Ok((Outcome::Outgrew, longest)),
+            return if budget.of(budget.bytes() + MAX_OVERSHOOT).is_spent() {
+                Err("memory use jumped far beyond the budget".into())
+            } else {
+                Ok((Outcome::Outgrew, longest))
             };
         }
     }

@@ -119,12 +119,14 @@ fn is_visible(entry: &DirEntry) -> bool {
 }
 
 pub(in crate::commands) fn limited(input: impl Read) -> io::Result<Vec<u8>> {
-    let (mut bytes, most) = (Vec::new(), MAX_MIB << 20);
+    let mut bytes = Vec::new();
+    let most = MAX_MIB << 20;
     input.take(most + 1).read_to_end(&mut bytes)?;
-    match bytes.len() as u64 > most {
-        true => Err(io::Error::other(format!(
+    if bytes.len() as u64 > most {
+        Err(io::Error::other(format!(
             "it is larger than {MAX_MIB} MiB: unpack or split it"
-        ))),
-        false => Ok(bytes),
+        )))
+    } else {
+        Ok(bytes)
     }
 }

@@ -17,7 +17,8 @@ pub(super) fn prepare(folder: &Path) -> Result<(), String> {
 
 /// Writes all programs, and returns whether that succeeded. It warns of each file that fails.
 pub(super) fn write(book: &Gradebook, folder: &Path) -> bool {
-    let (programs, mut is_complete) = (book.programs(), true);
+    let programs = book.programs();
+    let mut is_complete = true;
     if programs.is_empty() {
         style::warn("--programs: no code holds a program for what is marked");
     }

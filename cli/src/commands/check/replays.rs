@@ -30,7 +30,8 @@ pub(super) fn mark(
     threads: usize,
 ) -> Gradebook {
     // Each submission needs at most the replays up to its index in `ends`.
-    let (mut replays, mut ends) = (Vec::new(), Vec::new());
+    let mut replays = Vec::new();
+    let mut ends = Vec::new();
     for submission in submissions.iter().take_while(|_| !interrupt::requested()) {
         replays.extend(marking.new_replays(submission));
         ends.push(replays.len());
@@ -44,13 +45,15 @@ pub(super) fn mark(
     let results = start(&queue, threads);
     let mut progress = Progress::new(true);
     let mut is_done = vec![false; queue.replays.len()];
-    let (mut begin, mut replayed) = (0, 0);
+    let mut begin = 0;
+    let mut replayed = 0;
     for (marked, (submission, end)) in submissions.into_iter().zip(&ends).enumerate() {
         // After a lack of memory, the results that came before it are still used.
         let mut is_ready = false;
         while !interrupt::requested() || interrupt::lacks_memory() {
             progress.show(|| {
-                let (all, runs) = (ends.len(), is_done.len());
+                let all = ends.len();
+                let runs = is_done.len();
                 let text = format!(
                     "{marked} of {all} submissions, {replayed} of {runs} runs and programs"
                 );
@@ -74,9 +77,10 @@ pub(super) fn mark(
                 Err(_) => break,
             }
         }
-        match interrupt::requested() && !is_ready {
-            true => marking.skip(submission),
-            false => marking.add(submission),
+        if interrupt::requested() && !is_ready {
+            marking.skip(submission)
+        } else {
+            marking.add(submission)
         }
     }
     marking.finish()
@@ -87,7 +91,8 @@ pub(super) fn mark(
 fn start(queue: &Arc<Queue>, threads: usize) -> Receiver<(usize, Option<Finding>)> {
     let (sender, results) = channel();
     for _ in 0..threads.min(queue.replays.len()) {
-        let (queue, sender) = (Arc::clone(queue), sender.clone());
+        let queue = Arc::clone(queue);
+        let sender = sender.clone();
         let work = move || {
             interrupt::mark_thread_discardable();
             // Parsed lessons cannot be shared between threads.

@@ -110,9 +110,10 @@ impl Costs {
     /// How throughput was measured.
     pub(super) fn method(self) -> String {
         let count = self.concurrency.unwrap_or(CONCURRENCY);
-        let free = match self.processing_ms.unwrap_or(0.0) > 0.0 {
-            true => "",
-            false => "\nProcessing is free here: set --processing-ms.",
+        let free = if self.processing_ms.unwrap_or(0.0) > 0.0 {
+            ""
+        } else {
+            "\nProcessing is free here: set --processing-ms."
         };
         format!(
             "Responses/s: {count} requests in flight, batch size 1, and all timers times {PATIENCE}.{free}"

@@ -61,7 +61,8 @@ impl Page {
     }
 
     fn wrapped(&mut self, text: &str, first_indent: usize, indent: usize) {
-        let (first, others) = (" ".repeat(first_indent), " ".repeat(indent));
+        let first = " ".repeat(first_indent);
+        let others = " ".repeat(indent);
         let options = Options::new(WIDTH)
             .initial_indent(&first)
             .subsequent_indent(&others)
@@ -74,7 +75,8 @@ impl Page {
     }
 
     fn entry(&mut self, entry: &Entry) {
-        let (style, name) = (self.emphasis, entry.name);
+        let style = self.emphasis;
+        let name = entry.name;
         self.wrapped(&format!("{style}{name}{style:#}{}", entry.summary), 2, 4);
         for text in &entry.paragraphs {
             self.paragraph(text, 6);

@@ -58,9 +58,10 @@ fn section(
 fn entry(name: &'static str, title: &str, says: &str) -> Entry {
     Entry {
         name,
-        summary: match says_more(title, name) {
-            true => format!(" \"{title}\""),
-            false => String::new(),
+        summary: if says_more(title, name) {
+            format!(" \"{title}\"")
+        } else {
+            String::new()
         },
         paragraphs: vec![says.into()],
         fields: Vec::new(),
@@ -139,7 +140,8 @@ fn membership(spec: &Spec) -> Section {
     let membership = Membership::with_default_counts(spec.roles);
     let entries = membership.role_ranges().map(|(role, nodes)| {
         let short = |node| membership.short(NodeId(node));
-        let (first, last) = (nodes.start, nodes.end.saturating_sub(1));
+        let first = nodes.start;
+        let last = nodes.end.saturating_sub(1);
         let numbers = match nodes.len() {
             0 => "By default there are none.".into(),
             1 => format!("By default node {first}, shown as {}.", short(first)),
@@ -150,10 +152,12 @@ fn membership(spec: &Spec) -> Section {
             ),
         };
         let mut entry = entry(role.plural, &capital(t(role.nouns())), &numbers);
-        let ((min, max), default) = (role.bounds, role.default_count);
-        entry.summary += &match min == max {
-            true => format!(": always {min}"),
-            false => format!(": {min} to {max}; default: {default}"),
+        let (min, max) = role.bounds;
+        let default = role.default_count;
+        entry.summary += &if min == max {
+            format!(": always {min}")
+        } else {
+            format!(": {min} to {max}; default: {default}")
         };
         entry
     });

@@ -53,7 +53,9 @@ impl Still {
             Ok(world) => world,
             Err(exceeded) => return Ok(exceeded.exit()),
         };
-        let (end, chosen, size) = (world.now(), size, size.unwrap_or(Size::Slide));
+        let end = world.now();
+        let chosen = size;
+        let size = size.unwrap_or(Size::Slide);
         match self {
             Self::Stage => warnings::warn(world.as_ref(), shown.moment.unwrap_or(Time::NEVER)),
             Self::Reason | Self::Story(false) => warnings::warn(world.as_ref(), Time::NEVER),

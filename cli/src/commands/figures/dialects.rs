@@ -112,12 +112,13 @@ fn without_mdx(mut text: String) -> String {
         blank(&mut text, start..start + length);
     }
     let lines = text.split_inclusive('\n').map(|line| {
-        match ["import ", "export "]
+        if ["import ", "export "]
             .iter()
             .any(|word| line.starts_with(word))
         {
-            true => "\n".repeat(line.len()),
-            false => line.into(),
+            "\n".repeat(line.len())
+        } else {
+            line.into()
         }
     });
     without_tags(&String::from_iter(lines))

@@ -33,7 +33,8 @@ pub(super) fn notes(paths: &[PathBuf]) -> Vec<Result<Note, String>> {
             .any(|known| extension.eq_ignore_ascii_case(known));
         entry.path().is_file() && (is_markdown || entry.depth() == 0)
     };
-    let (mut notes, mut seen) = (Vec::new(), BTreeSet::new());
+    let mut notes = Vec::new();
+    let mut seen = BTreeSet::new();
     for path in paths {
         let walk = WalkDir::new(path).sort_by_file_name().into_iter();
         for entry in walk.filter_entry(is_own) {
@@ -88,9 +89,11 @@ impl Note {
 
 /// The bytes of a file that is within the limit.
 pub(super) fn read(path: &Path) -> io::Result<Vec<u8>> {
-    let (mut bytes, limit) = (Vec::new(), MAX_MIB << 20);
-    match File::open(path)?.take(limit + 1).read_to_end(&mut bytes)? as u64 > limit {
-        true => Err(io::Error::other(format!("is larger than {MAX_MIB} MiB"))),
-        false => Ok(bytes),
+    let mut bytes = Vec::new();
+    let limit = MAX_MIB << 20;
+    if File::open(path)?.take(limit + 1).read_to_end(&mut bytes)? as u64 > limit {
+        Err(io::Error::other(format!("is larger than {MAX_MIB} MiB")))
+    } else {
+        Ok(bytes)
     }
 }

@@ -42,7 +42,9 @@ pub(super) fn figures(note: &str, is_mdx: bool) -> Vec<Found> {
     let spaces = join_links(&mut source);
     let options = Options::ENABLE_TABLES | Options::ENABLE_FOOTNOTES;
     let mut events = Parser::new_ext(&source, options).into_offset_iter();
-    let (mut found, mut around, mut settled) = (Vec::new(), None, Vec::new());
+    let mut found = Vec::new();
+    let mut around = None;
+    let mut settled = Vec::new();
     while let Some((event, range)) = events.next() {
         match event {
             Event::Start(Tag::Link { dest_url, .. }) => around = Some((dest_url, range.end)),
@@ -144,7 +146,9 @@ fn attributes(text: &str) -> Option<usize> {
 
 /// Reads to the end of an image. Returns its text, and where the last piece of that ends.
 fn image_text<'a>(events: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> (String, usize) {
-    let (mut text, mut end, mut depth) = (String::new(), 0, 0);
+    let mut text = String::new();
+    let mut end = 0;
+    let mut depth = 0;
     for (event, range) in events {
         match event {
             Event::Start(Tag::Image { .. }) => depth += 1,
@@ -205,9 +209,10 @@ impl Found {
         let last = last.max(start);
         self.text_end = last + source[last..self.image.end].find(']').unwrap_or(0);
         self.text_range = start..start + without_size(&source[start..self.text_end]).len();
-        self.text = match self.text_range.end == self.text_end {
-            true => text,
-            false => without_size(&text).into(),
+        self.text = if self.text_range.end == self.text_end {
+            text
+        } else {
+            without_size(&text).into()
         };
     }
 
@@ -219,7 +224,8 @@ impl Found {
         picture: Option<&str>,
     ) -> Vec<Edit> {
         let insert = |at: usize, text: &str| (at..at, text.to_owned());
-        let (start, path) = (self.image.start, picture.unwrap_or_default());
+        let start = self.image.start;
+        let path = picture.unwrap_or_default();
         let mut edits =
             Vec::from_iter(sentence.map(|text| (self.text_range.clone(), markdown_text(text))));
         if matches!(self.form, Form::Bare) {

@@ -204,9 +204,11 @@ fn mark_of(sentence: &str) -> String {
 
 /// Writes a picture unless it is there, and returns its path from the note.
 fn save(note: &Note, drawn: &Drawn, write: Writer<'_>) -> Result<String, String> {
-    let (sentence, contents) = (mark_of(&drawn.sentence), fingerprint(&drawn.svg) >> 16);
+    let sentence = mark_of(&drawn.sentence);
+    let contents = fingerprint(&drawn.svg) >> 16;
     let stem = format!("{FOLDER}/{}{sentence}{contents:04x}", drawn.run);
-    let (mut path, mut number) = (format!("{stem}.svg"), 1);
+    let mut path = format!("{stem}.svg");
+    let mut number = 1;
     loop {
         let file = note.folder().join(&path);
         match files::read(&file) {

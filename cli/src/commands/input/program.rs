@@ -38,13 +38,15 @@ pub(in crate::commands) fn read(paths: &[PathBuf]) -> Result<Option<(Code, MainF
     let mut given: Vec<Source> = Vec::new();
     let mut bounds = Vec::from_iter(fs::canonicalize(".").ok());
     for path in paths {
-        let sources = match path.is_dir() {
-            true => read_folder(path, given.is_empty())?,
-            false => vec![read_file(path, true)?],
+        let sources = if path.is_dir() {
+            read_folder(path, given.is_empty())?
+        } else {
+            vec![read_file(path, true)?]
         };
-        bounds.extend(match path.is_dir() {
-            true => fs::canonicalize(path).ok(),
-            false => absolute(path).parent().map(Path::to_owned),
+        bounds.extend(if path.is_dir() {
+            fs::canonicalize(path).ok()
+        } else {
+            absolute(path).parent().map(Path::to_owned)
         });
         for source in sources {
             if given.iter().all(|it| it.path != source.path) {
@@ -88,7 +90,8 @@ fn absolute(path: &Path) -> PathBuf {
 fn read_file(path: &Path, is_loose: bool) -> Result<Source, String> {
     /// Enough to tell that a file is too large, even in UTF-16.
     const MAX_READ: usize = 2 * Code::MAX_BYTES + 4;
-    let (shown, mut bytes) = (path.display().to_string(), Vec::new());
+    let shown = path.display().to_string();
+    let mut bytes = Vec::new();
     open_input(path)
         .and_then(|file| file.take(MAX_READ as u64).read_to_end(&mut bytes))
         .map_err(|error| format!("{shown}: {error}"))?;
@@ -119,7 +122,9 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<Source>, String> {
     let shown = root.display();
     let is_kept =
         |it: &DirEntry| it.depth() == 0 || !folder::is_left_out(&it.file_name().to_string_lossy());
-    let (mut paths, mut sources, mut files) = (Vec::new(), Vec::new(), Vec::new());
+    let mut paths = Vec::new();
+    let mut sources = Vec::new();
+    let mut files = Vec::new();
     for entry in WalkDir::new(root)
         .sort_by_file_name()
         .into_iter()
@@ -152,9 +157,10 @@ fn read_folder(root: &Path, needs_main: bool) -> Result<Vec<Source>, String> {
             let foreign =
                 folder::foreign_file(&paths).map(|it| root.join(it).display().to_string());
             let refusal = foreign.and_then(|it| foreign::refusal(&it.replace('\\', "/"), &[]));
-            return Err(refusal.unwrap_or_else(|| match sources.is_empty() {
-                true => format!("{shown}: the folder has no JavaScript file"),
-                false => format!("{shown}: no file is named main.js or index.js; write --code FILE --code {shown}"),
+            return Err(refusal.unwrap_or_else(|| if sources.is_empty() {
+                format!("{shown}: the folder has no JavaScript file")
+            } else {
+                format!("{shown}: no file is named main.js or index.js; write --code FILE --code {shown}")
             }));
         }
         None => {}
@@ -169,7 +175,8 @@ fn with_imports(
     bounds: &[PathBuf],
     loose: &[Source],
 ) -> Result<(Vec<Source>, Vec<PathBuf>), String> {
-    let (mut outside, mut next) = (Vec::new(), 0);
+    let mut outside = Vec::new();
+    let mut next = 0;
     while next < files.len().min(Code::MAX_FILES + 1) {
         let importer = &files[next];
         let paths = relative_imports(&importer.text).filter_map(|it| find(&importer.path, it));
@@ -194,7 +201,8 @@ fn with_imports(
 fn relative_imports(text: &str) -> impl Iterator<Item = &str> {
     text.match_indices(['\'', '"', '`'])
         .filter_map(|(index, quote)| {
-            let (before, after) = (&text[..index], &text[index + 1..]);
+            let before = &text[..index];
+            let after = &text[index + 1..];
             let path = after.starts_with('.').then(|| after.split_once(quote))??.0;
             let line = before.rsplit('\n').next()?.trim_start();
             let keyword = before.trim_end().trim_end_matches('(').trim_end();
@@ -208,7 +216,8 @@ fn relative_imports(text: &str) -> impl Iterator<Item = &str> {
 
 /// The source file that a relative path names.
 fn find(importer: &Path, relative: &str) -> Option<PathBuf> {
-    let (folder, relative) = (importer.parent()?, relative.replace('\\', "/"));
+    let folder = importer.parent()?;
+    let relative = relative.replace('\\', "/");
     let relative = match relative.rsplit('/').next() {
         Some("" | "." | "..") => format!("{relative}/index"),
         _ => relative,

@@ -68,7 +68,8 @@ pub(super) fn add_images(input: &str, bundle: &mut Bundle) -> Vec<String> {
 
 pub(in crate::commands) fn parse(input: &str, bundle: &Bundle) -> Result<Curriculum, String> {
     bundle.open().map_err(|FileError { file, error, .. }| {
-        let (name, text) = (name_of(input, &file), bundle.files.get(&file));
+        let name = name_of(input, &file);
+        let text = bundle.files.get(&file);
         let message = diagnostic(&name, text.map_or("", String::as_str), &error);
         match error.position {
             Some(_) => message,
@@ -79,9 +80,10 @@ pub(in crate::commands) fn parse(input: &str, bundle: &Bundle) -> Result<Curricu
 
 /// How messages name a file of the bundle.
 pub(super) fn name_of(input: &str, file: &str) -> String {
-    match is_lesson_link(input) {
-        true => file.into(),
-        false => path_of(input, file).display().to_string(),
+    if is_lesson_link(input) {
+        file.into()
+    } else {
+        path_of(input, file).display().to_string()
     }
 }
 

@@ -103,7 +103,8 @@ fn choices(step: &Rc<Step>, screen: &lesson::Screen) -> Result<Vec<String>, Sour
     let line = |choice| {
         let outcome = Evaluation::new(step, &step.scenarios_of_choice(choice)?).finish()?;
         let text = step.result_text(outcome.result).plain(&outcome.figures);
-        let (choice, stop) = (screen.described(given, choice), outcome.stop.ms());
+        let choice = screen.described(given, choice);
+        let stop = outcome.stop.ms();
         Ok(format!("   [{choice}] Stops at {stop} ms. {text}"))
     };
     (0..screen.choice_count(given)).map(line).collect()
@@ -116,10 +117,8 @@ fn answer(step: &Step, outcome: &lesson::Outcome) -> Vec<String> {
             let line = |option: &lesson::Choice| {
                 let [text, reply] =
                     [&option.text, &option.reply].map(|it| it.plain(&outcome.figures));
-                let (mark, gap) = (
-                    if option.correct { 'x' } else { ' ' },
-                    if reply.is_empty() { "" } else { " > " },
-                );
+                let mark = if option.correct { 'x' } else { ' ' };
+                let gap = if reply.is_empty() { "" } else { " > " };
                 format!("[{mark}] {text}{gap}{reply}")
             };
             options.iter().map(line).collect()

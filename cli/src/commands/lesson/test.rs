@@ -96,8 +96,10 @@ fn test(step: &Rc<Step>, attempt: &Scenario) -> Result<Report, String> {
     let document = lab_task::document(&[Program::new(step, attempt)]);
     let task = lab_task::read(FEEDBACK, &document).map_err(|problem| problem.to_string())?;
     let planned = step.runs.len() + step.goal().map_or(0, Goal::search_runs) as usize;
-    let (mut report, mut progress) = (Report::default(), Progress::new(true));
-    let (mut number, mut job) = (0, task(0));
+    let mut report = Report::default();
+    let mut progress = Progress::new(true);
+    let mut number = 0;
+    let mut job = task(0);
     while !report.is_final && !interrupt::requested() {
         if let Some(result) = job() {
             report = Report::from_value(&result);

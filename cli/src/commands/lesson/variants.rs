@@ -53,7 +53,8 @@ impl Args {
         self.advise(&link, &lessons);
         let keyed = if self.links_only { &[] } else { &lessons[..] };
         let mut variants = Variants::new(&link, &self.keyword, keyed);
-        let (mut progress, mut failures) = (Progress::new(true), Vec::new());
+        let mut progress = Progress::new(true);
+        let mut failures = Vec::new();
         let all = class.students.len();
         for (done, student) in class.students.into_iter().enumerate() {
             progress.show(|| {
@@ -75,10 +76,8 @@ impl Args {
 
     /// The link that opens the lessons, and the lessons.
     fn lessons(&self) -> Result<(String, Vec<Entry>), String> {
-        let (name, page) = (
-            self.lesson.as_str(),
-            self.page.as_deref().unwrap_or("").trim(),
-        );
+        let name = self.lesson.as_str();
+        let page = self.page.as_deref().unwrap_or("").trim();
         if page.contains('#') {
             return Err("--page must be the address of the page, without a # part".into());
         }

@@ -89,9 +89,10 @@ fn inline<const N: usize>(fields: [(&'static str, Value); N]) -> Content {
 
 /// A paragraph with one object; empty if the object has no fields.
 fn object(key: &'static str, fields: Vec<Item>) -> Vec<Item> {
-    match fields.is_empty() {
-        true => Vec::new(),
-        false => vec![field(key, "", Content::Object(fields))],
+    if fields.is_empty() {
+        Vec::new()
+    } else {
+        vec![field(key, "", Content::Object(fields))]
     }
 }
 
@@ -141,7 +142,8 @@ fn settings(spec: &'static Spec) -> Vec<Item> {
 
 /// A parameter at its default, with its choices or the first sentence of its description.
 fn setting(spec: &Spec, parameter: &Parameter, siblings: &[Parameter]) -> Item {
-    let (says, default) = (t(parameter.description), default_value(parameter, siblings));
+    let says = t(parameter.description);
+    let default = default_value(parameter, siblings);
     let names = choices(spec, parameter).into_iter().map(|(name, _)| name);
     let names = names.collect::<Vec<_>>().join(", ");
     let mut comment = match names.is_empty() {

@@ -19,7 +19,8 @@ pub(super) fn abridge(entries: &mut Vec<Entry>, by_user: bool, lines: impl Fn(&E
     let mut turns = [0; Rank::COUNT];
     let mut order = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
-        let (rank, turn) = (entry.rank, &mut turns[entry.rank as usize]);
+        let rank = entry.rank;
+        let turn = &mut turns[entry.rank as usize];
         let optional = own == 0 || rank > Rank::Action;
         order.push((optional, *turn / rank.share(), rank, index));
         *turn += 1;
@@ -27,7 +28,8 @@ pub(super) fn abridge(entries: &mut Vec<Entry>, by_user: bool, lines: impl Fn(&E
     order.sort_unstable();
     let all_own_fit = (1..=WITH_OWN).contains(&own);
     let mut kept = vec![false; entries.len()];
-    let (room, mut used) = (if own == 0 { LINES } else { WITH_OWN }, 0);
+    let room = if own == 0 { LINES } else { WITH_OWN };
+    let mut used = 0;
     for (optional, .., index) in order {
         used += if all_own_fit {
             1

@@ -26,13 +26,13 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
         (true, true) => "none: the transcripts of the correct nodes show no offence".into(),
         (true, false) => "none: without signatures, nothing can be proved to others".into(),
     };
-    sheet.row((PLAIN, "  culprits     "), (STRONG, &found), LINES);
+    sheet.row((PLAIN, "  culprits     "), STRONG, &found, LINES);
     for kind in audit.unexamined_lies() {
         let lie = format!(
             "a false {}: the audit does not check such messages",
             kind.title
         );
-        sheet.row((CAUTION, "  not examined "), (STRONG, &lie), LINES);
+        sheet.row((CAUTION, "  not examined "), STRONG, &lie, LINES);
     }
     let proofs = audit.proofs(audit.correct());
     for proof in proofs.iter().take(MOST) {
@@ -43,7 +43,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
             "The report's accountability has all {} proofs.",
             proofs.len()
         );
-        sheet.row((PLAIN, INDENT), (FAINT, &more), 1);
+        sheet.row((PLAIN, INDENT), FAINT, &more, 1);
     }
     let known = audit.known_to_any(audit.correct());
     let lines = opinions(&audit, culprits, "is known to be faulty by", Audit::knows);
@@ -52,22 +52,22 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     add_lines(sheet, "  suspected    ", &lines);
     if !lines.is_empty() {
         let caveat = "A timeout proves nothing: silence, a crash and a slow link look alike.";
-        sheet.row((PLAIN, INDENT), (FAINT, caveat), 2);
+        sheet.row((PLAIN, INDENT), FAINT, caveat, 2);
     }
     sheet.blank();
 }
 
 fn add_proof(sheet: &mut Sheet, audit: &Audit<'_>, proof: &Proof, requests: Operations<'_>) {
     let text = format!("{}: {}", proof.offence.title, requests.compact(&proof.says));
-    sheet.row((BAD, "  PROVED       "), (PLAIN, &text), LINES);
+    sheet.row((BAD, "  PROVED       "), PLAIN, &text, LINES);
     for exhibit in &proof.statements {
         let statement = requests.compact(&audit.describe(&exhibit.receipt.statement));
         let text = format!("{statement}, held by {}", names(audit, exhibit.held_by));
-        sheet.row((PLAIN, INDENT), (FAINT, &text), LINES);
+        sheet.row((PLAIN, INDENT), FAINT, &text, LINES);
     }
     if proof.witnesses.is_empty() {
         let text = "No node can prove this alone.";
-        sheet.row((PLAIN, INDENT), (FAINT, text), 1);
+        sheet.row((PLAIN, INDENT), FAINT, text, 1);
     }
 }
 
@@ -95,11 +95,11 @@ fn opinions<'a>(
 
 fn add_lines(sheet: &mut Sheet, label: &str, lines: &[String]) {
     for line in lines.iter().take(MOST) {
-        sheet.row((CAUTION, label), (PLAIN, line), LINES);
+        sheet.row((CAUTION, label), PLAIN, line, LINES);
     }
     if lines.len() > MOST {
         let more = format!("and {} more", lines.len() - MOST);
-        sheet.row((PLAIN, INDENT), (FAINT, &more), 1);
+        sheet.row((PLAIN, INDENT), FAINT, &more, 1);
     }
 }
 

@@ -17,7 +17,9 @@ pub(super) fn warn_of_stopped_traitors(world: &dyn World) {
         {
             let place = (error.file.as_ref().zip(error.line))
                 .map(|(file, line)| format!(" at {file}:{line}"));
-            let (node, place, message) = (error.node, place.unwrap_or_default(), &error.message);
+            let node = error.node;
+            let place = place.unwrap_or_default();
+            let message = &error.message;
             style::warn(&format!(
                 "the Byzantine server n{node} stopped{place}: {message}"
             ));

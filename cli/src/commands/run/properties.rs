@@ -20,7 +20,8 @@ const CLUES: usize = 5;
 pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     sheet.paragraph(STRONG, "Properties", 1);
     add_violations(sheet, world);
-    let (spec, verdicts) = (world.scenario().spec, verdicts(world));
+    let spec = world.scenario().spec;
+    let verdicts = verdicts(world);
     let expected = if spec.is_programmable() {
         "Required of the program"
     } else {
@@ -48,7 +49,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
             let titles = alike.map(|(status, _)| spec.property_title(status.promise.name));
             let titles = listed(titles, ", ");
             if !titles.is_empty() {
-                sheet.row(label, (PLAIN, &format!("{theory}: {titles}")), LINES);
+                sheet.row(label, PLAIN, &format!("{theory}: {titles}"), LINES);
             }
         }
     }
@@ -59,7 +60,7 @@ pub(super) fn add(sheet: &mut Sheet, world: &dyn World) {
     let titles = listed(foreign.map(|it| spec.property_title(it.promise.name)), ", ");
     if !titles.is_empty() {
         let text = format!("Of other workloads: {titles}");
-        sheet.row((FAINT, "  not checked  "), (FAINT, &text), LINES);
+        sheet.row((FAINT, "  not checked  "), FAINT, &text, LINES);
     }
 }
 
@@ -90,12 +91,12 @@ fn add_violations(sheet: &mut Sheet, world: &dyn World) {
     }
     for (why_not, texts) in groups {
         for (index, text) in texts {
-            sheet.row((BAD, "  VIOLATED     "), (PLAIN, &text), LINES);
+            sheet.row((BAD, "  VIOLATED     "), PLAIN, &text, LINES);
             let clues = programmable::diagnose(world, index)
                 .unwrap_or_default()
                 .clues;
             for (_, line) in clues.iter().take(CLUES) {
-                sheet.row((PLAIN, "             - "), (PLAIN, line), LINES);
+                sheet.row((PLAIN, "             - "), PLAIN, line, LINES);
             }
         }
         let theory = match why_not {
@@ -105,6 +106,6 @@ fn add_violations(sheet: &mut Sheet, world: &dyn World) {
             }
             None => "Guaranteed by theory, so this should not have happened.".into(),
         };
-        sheet.row((PLAIN, "               "), (FAINT, &theory), LINES);
+        sheet.row((PLAIN, "               "), FAINT, &theory, LINES);
     }
 }

@@ -42,11 +42,11 @@ impl Sheet {
 
     /// Adds a paragraph of at most `most` lines.
     pub(super) fn paragraph(&mut self, style: Style, text: &str, most: usize) {
-        self.row((PLAIN, ""), (style, text), most);
+        self.row((PLAIN, ""), style, text, most);
     }
 
     /// Adds a label, and beside it a paragraph of at most `most` lines.
-    pub(super) fn row(&mut self, label: (Style, &str), (style, text): (Style, &str), most: usize) {
+    pub(super) fn row(&mut self, label: (Style, &str), style: Style, text: &str, most: usize) {
         let indent = display_width(label.1);
         let mut margin = format!("{0}{1}{0:#}", label.0, label.1);
         for line in self.wrapped(indent, text, most) {

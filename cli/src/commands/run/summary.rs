@@ -56,7 +56,7 @@ pub(super) fn summary(
     properties::add(&mut sheet, world);
     audit::add(&mut sheet, world);
     add_outcome(&mut sheet, world);
-    sheet.row((STRONG, "Metrics  "), (PLAIN, &metrics(world)), 8);
+    sheet.row((STRONG, "Metrics  "), PLAIN, &metrics(world), 8);
     let link = match preset {
         Some(preset) => Ok(page.preset(preset.name)),
         None => page.link(scenario, Some(world)),
@@ -94,10 +94,8 @@ fn add_head(sheet: &mut Sheet, world: &dyn World, preset: Option<&Preset>) {
         ", ",
     );
     let system = world.visuals().headline().title.full;
-    let (seed, events) = (
-        scenario.seed,
-        Resource::Events.words(world.stats().events()),
-    );
+    let seed = scenario.seed;
+    let events = Resource::Events.words(world.stats().events());
     let size = listed([format!("seed {seed}"), events], DOT);
     let style = if title.is_empty() { STRONG } else { FAINT };
     sheet.paragraph(style, &format!("{system}{DOT}{nodes}{DOT}{size}"), 3);
@@ -109,17 +107,17 @@ fn add_removed_rule(sheet: &mut Sheet, scenario: &Scenario) {
         return;
     };
     let what = format!("{} ({})", rule.title, rule.name);
-    sheet.row((BAD, "BROKEN PROTOCOL  "), (STRONG, &what), 4);
+    sheet.row((BAD, "BROKEN PROTOCOL  "), STRONG, &what, 4);
     let removed = format!("{} ({})", rule.rule, rule.source);
-    sheet.row((PLAIN, "Removed rule     "), (PLAIN, &removed), 8);
-    sheet.row((PLAIN, "Its name         "), (PLAIN, rule.term), 4);
+    sheet.row((PLAIN, "Removed rule     "), PLAIN, &removed, 8);
+    sheet.row((PLAIN, "Its name         "), PLAIN, rule.term, 4);
 }
 
 /// Names the first inputs that the run ignores, so that its verdicts are not credited to them.
 fn add_ignored(sheet: &mut Sheet, scenario: &Scenario) {
     for ignored in ignored::inputs(scenario).iter().take(MAX_WARNINGS) {
         let text = format!("{}: {}", ignored.path, ignored.reason);
-        sheet.row((CAUTION, "Warning  "), (PLAIN, &text), 3);
+        sheet.row((CAUTION, "Warning  "), PLAIN, &text, 3);
     }
 }
 
@@ -129,9 +127,12 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
         .map(|entry| entry.at)
         .max()
         .unwrap_or_default();
-    let time = |at: Time| match end.ms() < 1000.0 {
-        true => format!("{:.1} ms", at.ms()),
-        false => format!("{:.3} s", at.ms() / 1000.0),
+    let time = |at: Time| {
+        if end.ms() < 1000.0 {
+            format!("{:.1} ms", at.ms())
+        } else {
+            format!("{:.3} s", at.ms() / 1000.0)
+        }
     };
     let width = time(end).len();
     let label = |at: Time| format!("  {:>width$}  ", time(at));
@@ -150,7 +151,7 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
             Rank::Note => QUOTED,
             _ => PLAIN,
         };
-        sheet.row((FAINT, &label(entry.at)), (style, &entry.text), ENTRY_LINES);
+        sheet.row((FAINT, &label(entry.at)), style, &entry.text, ENTRY_LINES);
     }
 }
 
@@ -158,7 +159,7 @@ fn add_timeline(sheet: &mut Sheet, (mut entries, all): (Vec<Entry>, usize), by_u
 fn add_outcome(sheet: &mut Sheet, world: &dyn World) {
     if let Some(outcome) = outcome::of(world) {
         let text = format!("{}. {}", outcome.title(), outcome.says());
-        sheet.row((STRONG, "Outcome  "), (PLAIN, &text), 10);
+        sheet.row((STRONG, "Outcome  "), PLAIN, &text, 10);
     }
 }
 
@@ -168,7 +169,8 @@ fn metrics(world: &dyn World) -> String {
         .iter()
         .enumerate();
     let measured = all.filter_map(|(place, metric)| {
-        let (value, unit) = ((metric.measure)(world)?, metric.unit);
+        let value = (metric.measure)(world)?;
+        let unit = metric.unit;
         let space = if matches!(unit, Unit::Ms | Unit::Share) {
             " "
         } else {
@@ -226,23 +228,19 @@ fn add_link(sheet: &mut Sheet, link: Result<String, String>, page: &Page) {
             sheet.unbroken(label, &link);
             if page.address.is_empty() {
                 let hint = "Append it to the page's address, or give that with --page.";
-                sheet.row((PLAIN, "         "), (FAINT, hint), 2);
+                sheet.row((PLAIN, "         "), FAINT, hint, 2);
             }
         }
         Ok(_) => sheet.row(
             label,
-            (
-                PLAIN,
-                "Too long to show here: `quorumscope link` prints it.",
-            ),
+            PLAIN,
+            "Too long to show here: `quorumscope link` prints it.",
             2,
         ),
         Err(_) => sheet.row(
             label,
-            (
-                PLAIN,
-                "The scenario is too large for a link: share its file.",
-            ),
+            PLAIN,
+            "The scenario is too large for a link: share its file.",
             2,
         ),
     }

@@ -110,7 +110,8 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
         Moment::Leads(node, Some(round)) => takes_over(scenario, node, round)?,
         Moment::Claimed(ref who, ref claim, last) if last == at => claimed(scenario, who, claim)?,
         Moment::Claimed(ref who, ref claim, last) => {
-            let (all, later) = (claimed(scenario, who, claim)?, duration(last.since(at)));
+            let all = claimed(scenario, who, claim)?;
+            let later = duration(last.since(at));
             format!("{all} The last does so {later} later.")
         }
         Moment::Scripted(node, ref claim) => claimed(scenario, &[node], claim)?,
@@ -135,7 +136,8 @@ fn words(world: &dyn World, at: Time, moment: &Moment, no_effect: NoEffect<'_>) 
 }
 
 fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
-    let (spec, membership) = (scenario.spec, &scenario.membership);
+    let spec = scenario.spec;
+    let membership = &scenario.membership;
     // Most systems have a sentence only for the nodes that follow a new leader.
     if !spec.sentences.entered.contains("{leader}") {
         let fields = Fields::new(membership)
@@ -143,7 +145,8 @@ fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
             .number("round", round);
         return Some(say(spec.sentences.entered, &fields).text);
     }
-    let (who, role) = (capital(&membership.name(node)), spec.words.leads?);
+    let who = capital(&membership.name(node));
+    let role = spec.words.leads?;
     let round = spec.words.round.map(|word| format!(" in {word} {round}"));
     Some(format!(
         "{who} becomes the {role}{}.",
@@ -152,10 +155,8 @@ fn takes_over(scenario: &Scenario, node: NodeId, round: u32) -> Option<String> {
 }
 
 fn claimed(scenario: &Scenario, who: &[NodeId], claim: &Claim) -> Option<String> {
-    let (spec, who) = (
-        scenario.spec,
-        Fields::new(&scenario.membership).nodes("who", who),
-    );
+    let spec = scenario.spec;
+    let who = Fields::new(&scenario.membership).nodes("who", who);
     let said = match *claim {
         Claim::Suspects { node, on: true } => say(spec.sentences.suspects, &who.node("node", node)),
         Claim::Suspects { node, on: false } => say(spec.sentences.trusts, &who.node("node", node)),

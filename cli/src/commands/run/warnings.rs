@@ -38,11 +38,13 @@ pub(in crate::commands) fn warn_of_ignored(scenario: &Scenario) {
 /// Warns of what is ignored, and of the script actions up to a time that had no effect, each with its sentence.
 pub(in crate::commands) fn warn(world: &dyn World, to: Time) {
     warn_of_ignored(world.scenario());
-    let (scenario, mut no_effect) = (world.scenario(), no_effect(world));
+    let scenario = world.scenario();
+    let mut no_effect = no_effect(world);
     no_effect.retain(|(index, _)| scenario.script[*index].at <= to);
     for (index, reason) in no_effect.iter().take(MOST) {
         let action = &scenario.script[*index];
-        let (at, says) = (action.at, sentence(action, scenario, None, false).text);
+        let at = action.at;
+        let says = sentence(action, scenario, None, false).text;
         style::warn(&format!("script[{index}] at {at}: {says} {reason}"));
     }
     super::console::warn_of_stopped_traitors(world);

@@ -79,9 +79,10 @@ fn fitted(goal: &Goal, starter: &Code, code: &Code, expected: &str) -> Result<Ve
         "{}",
         style::plain(&format!("Testing {name} as {expected}."))
     );
-    match goal.is_given(name) || can_rename(&files, name, expected) {
-        true => files[index].0 = expected.into(),
-        false => files.push((expected.into(), loader(&files, name, expected))),
+    if goal.is_given(name) || can_rename(&files, name, expected) {
+        files[index].0 = expected.into();
+    } else {
+        files.push((expected.into(), loader(&files, name, expected)))
     }
     Ok(files)
 }
@@ -107,8 +108,9 @@ fn loader(files: &[File], target: &str, name: &str) -> String {
     let is_module = package["type"]
         .as_str()
         .map_or(target.ends_with(".mjs"), |text| text == "module");
-    match is_module || name.ends_with(".mjs") {
-        true => format!("export * from {path};\n"),
-        false => format!("module.exports = require({path});\n"),
+    if is_module || name.ends_with(".mjs") {
+        format!("export * from {path};\n")
+    } else {
+        format!("module.exports = require({path});\n")
     }
 }
