@@ -14,9 +14,10 @@ use serde_json::Value;
 /// The values that a parameter accepts.
 #[must_use]
 pub fn type_of(spec: &Spec, parameter: &Parameter) -> String {
-    let unit = match parameter.name.ends_with("per_mille") {
-        true => "thousandths",
-        false => "integer",
+    let unit = if parameter.name.ends_with("per_mille") {
+        "thousandths"
+    } else {
+        "integer"
     };
     match parameter.value_type {
         _ if is_number_or_text(parameter) => "integer or text".into(),
@@ -93,9 +94,10 @@ pub(crate) fn says_more(label: &str, name: &str) -> bool {
 }
 
 fn labelled(name: &str, label: &str) -> String {
-    match says_more(label, name) {
-        true => format!("`{name}` ({label})"),
-        false => format!("`{name}`"),
+    if says_more(label, name) {
+        format!("`{name}` ({label})")
+    } else {
+        format!("`{name}`")
     }
 }
 

@@ -25,10 +25,8 @@ pub(crate) fn title(spec: &Spec, name: &str) -> &'static str {
 /// The non-empty fields of a rule, except its title, as pairs of label and text.
 #[must_use]
 pub fn fields(spec: &Spec, rule: &RemovableRule) -> Vec<(&'static str, String)> {
-    let (title, name) = (
-        spec.property_title(rule.property),
-        format!(" ({})", rule.property),
-    );
+    let title = spec.property_title(rule.property);
+    let name = format!(" ({})", rule.property);
     // Some titles already end in the identifier.
     let property = format!("{}{name}", title.trim_end_matches(&name));
     let mut fields = vec![

@@ -51,8 +51,9 @@ pub fn legend(spec: &Spec, emphasis: &str) -> String {
         .iter()
         .filter(|(_, symbol, meaning)| !meaning.is_empty() && rules.contains(symbol));
     let meanings: Vec<&str> = used.map(|(.., meaning)| *meaning).collect();
-    match meanings.is_empty() {
-        true => String::new(),
-        false => format!(" Here {}.", meanings.join("; ").replace('*', emphasis)),
+    if meanings.is_empty() {
+        String::new()
+    } else {
+        format!(" Here {}.", meanings.join("; ").replace('*', emphasis))
     }
 }

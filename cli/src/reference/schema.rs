@@ -55,9 +55,10 @@ pub fn of(specs: &[&'static Spec]) -> Value {
     let case = |spec: &&'static Spec| {
         let mut case = when("protocol", spec.name, system(spec, &mut definitions));
         // Without `protocol`, a preset decides the system, and without either it is the default.
-        let by_preset = match is_default(spec) {
-            true => link_words::or_description(link_words::presets(spec)),
-            false => link_words::presets(spec),
+        let by_preset = if is_default(spec) {
+            link_words::or_description(link_words::presets(spec))
+        } else {
+            link_words::presets(spec)
         };
         let by_preset = types::properties([("preset", by_preset)]);
         let by_preset = open(by_preset, if is_default(spec) { &[] } else { &["preset"] });

@@ -89,7 +89,8 @@ pub(super) fn with_lasting_faults(spec: &'static Spec, seed: u64) -> Scenario {
 /// Heals the network, and then lets up to f servers fail for good in a run that is long enough for
 /// a stall to violate liveness.
 fn fail_minority(rng: &mut SeededRng, scenario: &mut Scenario) {
-    let (n, f) = (u64::from(scenario.servers()), u64::from(scenario.votes().f));
+    let n = u64::from(scenario.servers());
+    let f = u64::from(scenario.votes().f);
     let count = rng.random_range(f.min(1)..=f);
     let minority = some(rng, count, n);
     let rest = Vec::from_iter((0..n).filter(|it| !minority.contains(it)));
@@ -138,7 +139,8 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
             } else {
                 MAX_NODES.1
             };
-            let (min, max) = (role.bounds.0, role.bounds.1.min(max));
+            let min = role.bounds.0;
+            let max = role.bounds.1.min(max);
             membership.with(index, rng.random_range(min..=max.max(min)))
         },
     )
@@ -148,9 +150,10 @@ pub(super) fn random_membership(rng: &mut SeededRng, spec: &'static Spec) -> Mem
 fn random_action(rng: &mut SeededRng, spec: &'static Spec, membership: Membership) -> Value {
     let offered: Vec<&Fault> = actions::of(spec).collect();
     let own = spec.actions;
-    let fault = match !own.is_empty() && rng.random_ratio(1, 3) {
-        true => pick(rng, own),
-        false => pick(rng, &offered),
+    let fault = if !own.is_empty() && rng.random_ratio(1, 3) {
+        pick(rng, own)
+    } else {
+        pick(rng, &offered)
     };
     // A system without clients does most of its work in the first message delays.
     let is_brief = spec.workload.is_empty() && rng.random_ratio(1, 2);
@@ -223,9 +226,10 @@ pub(super) fn value(
     match parameter.value_type {
         ParameterType::Node(among) => {
             let candidates: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
-            match candidates.is_empty() {
-                true => Value::Null,
-                false => pick(rng, &candidates).into(),
+            if candidates.is_empty() {
+                Value::Null
+            } else {
+                pick(rng, &candidates).into()
             }
         }
         ParameterType::NodeOrAll => rng.random_range(0..total).into(),
@@ -272,8 +276,9 @@ fn random_subset(rng: &mut SeededRng, total: u64) -> Vec<u64> {
 
 fn random_name(rng: &mut SeededRng, spec: &'static Spec, takes: ParameterType) -> Value {
     let names = spec.names(takes);
-    match names.is_empty() {
-        true => Value::Null,
-        false => pick(rng, &names).into(),
+    if names.is_empty() {
+        Value::Null
+    } else {
+        pick(rng, &names).into()
     }
 }

@@ -35,7 +35,8 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
 
 /// Traitors of one leading behaviour with its occasion, which chance would rarely bring about.
 fn with_occasion(rng: &mut SeededRng, spec: &'static Spec, seed: u64) -> Scenario {
-    let (servers, behaviour) = (rng.random_range(3..=7), pick(rng, attack::leading(spec)));
+    let servers = rng.random_range(3..=7);
+    let behaviour = pick(rng, attack::leading(spec));
     let plain = Scenario {
         seed: seed % (1 << 53),
         ..attack::with_servers(&Scenario::of(spec), servers)

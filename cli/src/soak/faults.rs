@@ -126,9 +126,10 @@ pub(super) fn equivocators(rng: &mut SeededRng, cluster: &Cluster) -> Value {
 pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
     let quorums = cluster.quorums();
     let shared = quorums.overlap().unsigned_abs();
-    let count = match rng.random_ratio(1, 6) {
-        true => rng.random_range(0..=cluster.nodes),
-        false => rng.random_range(shared..=shared.max(u64::from(quorums.quorum) - 1)),
+    let count = if rng.random_ratio(1, 6) {
+        rng.random_range(0..=cluster.nodes)
+    } else {
+        rng.random_range(shared..=shared.max(u64::from(quorums.quorum) - 1))
     };
     let traitors = some(rng, count, cluster.nodes);
     let mut sides = [Vec::new(), Vec::new()];
@@ -155,9 +156,10 @@ pub(super) fn coalition(rng: &mut SeededRng, cluster: &Cluster) -> Value {
         if shared_lie == "two-faced" {
             action["camps"] = camps.clone();
         }
-        script.push(match rng.random_ratio(5, 6) {
-            true => action,
-            false => byzantine_replica(rng, cluster, node, &camps),
+        script.push(if rng.random_ratio(5, 6) {
+            action
+        } else {
+            byzantine_replica(rng, cluster, node, &camps)
         });
     }
     if shared_lie == of_view_change {
@@ -232,7 +234,7 @@ fn byzantine_client(rng: &mut SeededRng, cluster: &Cluster) -> Option<Value> {
     }
     let behaviour = pick(rng, &applicable);
     let is_byzantine = rng.random_ratio(1, 5);
-    is_byzantine.then(|| corruption(rng, cluster, (client, behaviour), &Value::Null))
+    is_byzantine.then(|| corruption(rng, cluster, client, behaviour, &Value::Null))
 }
 
 /// Gives a replica a random Byzantine behaviour; all equivocating replicas use the same groups.
@@ -246,14 +248,15 @@ fn byzantine_replica(rng: &mut SeededRng, cluster: &Cluster, node: u64, camps: &
         .filter(|one| one.by != NodeFilter::Requesting)
         .collect();
     let behaviour = equivocation.unwrap_or_else(|| pick(rng, &applicable));
-    corruption(rng, cluster, (node, behaviour), camps)
+    corruption(rng, cluster, node, behaviour, camps)
 }
 
 /// A `corrupt` action with random values for some of the behaviour's parameters.
 fn corruption(
     rng: &mut SeededRng,
     cluster: &Cluster,
-    (node, behaviour): (u64, &Behaviour),
+    node: u64,
+    behaviour: &Behaviour,
     camps: &Value,
 ) -> Value {
     let mut action = json!({ "do": "corrupt", "node": node, "behaviour": behaviour.name });
@@ -299,10 +302,8 @@ fn at_random_time(rng: &mut SeededRng, cluster: &Cluster, mut fault: Value) -> V
 
 /// A non-Byzantine fault that lasts until it is healed.
 fn lasting_fault(rng: &mut SeededRng, cluster: &Cluster) -> Value {
-    let (one, other) = (
-        rng.random_range(0..cluster.total()),
-        rng.random_range(0..cluster.total()),
-    );
+    let one = rng.random_range(0..cluster.total());
+    let other = rng.random_range(0..cluster.total());
     let per_mille = rng.random_range(1..=1000);
     match rng.random_range(0..12) {
         0 => json!({ "do": "silence", "node": one }),

@@ -44,14 +44,13 @@ pub fn scenario(spec: &'static Spec, seed: u64) -> Scenario {
     let most_ms = (shortest.0 / 2000).clamp(10, 200);
     let least_ms = pick(&mut rng, &[5, most_ms * 3 / 4]);
     loop {
-        let (nodes, mbit) = (
-            pick(&mut rng, &[4, 5, 7, 10, 16]),
-            pick(&mut rng, &[2, 10, 100]),
-        );
+        let nodes = pick(&mut rng, &[4, 5, 7, 10, 16]);
+        let mbit = pick(&mut rng, &[2, 10, 100]);
         let sending_ms = scale * rng.random_range(least_ms..=most_ms);
-        let mut workload = match rng.random_ratio(1, 3) {
-            true => json!({ "arrivals": "even", "rate_per_s": rng.random_range(1..=20) }),
-            false => json!({ "gap_ms": scale * rng.random_range(50..=700) }),
+        let mut workload = if rng.random_ratio(1, 3) {
+            json!({ "arrivals": "even", "rate_per_s": rng.random_range(1..=20) })
+        } else {
+            json!({ "gap_ms": scale * rng.random_range(50..=700) })
         };
         workload["requests"] = rng.random_range(40..=100).into();
         workload["concurrency"] = pick(&mut rng, &[1, 1, 2, 4]).into();
@@ -75,9 +74,10 @@ fn script(rng: &mut SeededRng, nodes: u64, scale: u64) -> Value {
     let at = scale * rng.random_range(1000..6000);
     let mut fault =
         json!({ "do": pick(rng, &["crash", "crash", "isolate", "silence"]), "at_ms": at });
-    fault["node"] = match rng.random_ratio(1, 2) {
-        true => "leader".into(),
-        false => rng.random_range(0..nodes).into(),
+    fault["node"] = if rng.random_ratio(1, 2) {
+        "leader".into()
+    } else {
+        rng.random_range(0..nodes).into()
     };
     if rng.random_ratio(1, 2) {
         let end = at + scale * rng.random_range(500..10_000);
@@ -153,7 +153,8 @@ pub fn check(scenario: &Scenario) -> Option<String> {
 }
 
 fn compare(scenario: &Scenario) -> Result<(), String> {
-    let (mut unlimited, mut fault_free) = (scenario.clone(), scenario.clone());
+    let mut unlimited = scenario.clone();
+    let mut fault_free = scenario.clone();
     unlimited.set_bandwidth_kbit(None);
     fault_free.script.clear();
     let (time, _) = serve(&unlimited, scenario.until)
@@ -177,10 +178,11 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         ));
     }
     let (_, sent) = serve(scenario, limit)?;
-    match sent > MAX_BYTES * needed {
-        true => Err(format!(
+    if sent > MAX_BYTES * needed {
+        Err(format!(
             "{sent} bytes were sent, but {needed} without the fault"
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }

@@ -44,9 +44,10 @@ fn shared_action(spec: &Spec, action: &Fault, definitions: &mut Definitions) -> 
     if action.has_duration || action.name == "crash" {
         fields.insert("until_ms".into(), reference("action.until_ms"));
     }
-    let schema = match takes_behaviour(action) {
-        true => open(fields, &required(action.parameters)),
-        false => closed(fields, &required(action.parameters)),
+    let schema = if takes_behaviour(action) {
+        open(fields, &required(action.parameters))
+    } else {
+        closed(fields, &required(action.parameters))
     };
     definitions.define(&name, schema)
 }

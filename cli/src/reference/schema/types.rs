@@ -61,9 +61,10 @@ pub(super) fn of(spec: &Spec, parameter: &Parameter) -> Value {
         }
         ParameterType::Choice(_) | ParameterType::ByzantineChoice | ParameterType::Disk => {
             let choices = choices(spec, parameter);
-            match choices.iter().any(|(name, label)| says_more(label, name)) {
-                true => one_of(choices),
-                false => json!({ "enum": spec.names(parameter.value_type) }),
+            if choices.iter().any(|(name, label)| says_more(label, name)) {
+                one_of(choices)
+            } else {
+                json!({ "enum": spec.names(parameter.value_type) })
             }
         }
         ParameterType::Kinds => {
