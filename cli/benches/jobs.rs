@@ -41,7 +41,8 @@ fn pictures() {
         ("Raft, 4,000 actions", actions(4000)),
     ] {
         let [run, still, strip] = [RUN, STILL, STRIP].map(|command| best(command, &scenario));
-        let (runs, stills) = (still / run, strip / still);
+        let runs = still / run;
+        let stills = strip / still;
         println!("| {name} | {run:.2} | {runs:.1} | {stills:.1} |");
     }
 }

@@ -14,7 +14,9 @@ fn rules() {
     println!("\n| System | Rules found | Most runs | Most seconds |\n|---|--:|--:|--:|");
     for system in LISTED {
         let rules = removable_rules(system.name);
-        let (mut found, mut most_runs, mut most_seconds) = (0, 0, 0.0_f64);
+        let mut found = 0;
+        let mut most_runs = 0;
+        let mut most_seconds = 0.0_f64;
         for rule in rules {
             let scenario = json!({ "protocol": system.name, "settings": { "broken": rule.name } });
             let (seconds, told) = timed("search - --seconds 10 --threads 2", &scenario);
@@ -24,7 +26,8 @@ fn rules() {
             most_runs = most_runs.max(run.unwrap_or(0));
             most_seconds = most_seconds.max(seconds);
         }
-        let (name, all) = (system.name, rules.len());
+        let name = system.name;
+        let all = rules.len();
         println!("| {name} | {found} of {all} | {most_runs} | {most_seconds:.1} |");
     }
 }

@@ -18,9 +18,11 @@ pub(super) fn table() {
             let pairs = [(); 3].map(|()| (time(1), time(2)));
             let best =
                 |side: fn(&(f64, f64)) -> f64| pairs.iter().map(side).fold(f64::MAX, f64::min);
-            let (one, two) = (best(|pair| pair.0), best(|pair| pair.1));
+            let one = best(|pair| pair.0);
+            let two = best(|pair| pair.1);
             let name = command.split(' ').next().unwrap_or_default();
-            let (rate, ratio) = (f64::from(RUNS) / one, one / two);
+            let rate = f64::from(RUNS) / one;
+            let ratio = one / two;
             println!("| `{name}` | {system} | {rate:.0} | {ratio:.2} |");
         }
     }

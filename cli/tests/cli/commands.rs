@@ -470,9 +470,10 @@ fn shells_and_man_know_every_command() {
 fn a_run_leaves_in_every_format_and_in_part() {
     let usage = text(&quorumscope(&["export", "--help"], "").stdout);
     for format in quorumscope_export::ALL {
-        let link = match quorumscope_export::LOGICAL_NAMES.contains(&format.name) {
-            false => "?seed=7",
-            true => "?protocol=logical",
+        let link = if quorumscope_export::LOGICAL_NAMES.contains(&format.name) {
+            "?protocol=logical"
+        } else {
+            "?seed=7"
         };
         let output = quorumscope(&["export", format.name, link, "--to", "300"], "");
         assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));

@@ -48,10 +48,8 @@ fn question(chapter: &str) -> Option<(String, usize)> {
 }
 
 fn answered(who: &str, keyword: &str, chapter: &str) -> String {
-    let (mut progress, (step, right)) = (
-        student(who, keyword),
-        question(chapter).expect("it has one"),
-    );
+    let mut progress = student(who, keyword);
+    let (step, right) = question(chapter).expect("it has one");
     progress.record_answer(&step, right, true);
     line(&progress)
 }
@@ -192,7 +190,8 @@ fn each_lesson_is_marked_by_the_answer_to_its_own_question() {
 
 #[test]
 fn no_built_in_answer_is_believed() {
-    let (mut wrong, mut bare) = (student("Wrong [1]", ""), student("Bare [2]", ""));
+    let mut wrong = student("Wrong [1]", "");
+    let mut bare = student("Bare [2]", "");
     for (step, right) in library::identifiers().filter_map(question) {
         wrong.record_answer(&step, usize::from(right == 0), true);
         bare.record_attempt(&step, true, None);
@@ -328,10 +327,8 @@ fn a_log_a_dangling_link_and_a_full_disk_lose_nothing() {
         .args(["-c", script, env!("CARGO_BIN_EXE_quorumscope")])
         .output()
         .unwrap();
-    let (read, chapters) = (
-        |name| fs::read_to_string(root.join(name)).ok(),
-        printed(&root, "chapters"),
-    );
+    let read = |name| fs::read_to_string(root.join(name)).ok();
+    let chapters = printed(&root, "chapters");
     assert_eq!(read("log"), Some(format!("{OLD}{chapters}")));
     assert_eq!(
         (read("target"), read("old"), read("new")),
@@ -341,7 +338,8 @@ fn a_log_a_dangling_link_and_a_full_disk_lose_nothing() {
 
 #[test]
 fn no_reader_guesses_an_encoding_and_each_takes_the_one_that_is_named() {
-    let (title, codes) = ("Majorities in Raft", answered("", "", "raft"));
+    let title = "Majorities in Raft";
+    let codes = answered("", "", "raft");
     let program = "// A program\nthrow new Error('Łukasz');".to_owned();
     let root = folder(
         "defaults-encodings",

@@ -16,7 +16,8 @@ const COLUMN: &str = r#"<svg xmlns="http://www.w3.org/2000/svg" width="435" "#;
 /// The exit status, the file and the messages of `export`.
 fn export(args: &[&str]) -> (Option<i32>, String, String) {
     let output = quorumscope(&[&["export"], args].concat(), "");
-    let (out, error) = (text(&output.stdout), text(&output.stderr));
+    let out = text(&output.stdout);
+    let error = text(&output.stderr);
     (output.status.code(), out, error)
 }
 

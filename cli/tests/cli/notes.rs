@@ -47,7 +47,8 @@ fn only_the_figures_change_in_any_line_ending() {
         let (status, printed) = figures(&root, &[]);
         assert_eq!((status, printed.lines().count()), (0, 2), "{printed}");
         let written = read(&root.join("a/b.md"));
-        let (sentence, picture) = (sentence(&written), picture(&written));
+        let sentence = sentence(&written);
+        let picture = picture(&written);
         let line = format!("[![{sentence}]({picture})]({LINK} \"A title\")");
         assert_eq!(written, template.replace("FIGURE", &line));
         let svg = read(&root.join("a").join(picture));
@@ -90,7 +91,8 @@ fn editing_a_figure_changes_neither_its_copy_nor_another_note() {
     let note = format!("![]({LINK})\n");
     let root = folder("notes-shared", &[("a.md", &note), ("b.md", &note)]);
     assert_eq!(figures(&root, &[]).0, 0);
-    let (edited, line) = (root.join("a.md"), read(&root.join("b.md")));
+    let edited = root.join("a.md");
+    let line = read(&root.join("b.md"));
     let svg = read(&root.join(picture(&line)));
     fs::write(&edited, line.replace(LINK, OTHER) + &line).unwrap();
     assert_eq!(figures(&edited, &[]).0, 0);

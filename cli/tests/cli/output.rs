@@ -93,9 +93,10 @@ fn leaves(parent: &Definition) -> Vec<String> {
     let names = |command: &Definition| {
         let name = command.get_name();
         let inner = leaves(command).into_iter();
-        match command.has_subcommands() {
-            true => inner.map(|leaf| format!("{name} {leaf}")).collect(),
-            false => vec![name.to_owned()],
+        if command.has_subcommands() {
+            inner.map(|leaf| format!("{name} {leaf}")).collect()
+        } else {
+            vec![name.to_owned()]
         }
     };
     parent.get_subcommands().flat_map(names).collect()

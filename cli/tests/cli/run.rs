@@ -103,10 +103,12 @@ fn the_summary_names_a_removed_rule() {
 #[test]
 #[ignore = "slow tier"]
 fn every_preset_has_a_short_summary_without_templates() {
-    let (all, mut lines) = (sample::presets(), 0);
+    let all = sample::presets();
+    let mut lines = 0;
     for preset in &all {
         let said = quorumscope(&["run", "--summary", "--preset", preset.name], &Value::Null);
-        let (text, broken) = (&said.out, preset.expects.breaks.len());
+        let text = &said.out;
+        let broken = preset.expects.breaks.len();
         assert_eq!(said.status, Some(i32::from(broken > 0)), "{}", said.error);
         let is_alone = paired_with(preset.name).is_none();
         assert_eq!(text.starts_with(preset.title), is_alone, "{text}");
@@ -116,9 +118,10 @@ fn every_preset_has_a_short_summary_without_templates() {
             "{text}"
         );
         // The values of replicated sets are not templates.
-        let prose = match preset.name.starts_with("gossip-") {
-            true => text.replace("{A}", "").replace("{}", ""),
-            false => text.clone(),
+        let prose = if preset.name.starts_with("gossip-") {
+            text.replace("{A}", "").replace("{}", "")
+        } else {
+            text.clone()
         };
         assert!(
             !prose.contains(['{', '}', '#', '\u{1b}', '\u{fffd}']),
@@ -268,7 +271,8 @@ fn the_users_entries_are_dropped_last_and_never_one_or_two_entries() {
 fn colour_follows_the_environment_and_adds_no_information() {
     let args = ["run", "--summary", "--preset", "two-of-four"];
     let shown = |environment| with_environment(&args, &Value::Null, environment).out;
-    let (plain, coloured) = (shown(&[]), shown(&[("CLICOLOR_FORCE", "1")]));
+    let plain = shown(&[]);
+    let coloured = shown(&[("CLICOLOR_FORCE", "1")]);
     assert!(coloured.contains("\u{1b}[31m") && !plain.contains('\u{1b}'));
     assert_eq!(anstream::adapter::strip_str(&coloured).to_string(), plain);
     assert_eq!(shown(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]), plain);
@@ -423,7 +427,8 @@ fn a_run_that_the_forecast_puts_beyond_a_limit_is_refused() {
 
 #[test]
 fn the_limit_that_a_message_suggests_is_enough() {
-    let (events, memory) = ("--max-events", "--max-memory");
+    let events = "--max-events";
+    let memory = "--max-memory";
     let long = json!({ "protocol": "detector", "until_ms": 4e6 });
     for (scenario, flag, limit) in [
         (isolated_leader(), events, "1"),

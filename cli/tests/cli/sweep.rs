@@ -445,10 +445,8 @@ fn a_closed_pipe_does_not_change_the_exit_status() {
 #[test]
 fn each_protocol_has_the_rows_of_its_own_sweep_and_a_line_in_the_chart() {
     let flags = "--vary timeout=900,2000 --seeds 1 --metric messages_per_answer";
-    let (base, varied) = (
-        "n: 7\nf: 1\nrequests: 2",
-        "--vary protocol=tendermint,hotstuff,pbft",
-    );
+    let base = "n: 7\nf: 1\nrequests: 2";
+    let varied = "--vary protocol=tendermint,hotstuff,pbft";
     let all = sweep(base, &format!("{varied} {flags}")).column("messages_per_answer");
     for (index, name) in ["tendermint", "hotstuff", "pbft"].iter().enumerate() {
         let alone =

@@ -134,7 +134,8 @@ fn a_friends_answers_are_wrong() {
 #[test]
 fn another_students_id_is_flagged_but_another_kind_of_id_is_not() {
     let flags = |ada: &str, bob: &str| {
-        let (ada, bob) = (named(ada), named(bob));
+        let ada = named(ada);
+        let bob = named(bob);
         let list = format!("Name,ID,Code\nAda Brook,901,{ada}Bob Stone,902,{bob}");
         run("ids", LESSON, &list, &format!("{CHECK} --gradebook")).column("Flags")
     };
@@ -364,7 +365,8 @@ fn accusations_are_marked_by_a_new_audit_of_each_students_case() {
     let class: String = (0..9).map(|id| format!("Ada Brook s10{id}\n")).collect();
     let key = run("accusations", AUDIT, &class, VARIANTS);
     assert_eq!(key.column("audit.alone"), ["cannot tell"; 9]);
-    let (links, answers) = (key.column("link"), key.column("audit.votes"));
+    let links = key.column("link");
+    let answers = key.column("audit.votes");
     let other = answers
         .iter()
         .find(|answer| **answer != answers[0])
