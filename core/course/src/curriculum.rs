@@ -206,7 +206,8 @@ impl Outline {
                 let refusal = t!(
                     "each item of this list must link to a .md file in the course's folder, or to a chapter"
                 );
-                let (part, target) = (part.take(), target.ok_or_else(|| at.refuse(refusal))?);
+                let part = part.take();
+                let target = target.ok_or_else(|| at.refuse(refusal))?;
                 self.listed.push(Listed { at, part, target });
             }
         }

@@ -457,9 +457,10 @@ impl Number {
 pub fn translated(text: &str) -> String {
     segments::replaced(text, &|english| {
         let mut sections = keywords::SECTIONS.iter();
-        match sections.any(|section| section.eq_ignore_ascii_case(english)) {
-            true => english.into(),
-            false => t(english).into(),
+        if sections.any(|section| section.eq_ignore_ascii_case(english)) {
+            english.into()
+        } else {
+            t(english).into()
         }
     })
 }

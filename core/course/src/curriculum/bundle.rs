@@ -254,7 +254,8 @@ impl Bundle {
                 }
             },
         };
-        let (lesson, part) = (Rc::new(lesson), listed.part);
+        let lesson = Rc::new(lesson);
+        let part = listed.part;
         Ok(Entry {
             lesson,
             part,
@@ -305,9 +306,10 @@ impl Bundle {
         for (path, text) in document["files"].as_object().ok_or_else(invalid)? {
             files.insert(path.clone(), Field::new(text, "files").text()?.to_owned());
         }
-        match files.contains_key(&main) {
-            true => Ok(Self { main, files }),
-            false => Err(invalid()),
+        if files.contains_key(&main) {
+            Ok(Self { main, files })
+        } else {
+            Err(invalid())
         }
     }
 

@@ -45,7 +45,8 @@ impl Mentions {
     #[must_use]
     pub fn find(&self, text: &str) -> Vec<(Range<usize>, &'static Term)> {
         let words = words::placed(text);
-        let (mut found, mut rest) = (Vec::<(_, &Term)>::new(), words.as_slice());
+        let mut found = Vec::<(_, &Term)>::new();
+        let mut rest = words.as_slice();
         while !rest.is_empty() {
             let mut lengths = (1..=MAX_WORDS.min(rest.len())).rev();
             let longest =

@@ -57,8 +57,10 @@ impl Accusation {
             if all.len() > MAX_CASES {
                 return Err(entry.refuse(t!("has more than {most} entries", most = MAX_CASES)));
             }
-            let (at, mut changes) = (entry.at(), entry.object()?);
-            let (witnesses, run) = (changes.take("witnesses"), run.changed(changes));
+            let at = entry.at();
+            let mut changes = entry.object()?;
+            let witnesses = changes.take("witnesses");
+            let run = run.changed(changes);
             all.push(match witnesses {
                 Some(witnesses) => Case::parse(witnesses, run)?,
                 None => Case {
@@ -187,7 +189,8 @@ impl Accusation {
 
 impl Case {
     fn parse(field: Fragment, run: Run) -> Result<Self, SourceError> {
-        let (at, mut witnesses) = (field.at(), Vec::new());
+        let at = field.at();
+        let mut witnesses = Vec::new();
         let expected = t!("\"witnesses\" lists servers by number, as in [1, 3], or is \"correct\"");
         if field.name(&["correct"]).is_err() {
             for item in field.into_items() {

@@ -149,10 +149,8 @@ pub fn variety(step: &Step, outcomes: &[Outcome]) -> Option<Diagnostic> {
         _ => false,
     };
     let served = |one| outcomes.iter().filter(|other| serves(one, other)).count();
-    let (count, all) = (
-        outcomes.iter().take(TRIED).map(served).max()?,
-        outcomes.len(),
-    );
+    let count = outcomes.iter().take(TRIED).map(served).max()?;
+    let all = outcomes.len();
     (step.varies && all >= FEWEST && count * 4 > all * 3).then(|| {
         Diagnostic::warning(step.at.refuse(t!(
             "the answer hardly varies: the same one is right with {count} of {all} seeds",

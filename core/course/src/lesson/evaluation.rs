@@ -264,7 +264,8 @@ impl Evaluation {
     /// # Errors
     /// Describes why the query is invalid.
     pub fn query(&self, text: &str) -> Result<Vec<String>, SourceError> {
-        let (query, worlds) = (Query::parse(text, self.step.at)?, self.worlds());
+        let query = Query::parse(text, self.step.at)?;
+        let worlds = self.worlds();
         scope(&self.step, &worlds)?.describe(&query)
     }
 
@@ -341,7 +342,8 @@ pub(crate) fn outcome(
     attempted: bool,
 ) -> Result<Outcome, SourceError> {
     let scope = scope(step, worlds)?;
-    let (mut outcome, in_figures) = (Outcome::default(), scope.take_timed());
+    let mut outcome = Outcome::default();
+    let in_figures = scope.take_timed();
     let shown = step.runs.iter().zip(worlds).filter(|(run, _)| !run.hidden);
     let end = shown
         .map(|(_, world)| world.now())
@@ -499,13 +501,12 @@ fn refutation(scope: &Scope<'_>, condition: &Query) -> Result<Option<SourceError
     if scope.read(condition, Value::truth)? {
         return Ok(None);
     }
-    let (query, values) = (
-        format!("\"{}\"", condition.text()),
-        scope.operands(condition).join(", "),
-    );
-    Ok(Some(condition.at().refuse(match values.is_empty() {
-        true => t!("{query} is false", query),
-        false => t!("{query} is false; the values are {values}", query, values),
+    let query = format!("\"{}\"", condition.text());
+    let values = scope.operands(condition).join(", ");
+    Ok(Some(condition.at().refuse(if values.is_empty() {
+        t!("{query} is false", query)
+    } else {
+        t!("{query} is false; the values are {values}", query, values)
     })))
 }
 

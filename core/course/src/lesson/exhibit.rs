@@ -208,7 +208,8 @@ impl ExhibitQuery {
                 value.events().map(|(run, events)| (run, events.to_vec()))
             })
         };
-        let ((run, starts), (other, ends)) = (select(&self.query)?, select(end)?);
+        let (run, starts) = select(&self.query)?;
+        let (other, ends) = select(end)?;
         if run != other {
             return Err(end.refuse(t!("both ends of an interval must be in the same run")));
         }
@@ -255,7 +256,8 @@ fn node_names(world: &dyn World, events: &[&Event]) -> String {
 
 /// The events, with each send replaced by the message's delivery or loss at each recipient.
 fn highlighted(world: &dyn World, events: &[&Event]) -> Vec<Event> {
-    let (mut messages, mut others) = (BTreeSet::new(), BTreeSet::new());
+    let mut messages = BTreeSet::new();
+    let mut others = BTreeSet::new();
     for event in events {
         match event.kind {
             EventKind::Sent { message, .. } => messages.insert(message.0),

@@ -108,9 +108,10 @@ pub fn is_one(run: &str) -> bool {
 #[must_use]
 pub fn recorded(record: &Record) -> Option<String> {
     let run = record.run.as_ref()?;
-    match is_one(run) {
-        true => Some(run.clone()),
-        false => Some(link::read_packed(run).ok()?["view"][KEY].as_str()?.into()),
+    if is_one(run) {
+        Some(run.clone())
+    } else {
+        Some(link::read_packed(run).ok()?["view"][KEY].as_str()?.into())
     }
 }
 

@@ -69,7 +69,8 @@ fn may_panic(latex: &str) -> bool {
 }
 
 fn takes_argument(command: &str) -> bool {
-    let (alone, storage) = (format!("\\{command}"), Storage::new());
+    let alone = format!("\\{command}");
+    let storage = Storage::new();
     !["", "left", "right", "begin", "end", "text"].contains(&command)
         && Parser::new(&alone, &storage).any(|event| event.is_err())
 }
@@ -123,7 +124,8 @@ fn markup(latex: &str, display: bool) -> Result<String, String> {
     if latex.len() > MAX_BYTES {
         return Err(unsupported());
     }
-    let (latex, storage) = (rewrite::formula(latex), Storage::new());
+    let latex = rewrite::formula(latex);
+    let storage = Storage::new();
     let mut events = events(&latex, &storage)?;
     let mut texts = Vec::new();
     for text in events.iter_mut().filter_map(text_in) {

@@ -47,7 +47,8 @@ impl Goal {
         first: &Scenario,
         attempt: &Scenario,
     ) -> Option<String> {
-        let (starter, code) = (first.code()?, attempt.code()?);
+        let starter = first.code()?;
+        let code = attempt.code()?;
         let mut given = code.files().iter().filter(|file| self.is_given(&file.0));
         Some(given.find(|it| !starter.files().contains(it))?.0.clone())
     }

@@ -7,9 +7,10 @@ impl Lesson {
     /// A copy with its front matter and the outlines of its steps.
     pub(crate) fn outline(&self) -> Self {
         Self {
-            introduction: match self.opens_with_introduction() {
-                true => self.introduction.clone(),
-                false => Prose::default(),
+            introduction: if self.opens_with_introduction() {
+                self.introduction.clone()
+            } else {
+                Prose::default()
             },
             steps: self.steps.iter().map(|step| step.outline()).collect(),
             key_points: Prose::default(),

@@ -54,7 +54,8 @@ impl Section {
             heading,
             blocks: Vec::new(),
         };
-        let (mut sections, mut open) = (Vec::new(), new(Position::START, None));
+        let mut sections = Vec::new();
+        let mut open = new(Position::START, None);
         for (at, block) in blocks {
             match block {
                 Block::Heading(heading) if heading.level == STEP_LEVEL => {
@@ -204,7 +205,8 @@ fn step(
     };
     let name = format!("{}.{id}", lesson.id);
     if let Some(other) = lesson.step(&name) {
-        let (id, line) = (quoted(&id), other.at.line);
+        let id = quoted(&id);
+        let line = other.at.line;
         return Err(at.refuse(t!(
             "the step on line {line} already has the identifier {id}",
             line,

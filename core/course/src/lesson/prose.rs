@@ -164,7 +164,8 @@ impl Prose {
     /// All its nodes, each before its content.
     #[must_use]
     pub fn nodes(&self) -> Vec<&Node> {
-        let (mut all, mut open) = (Vec::new(), self.0.iter().rev().collect::<Vec<_>>());
+        let mut all = Vec::new();
+        let mut open = self.0.iter().rev().collect::<Vec<_>>();
         while let Some(node) = open.pop() {
             all.push(node);
             if let Node::Element(_, content) = node {

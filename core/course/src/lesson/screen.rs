@@ -189,7 +189,8 @@ impl Screen {
 
     /// Divides the correct servers into the camps of a choice.
     fn divide(&self, scenario: &mut Scenario, choice: usize) -> Option<()> {
-        let (addressed, servers) = (self.addressed(scenario), scenario.servers());
+        let addressed = self.addressed(scenario);
+        let servers = scenario.servers();
         let traitor = scenario.script.iter().find(|action| is_two_faced(action))?;
         let traitor = traitor.args.node("node").filter(|node| node.0 < servers)?;
         if scenario.clients() != 2 || !(1..=MAX_CHOICES).contains(&addressed.len()) {

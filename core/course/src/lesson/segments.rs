@@ -33,15 +33,17 @@ const LISTS: [&str; 3] = ["names", "request_names", "verdicts"];
 
 /// The text with each segment replaced by what `translate` returns for it.
 pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String {
-    let (mut result, mut done) = (String::new(), 0);
+    let mut result = String::new();
+    let mut done = 0;
     for (range, is_field) in segments(text) {
         let source = &text[range.clone()];
         let lines = source
             .lines()
             .map(|line| line.trim_start_matches([' ', '>']));
-        let english = match is_field {
-            true => source.trim_matches('"').into(),
-            false => lines.collect::<Vec<_>>().join(" "),
+        let english = if is_field {
+            source.trim_matches('"').into()
+        } else {
+            lines.collect::<Vec<_>>().join(" ")
         };
         if !english.contains(char::is_alphabetic) {
             continue;
@@ -49,9 +51,10 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
         let translation = translate(&english);
         if translation != english {
             result += &text[done..range.start];
-            result += &match is_field {
-                true => format!("'{}'", translation.replace('\'', "''")),
-                false => translation,
+            result += &if is_field {
+                format!("'{}'", translation.replace('\'', "''"))
+            } else {
+                translation
             };
             done = range.end;
         }
@@ -61,7 +64,8 @@ pub(crate) fn replaced(text: &str, translate: &dyn Fn(&str) -> String) -> String
 
 /// Where the segments are, in order, and whether each is the value of a field.
 fn segments(text: &str) -> Vec<(Range<usize>, bool)> {
-    let (mut found, mut open) = (Vec::new(), None::<Range<usize>>);
+    let mut found = Vec::new();
+    let mut open = None::<Range<usize>>;
     let mut in_block = false;
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
         match event {
@@ -95,7 +99,8 @@ fn fields(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>>
         let start = end;
         end += line.len();
         let (key, value) = line.trim_end().split_once(": ").unwrap_or_default();
-        let (mut from, key) = (start + key.len() + 2, key.trim_start_matches([' ', '-']));
+        let mut from = start + key.len() + 2;
+        let key = key.trim_start_matches([' ', '-']);
         let mut found = Vec::from_iter(FIELDS.contains(&key).then_some(from..from + value.len()));
         if LISTS.contains(&key) && value.starts_with('[') {
             from += 1;

@@ -15,9 +15,10 @@ pub(crate) fn unless_short<T>(
 ) -> Result<T, SourceError> {
     let before = shortages();
     let result = work();
-    match shortages() == before {
-        true => result,
-        false => Err(Problem::new("", t(MESSAGE)).into()),
+    if shortages() == before {
+        result
+    } else {
+        Err(Problem::new("", t(MESSAGE)).into())
     }
 }
 

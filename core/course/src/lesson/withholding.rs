@@ -104,7 +104,9 @@ pub(crate) fn without_key(text: &str, lesson: Option<&Lesson>) -> Result<String,
 impl<'a> Source<'a> {
     fn new(text: &'a str, parser: Parser<'a>) -> Self {
         let ends: Vec<usize> = text.match_indices('\n').map(|it| it.0).collect();
-        let (mut blocks, mut depth, mut line) = (BTreeMap::<_, Vec<_>>::new(), 0, 0);
+        let mut blocks = BTreeMap::<_, Vec<_>>::new();
+        let mut depth = 0;
+        let mut line = 0;
         for (event, range) in parser.into_offset_iter() {
             if depth == 0 {
                 line = 1 + ends.partition_point(|end| *end < range.start);
@@ -175,7 +177,9 @@ impl<'a> Source<'a> {
 
     /// The first paragraph of each option, unmarked. An empty comment ends any list before them.
     fn options(&self, line: usize) -> String {
-        let (mut list, mut start, mut depth) = (String::from("<!-- -->\n"), None, 0);
+        let mut list = String::from("<!-- -->\n");
+        let mut start = None;
+        let mut depth = 0;
         for (event, range) in &self.blocks[&line] {
             depth += i32::from(*event == Event::Start(Tag::Item))
                 - i32::from(*event == Event::End(TagEnd::Item));
@@ -212,7 +216,8 @@ impl<'a> Source<'a> {
 fn run_block(info: &str, text: &str) -> String {
     let read = |lines: &[&str]| Fragment::fields(&lines.join("\n"), 1).ok().map(document);
     let mut lines: Vec<&str> = text.lines().collect();
-    let (original, is_json) = (read(&lines), text.trim_start().starts_with(['{', '/']));
+    let original = read(&lines);
+    let is_json = text.trim_start().starts_with(['{', '/']);
     for (index, line) in text.lines().enumerate() {
         let slashes = line.match_indices("//").filter(|_| is_json);
         // A sign begins a comment if the run is the same without the rest of its line.
@@ -338,9 +343,10 @@ fn task_block(mut fields: Fragment, task: &Task, question: &str) -> String {
             figures.insert(0, format!("\n  {}: {query}", Value::from(name)));
         }
     }
-    match figures.is_empty() {
-        true => kept,
-        false => format!("{kept}\nfigures:{}", figures.concat()),
+    if figures.is_empty() {
+        kept
+    } else {
+        format!("{kept}\nfigures:{}", figures.concat())
     }
 }
 

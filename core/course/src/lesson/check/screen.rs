@@ -13,7 +13,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
         screen: &Screen,
         given: &Scenario,
     ) -> Result<(), SourceError> {
-        let (step, mut reached) = (self.step, Vec::new());
+        let step = self.step;
+        let mut reached = Vec::new();
         for choice in 0..screen.choice_count(given) {
             let scenarios = step.scenarios_of_choice(choice)?.into_iter();
             let scenarios: Vec<_> = scenarios.map(|scenario| self.reseeded(scenario)).collect();
@@ -29,14 +30,16 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                 errors.push(step.at.refuse(message));
             }
             for mut error in errors {
-                let (choice, problem) = (screen.described(given, choice), &error.problem.message);
-                error.problem.message = match choice.is_empty() {
-                    true => problem.clone(),
-                    false => t!(
+                let choice = screen.described(given, choice);
+                let problem = &error.problem.message;
+                error.problem.message = if choice.is_empty() {
+                    problem.clone()
+                } else {
+                    t!(
                         "with the choice {choice}: {problem}",
                         choice = quoted(&choice),
                         problem
-                    ),
+                    )
                 };
                 self.fail(error);
             }
@@ -48,9 +51,10 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
                     "a second run and \"choices: camps\" need the cards, which cannot show this step's system, faults or number of servers"
                 );
                 // Without cards, only the first choice of camps can be played.
-                match step.beside().is_some() || screen.is_required {
-                    true => self.fail(step.at.refuse(message)),
-                    false => self.warn(step.at, message),
+                if step.beside().is_some() || screen.is_required {
+                    self.fail(step.at.refuse(message))
+                } else {
+                    self.warn(step.at, message)
                 }
             } else if !screen.details.is_empty() {
                 self.warn(step.at, t!(
@@ -59,7 +63,8 @@ impl<R: AsyncFnMut(&mut Evaluation)> Checker<'_, R> {
             }
         }
         for (index, result) in screen.results.iter().enumerate() {
-            let (at, message) = (result.when.at(), t!("no choice leads to this result"));
+            let at = result.when.at();
+            let message = t!("no choice leads to this result");
             match reached.contains(&index) {
                 true => {}
                 false if index == 0 && screen.is_required => self.fail(at.refuse(message)),

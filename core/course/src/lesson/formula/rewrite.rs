@@ -23,7 +23,8 @@ pub(super) fn commands(mut latex: &str) -> impl Iterator<Item = &str> + Clone {
 /// Splits off a leading group in braces, and returns its content and the rest.
 pub(super) fn split_group(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start().strip_prefix('{')?;
-    let (mut depth, mut is_escaped) = (0_usize, false);
+    let mut depth = 0_usize;
+    let mut is_escaped = false;
     for (offset, byte) in text.bytes().enumerate() {
         match byte {
             _ if is_escaped => {}
@@ -85,7 +86,8 @@ pub(super) fn text(source: &str) -> Result<String, String> {
     if source == "&nbsp;" {
         return Ok(SPACE.into());
     }
-    let (mut result, mut rest) = (String::new(), source);
+    let mut result = String::new();
+    let mut rest = source;
     while let Some(offset) = rest.find(['\\', '~', '{', '}', '$']) {
         result += &rest[..offset];
         let sign = &rest[offset..=offset];

@@ -9,9 +9,11 @@ const MAX_PASSES: usize = 6;
 /// emphasis stay the same; and the offsets of the formulas in first-level headings, which are
 /// masked too, because a file's identifier may derive from its title.
 pub(crate) fn masked(text: &str, options: Options) -> (String, Vec<usize>) {
-    let (mut masked, mut in_titles) = (text.to_owned(), Vec::new());
+    let mut masked = text.to_owned();
+    let mut in_titles = Vec::new();
     for _ in 0..if text.contains('$') { MAX_PASSES } else { 0 } {
-        let (mut signs, mut in_title) = (Vec::new(), false);
+        let mut signs = Vec::new();
+        let mut in_title = false;
         for (event, range) in Parser::new_ext(&masked, options).into_offset_iter() {
             match event {
                 Event::Start(Tag::Heading { level, .. }) => in_title = level == HeadingLevel::H1,

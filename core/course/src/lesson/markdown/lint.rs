@@ -6,7 +6,9 @@ use std::ops::Range;
 
 /// The warnings about a file, each with its offset.
 pub(super) fn warnings(text: &str, options: Options) -> Vec<(usize, &'static str)> {
-    let (mut found, mut columns, mut verbatim) = (Vec::new(), 0, false);
+    let mut found = Vec::new();
+    let mut columns = 0;
+    let mut verbatim = false;
     for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
         let source = &text[range.clone()];
         let mut warn = |message| found.push((range.start, message));

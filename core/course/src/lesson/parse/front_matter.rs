@@ -78,7 +78,8 @@ impl FrontMatter {
             let field = fields.take(key);
             field.map(|it| it.text().map(String::from)).transpose()
         };
-        let (mut title, summary) = (text("title")?, text("summary")?);
+        let mut title = text("title")?;
+        let summary = text("summary")?;
         let mut name = title.clone();
         if let Some((_, Block::Heading(heading))) = blocks.first()
             && heading.level == 1
@@ -124,7 +125,8 @@ fn unknown_fields(
         kind, "id", "title", "summary", "minutes", "topics", "language", "lang", "author", "date",
         "license",
     ];
-    let (mut rest, mut warnings) = (FrontMatter::fields(blocks)?, Vec::new());
+    let mut rest = FrontMatter::fields(blocks)?;
+    let mut warnings = Vec::new();
     for key in SITE_FIELDS {
         rest.take(key);
     }
@@ -165,13 +167,14 @@ fn language_tag(text: &str) -> Option<String> {
 pub(super) fn identifier(text: &str, at: Position) -> Result<String, SourceError> {
     let fits = |sign: char| sign.is_alphanumeric() || matches!(sign, '-' | '_' | '.');
     let starts = text.starts_with(char::is_alphanumeric);
-    match starts && text.chars().all(fits) && text.chars().count() <= MAX_LETTERS {
-        true => Ok(text.into()),
-        false => Err(at.refuse(t!(
+    if starts && text.chars().all(fits) && text.chars().count() <= MAX_LETTERS {
+        Ok(text.into())
+    } else {
+        Err(at.refuse(t!(
             "{text} cannot be an identifier: use up to {most} letters, digits and hyphens",
             text = quoted(&clipped(text)),
             most = MAX_LETTERS
-        ))),
+        )))
     }
 }
 
@@ -179,13 +182,14 @@ pub(super) fn identifier(text: &str, at: Position) -> Result<String, SourceError
 fn slug(title: &str) -> String {
     let words = title.split(|sign: char| !sign.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    match words.is_empty() {
-        true => "lesson".into(),
-        false => words
+    if words.is_empty() {
+        "lesson".into()
+    } else {
+        words
             .join("-")
             .to_lowercase()
             .chars()
             .take(MAX_LETTERS)
-            .collect(),
+            .collect()
     }
 }

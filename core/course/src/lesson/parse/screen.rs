@@ -77,9 +77,10 @@ fn choices(field: Option<Fragment>, prompt: &str) -> Result<Choices, SourceError
         let mut fields = item.object()?;
         fields.only(&["prompt", "choices"])?;
         let listed = few(fields.take("choices"))?;
-        match listed.is_empty() {
-            true => Err(fields.refuse(t!("this row needs \"choices\""))),
-            false => row(text(fields.take("prompt"))?, listed),
+        if listed.is_empty() {
+            Err(fields.refuse(t!("this row needs \"choices\"")))
+        } else {
+            row(text(fields.take("prompt"))?, listed)
         }
     });
     rows.collect::<Result<_, _>>().map(Choices::Listed)
@@ -89,9 +90,10 @@ fn row(prompt: String, listed: Vec<Fragment>) -> Result<Row, SourceError> {
     let choice = |item: Fragment| {
         let mut changes = item.object()?;
         let label = text(changes.take("label"))?;
-        match label.is_empty() {
-            true => Err(changes.refuse(t!("this choice needs a \"label\""))),
-            false => Ok((label, Rc::new(changes))),
+        if label.is_empty() {
+            Err(changes.refuse(t!("this choice needs a \"label\"")))
+        } else {
+            Ok((label, Rc::new(changes)))
         }
     };
     let entries = listed.into_iter().map(choice).collect::<Result<_, _>>()?;
@@ -100,7 +102,8 @@ fn row(prompt: String, listed: Vec<Fragment>) -> Result<Row, SourceError> {
 
 /// A result's words for each of two shown runs, and whether `failed` names that run.
 fn verdicts(fields: &mut Fragment, step: &Step) -> Result<Vec<(String, bool)>, SourceError> {
-    let (words, failed) = (items(fields.take("verdicts")), items(fields.take("failed")));
+    let words = items(fields.take("verdicts"));
+    let failed = items(fields.take("failed"));
     if words.is_empty() && failed.is_empty() {
         return Ok(Vec::new());
     }
@@ -139,12 +142,13 @@ fn results(field: Option<Fragment>, step: &Step) -> Result<Vec<Ending>, SourceEr
     };
     let results = few(field)?.into_iter().map(ending);
     let results = results.collect::<Result<Vec<_>, SourceError>>()?;
-    match screen::items(&step.explanation).len() == results.len() && step.explanation.0.len() == 1 {
-        true => Ok(results),
-        false => Err(at.refuse(t!(
+    if screen::items(&step.explanation).len() == results.len() && step.explanation.0.len() == 1 {
+        Ok(results)
+    } else {
+        Err(at.refuse(t!(
             "the explanation must be one list, with an item for each of the {count} results",
             count = results.len()
-        ))),
+        )))
     }
 }
 

@@ -203,12 +203,13 @@ fn conditions(
 ) -> Result<Vec<Query>, SourceError> {
     let at = answer.as_ref().map_or(at, Fragment::at);
     let conditions = queries(answer)?;
-    match conditions.len() == options.len() {
-        true => Ok(conditions),
-        false => Err(at.refuse(t!(
+    if conditions.len() == options.len() {
+        Ok(conditions)
+    } else {
+        Err(at.refuse(t!(
             "with personal seeds, \"answer\" must list one condition for each of the {count} options",
             count = options.len()
-        ))),
+        )))
     }
 }
 
@@ -221,13 +222,14 @@ fn task(
         return choice(at, options, 1);
     }
     if let Some(answer) = fields.take("answer") {
-        return Ok(match answer.name(&["own-words"]).is_ok() {
-            true => Task::OwnWords,
-            false => Task::Number(Number {
+        return Ok(if answer.name(&["own-words"]).is_ok() {
+            Task::OwnWords
+        } else {
+            Task::Number(Number {
                 answer: query(&answer)?,
                 tolerance: tolerance(fields.take("tolerance"))?,
                 unit: text(fields.take("unit"))?,
-            }),
+            })
         });
     }
     let needs_run = |field: &Fragment| {
@@ -329,7 +331,8 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
         None => vec![Allowed::Settings],
     };
     let mut whole = |key| fields.take(key).map(|it| it.whole(u32::MAX)).transpose();
-    let (max_faults, test_at_ms) = (whole("max_faults")?, whole("test_at_ms")?);
+    let max_faults = whole("max_faults")?;
+    let test_at_ms = whole("test_at_ms")?;
     let is_lab = allowed.contains(&Allowed::Code);
     let has_services = allowed.contains(&Allowed::Services);
     if has_services && !is_lab {
@@ -344,9 +347,10 @@ fn goal(conditions: Fragment, fields: &mut Fragment, run: &Run) -> Result<Goal, 
             "in a lab only the program changes, and the tests are the step's runs"
         )));
     }
-    let (search_runs, given) = match is_lab {
-        true => lab(fields, &conditions)?,
-        false => (0, Vec::new()),
+    let (search_runs, given) = if is_lab {
+        lab(fields, &conditions)?
+    } else {
+        (0, Vec::new())
     };
     let pauses = is_lab.then(|| fields.take("pauses")).flatten();
     let pauses = pauses.map(|field| field.name(&["true", "false"]));
@@ -498,9 +502,10 @@ fn queries(field: Option<Fragment>) -> Result<Vec<Query>, SourceError> {
 }
 
 fn limited<T>(at: Position, list: Vec<T>) -> Result<Vec<T>, SourceError> {
-    match list.len() > MAX_QUERIES {
-        true => Err(at.refuse(t!("has more than {most} entries", most = MAX_QUERIES))),
-        false => Ok(list),
+    if list.len() > MAX_QUERIES {
+        Err(at.refuse(t!("has more than {most} entries", most = MAX_QUERIES)))
+    } else {
+        Ok(list)
     }
 }
 
@@ -510,7 +515,8 @@ pub(super) fn query(field: &Fragment) -> Result<Query, SourceError> {
 
 fn view(field: Option<Fragment>) -> Result<Option<View>, SourceError> {
     let view = |field: Fragment| {
-        let (name, at) = (field.text()?.to_ascii_lowercase(), field.at());
+        let name = field.text()?.to_ascii_lowercase();
+        let at = field.at();
         Ok(View { name, at })
     };
     field.map(view).transpose()

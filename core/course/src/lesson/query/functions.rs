@@ -116,7 +116,8 @@ fn pick<'a>(
 fn extreme<'a>(call: &Context<'_, 'a>, sign: f64) -> Result<Value<'a>, String> {
     let value = call.value(0)?;
     let (run, list) = value.events()?;
-    let (world, field) = (call.scope.world(run)?, events::field_named(call.word(1)?)?);
+    let world = call.scope.world(run)?;
+    let field = events::field_named(call.word(1)?)?;
     let mut best: Option<(f64, &Event)> = None;
     for event in list {
         if let Some(number) = events::field(world, event, field).number()?

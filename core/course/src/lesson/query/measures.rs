@@ -16,7 +16,8 @@ use quorumscope_export::report::without_outcome;
 
 pub(super) const ALL: &[Function] = &[
     function("holds", 0..=MANY, |call| {
-        let (named, properties) = (properties(call)?, call.world()?.properties());
+        let named = properties(call)?;
+        let properties = call.world()?.properties();
         let mut chosen = properties
             .iter()
             .filter(|property| named.contains(&property.promise.name));
@@ -28,11 +29,12 @@ pub(super) const ALL: &[Function] = &[
         let kinds: Vec<_> = world.kinds().iter().map(|kind| kind.name).collect();
         let count = call.call.arguments.len();
         // A program may never send a type that the query names.
-        let named: Vec<&str> = match count > 0 && world.scenario().spec.is_programmable() {
-            true => (0..count)
+        let named: Vec<&str> = if count > 0 && world.scenario().spec.is_programmable() {
+            (0..count)
                 .map(|index| call.word(index))
-                .collect::<Result<_, _>>()?,
-            false => named_or_all(call, text!("message type"), &kinds)?,
+                .collect::<Result<_, _>>()?
+        } else {
+            named_or_all(call, text!("message type"), &kinds)?
         };
         let sent = kinds.iter().zip(&world.stats().sent);
         let sent = sent.filter(|(kind, _)| named.contains(kind));
@@ -42,9 +44,12 @@ pub(super) const ALL: &[Function] = &[
         let known: Vec<_> = actions::names().collect();
         let named = call.names(text!("action"), &known)?;
         let script = call.world()?.scenario().script.iter();
-        let counted = script.filter(|action| match named.is_empty() {
-            true => action.fault.family != Family::Control,
-            false => named.contains(&action.fault.name),
+        let counted = script.filter(|action| {
+            if named.is_empty() {
+                action.fault.family != Family::Control
+            } else {
+                named.contains(&action.fault.name)
+            }
         });
         Ok(Value::count(counted.count()))
     }),
@@ -99,7 +104,8 @@ pub(super) const ALL: &[Function] = &[
             .into())
     }),
     function("crashes_of", 1..=2, |call| {
-        let (world, first) = (call.world()?, call.number(0)?.unwrap_or(0.0));
+        let world = call.world()?;
+        let first = call.number(0)?.unwrap_or(0.0);
         let nodes = first as u16..=call.number(1)?.unwrap_or(first) as u16;
         let nodes = (0..world.scenario().total_nodes()).filter(|node| nodes.contains(node));
         Ok(nodes
@@ -122,7 +128,8 @@ fn nodes(world: &dyn World) -> impl Iterator<Item = NodeId> {
 
 /// The events that violate some properties; the last event for one that is judged at the end.
 fn violations<'a>(call: &Context<'_, 'a>) -> Result<Value<'a>, String> {
-    let (named, world) = (properties(call)?, call.world()?);
+    let named = properties(call)?;
+    let world = call.world()?;
     let fails = |status: &PropertyStatus| named.contains(&status.promise.name) && !status.holds();
     let events = finding::events(world);
     let violations = events.iter().filter(|event| match event.kind {
@@ -160,7 +167,9 @@ fn named_or_all(
 
 /// The fraction of a run in which at least `least` of some nodes were up despite random crashes.
 fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>) -> f64 {
-    let (mut up, mut since, mut total) = (nodes.len(), 0, 0);
+    let mut up = nodes.len();
+    let mut since = 0;
+    let mut total = 0;
     for event in finding::events(world)
         .iter()
         .filter(|event| nodes.contains(&event.node.0))
@@ -184,7 +193,8 @@ fn uptime(world: &dyn World, least: usize, nodes: std::ops::RangeInclusive<u16>)
 /// The values at a dotted path of a document, in which `*` stands for every item of a list.
 fn at_path<'a>(document: &serde_json::Value, path: &str) -> Result<Value<'a>, String> {
     use serde_json::Value as Json;
-    let (mut found, mut in_list) = (vec![document], false);
+    let mut found = vec![document];
+    let mut in_list = false;
     for key in path.split('.') {
         in_list |= found.iter().any(|value| value.is_array());
         let inner = found

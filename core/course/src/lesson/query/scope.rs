@@ -154,9 +154,10 @@ impl<'a> Scope<'a> {
     fn visit(&self, run: usize) -> Result<(), String> {
         let events = self.runs.get(run).map_or(0, |(_, world)| world.events());
         self.visited.set(self.visited.get() + events);
-        match self.visited.get() > MAX_VISITED {
-            true => Err(t!("the step's queries are too many for so long a run: name what repeats under \"figures\", or shorten the run").into()),
-            false => Ok(()),
+        if self.visited.get() > MAX_VISITED {
+            Err(t!("the step's queries are too many for so long a run: name what repeats under \"figures\", or shorten the run").into())
+        } else {
+            Ok(())
         }
     }
 
@@ -235,12 +236,13 @@ impl<'a> Scope<'a> {
         let mut known: Vec<_> = metrics.iter().map(|metric| metric.name).collect();
         known.extend(measures::ALL.iter().chain(functions::ALL).map(|it| it.name));
         known.extend(events::TYPES);
-        Err(match name.contains('-') {
-            true => t!(
+        Err(if name.contains('-') {
+            t!(
                 "{name} is unknown; to subtract, put spaces around the minus sign",
                 name = quoted(&clipped(name))
-            ),
-            false => unknown(text!("name"), name, &known),
+            )
+        } else {
+            unknown(text!("name"), name, &known)
         })
     }
 }
@@ -248,13 +250,14 @@ impl<'a> Scope<'a> {
 impl<'a> Context<'_, 'a> {
     fn expect_arguments(&self, counts: &std::ops::RangeInclusive<usize>) -> Result<(), String> {
         let count = self.call.arguments.len();
-        match counts.contains(&count) {
-            true => Ok(()),
-            false => Err(t!(
+        if counts.contains(&count) {
+            Ok(())
+        } else {
+            Err(t!(
                 "{name} cannot take {count:one argument|# arguments}",
                 name = quoted(&self.call.name),
                 count
-            )),
+            ))
         }
     }
 

@@ -203,9 +203,10 @@ impl<'a> Parser<'a> {
     }
 
     fn expect(&mut self, token: &str) -> Result<(), String> {
-        match self.eat(token) {
-            true => Ok(()),
-            false => Err(self.unexpected()),
+        if self.eat(token) {
+            Ok(())
+        } else {
+            Err(self.unexpected())
         }
     }
 

@@ -24,9 +24,10 @@ pub(in crate::lesson) enum Value<'a> {
 
 impl From<f64> for Value<'_> {
     fn from(number: f64) -> Self {
-        match number.is_finite() {
-            true => Self::Number(number),
-            false => Self::Missing,
+        if number.is_finite() {
+            Self::Number(number)
+        } else {
+            Self::Missing
         }
     }
 }
@@ -148,7 +149,8 @@ impl<'a> Value<'a> {
 
     /// The events of both, if both are events of the same run.
     fn union(&self, other: &Self) -> Option<Self> {
-        let ((run, one), (same, other)) = (self.events().ok()?, other.events().ok()?);
+        let (run, one) = self.events().ok()?;
+        let (same, other) = other.events().ok()?;
         let mut all = [one, other].concat();
         // The stable sort merges the two sorted halves in linear time.
         all.sort_by_key(|event| event.id);

@@ -39,7 +39,8 @@ pub(super) fn judge(
     worlds: &[&dyn World],
     index: usize,
 ) -> Result<Option<Cause>, SourceError> {
-    let (world, mut runs) = (worlds[index], worlds.to_vec());
+    let world = worlds[index];
+    let mut runs = worlds.to_vec();
     runs[0] = world;
     let Some(unmet) = goal.unmet(&scope(step, &runs)?)? else {
         return Ok(None);
@@ -59,9 +60,10 @@ pub(super) fn judge(
             .iter()
             .any(|condition| condition.requires(name))
     };
-    let violation = match goal.needs_violation() {
-        true => first_violation_of(world, is_required).or_else(|| missing_violation(goal, world)),
-        false => first_violation(world),
+    let violation = if goal.needs_violation() {
+        first_violation_of(world, is_required).or_else(|| missing_violation(goal, world))
+    } else {
+        first_violation(world)
     };
     let description = match unsent_type(&condition, world) {
         Some(message_name) => t!(

@@ -197,7 +197,8 @@ impl Feedback {
         let Some((failure, shrinking)) = &mut self.shrinking else {
             return false;
         };
-        let (mut cause, events) = (None, shrinking.events());
+        let mut cause = None;
+        let events = shrinking.events();
         let mut on_smaller = |world: &dyn World| cause = first_violation(world);
         let Poll::Ready(has_more) = shrinking.advance(&mut on_smaller) else {
             return false;
