@@ -100,9 +100,10 @@ impl Progress {
     pub fn record_words(&mut self, step: &str, words: &str) {
         self.words
             .insert(step.into(), words.chars().take(WORDS).collect());
-        match words.trim().is_empty() {
-            true => drop(self.steps.remove(step)),
-            false => (self.record(step).first, self.record(step).tries) = (Some(0), 1),
+        if words.trim().is_empty() {
+            drop(self.steps.remove(step))
+        } else {
+            (self.record(step).first, self.record(step).tries) = (Some(0), 1);
         }
     }
 
@@ -256,9 +257,10 @@ fn entries(field: Option<Field<'_>>) -> Result<Vec<(String, Field<'_>)>, Problem
 
 fn text(field: &Field<'_>, most: usize) -> Result<String, Problem> {
     let text = field.text()?;
-    match text.chars().count() > most {
-        true => Err(field.refuse(t!("has more than {most} letters", most))),
-        false => Ok(text.into()),
+    if text.chars().count() > most {
+        Err(field.refuse(t!("has more than {most} letters", most)))
+    } else {
+        Ok(text.into())
     }
 }
 

@@ -97,7 +97,8 @@ struct Indexed {
 impl Indexed {
     fn new(entry: Entry) -> Self {
         let (title, text) = entry.texts();
-        let (mut names, mut texts) = (entry.names(), vec![title, t(title), text, t(text)]);
+        let mut names = entry.names();
+        let mut texts = vec![title, t(title), text, t(text)];
         // In English, a text and its translation are equal.
         names.dedup();
         texts.dedup();
@@ -178,8 +179,10 @@ impl Phrase {
 }
 
 fn of_name(query: &Phrase, name: &Phrase) -> Option<Match> {
-    let (asked, whole) = (&query.joined, &name.joined);
-    let (query, name) = (&query.words, &name.words);
+    let asked = &query.joined;
+    let whole = &name.joined;
+    let query = &query.words;
+    let name = &name.words;
     let each = |fits: fn(&str, &str) -> bool| {
         let has = |word: &String| name.iter().any(|own| fits(own, word));
         query.iter().all(has)

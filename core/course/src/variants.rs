@@ -74,7 +74,8 @@ impl Variants {
             course: self.keyword.clone(),
             ..Progress::default()
         };
-        let (mut cells, mut failures) = (Vec::new(), Vec::new());
+        let mut cells = Vec::new();
+        let mut failures = Vec::new();
         for step in &self.questions {
             let known = self.shared.get(&step.name).cloned();
             match known.map_or_else(|| answer(step, progress.seed(&step.name)), Ok) {

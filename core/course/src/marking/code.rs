@@ -150,9 +150,10 @@ impl Marker {
         engine: &str,
     ) -> Finding {
         let Some(step) = self.step(name) else {
-            return match library::was_numbered(name) {
-                true => Finding::Claimed,
-                false => Finding::Unknown,
+            return if library::was_numbered(name) {
+                Finding::Claimed
+            } else {
+                Finding::Unknown
             };
         };
         self.check_step(&step, progress, name, record, engine)

@@ -120,9 +120,10 @@ fn about(
     let text = |prose: &Prose| json!({ language: prose.plain(&Figures::default()) });
     let mut definition = json!({ "type": INTERACTION, "name": { language: lesson.title },
         "description": text(&step.question), "interactionType": "other" });
-    let mut result = match step.withheld {
-        true => json!({}),
-        false => json!({ "success": record.right }),
+    let mut result = if step.withheld {
+        json!({})
+    } else {
+        json!({ "success": record.right })
     };
     let typed = progress.typed(&step.name);
     match (&step.task, record.first) {

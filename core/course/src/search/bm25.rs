@@ -62,9 +62,12 @@ impl Index {
     pub(super) fn word(&self, stems: &[String], terms: &[&String]) -> Option<Word> {
         let is_known = !terms.is_empty() || stems.iter().any(|stem| self.has(stem));
         // The stemmer leaves "fails" and "failure" two letters apart.
-        let is_similar = |own: &str, stem: &str| match is_known {
-            true => stem.len() > 3 && own.len() <= stem.len() + 2 && own.starts_with(stem),
-            false => own.starts_with(stem) || is_typo(own, stem),
+        let is_similar = |own: &str, stem: &str| {
+            if is_known {
+                stem.len() > 3 && own.len() <= stem.len() + 2 && own.starts_with(stem)
+            } else {
+                own.starts_with(stem) || is_typo(own, stem)
+            }
         };
         let mut fits = vec![0.0; self.count];
         for (own, list) in &self.postings {

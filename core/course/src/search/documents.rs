@@ -138,10 +138,8 @@ impl Document {
             Entry::System(system) | Entry::Setting(system, _) => (vec![title], "", Some(system)),
             Entry::Chapter(_) => (vec![title], "", None),
         };
-        let (names, text) = (
-            analyzer.in_both(names),
-            analyzer.in_both([description]).concat(),
-        );
+        let names = analyzer.in_both(names);
+        let text = analyzer.in_both([description]).concat();
         let systems = system.map_or_else(
             || systems.mentioned_in(&names.concat()),
             |system| vec![system.name],
@@ -184,10 +182,8 @@ impl Document {
         analyzer: &Analyzer,
         systems: &SystemNames,
     ) -> Self {
-        let (names, keywords) = (
-            analyzer.in_both([question.asks]),
-            analyzer.in_both([question.keywords]).concat(),
-        );
+        let names = analyzer.in_both([question.asks]);
+        let keywords = analyzer.in_both([question.keywords]).concat();
         let systems = systems.mentioned_in(&[names.concat(), keywords.clone()].concat());
         Self {
             keywords,

@@ -265,16 +265,14 @@ impl Catalogue {
     fn parse(&self, text: &str) -> Query {
         let analyzer = &self.analyzer;
         let stems = |word: &str| [analyzer.english, analyzer.own].map(|stemmer| stemmer.stem(word));
-        let (mut query, mut rest) = (
-            Query {
-                stems: Vec::new(),
-                words: Vec::new(),
-                stop_words: analyzer.stop_words_in(text),
-                systems: Vec::new(),
-                wording: self.wording(text),
-            },
-            &self.words(text)[..],
-        );
+        let mut query = Query {
+            stems: Vec::new(),
+            words: Vec::new(),
+            stop_words: analyzer.stop_words_in(text),
+            systems: Vec::new(),
+            wording: self.wording(text),
+        };
+        let mut rest = &self.words(text)[..];
         while let [first, ..] = rest {
             // "Map reduce" is "MapReduce".
             let joined = rest
@@ -322,7 +320,8 @@ impl Catalogue {
     }
 
     fn find(&self, text: &str, on_screen: Option<&str>) -> Vec<Hit> {
-        let (query, phrase) = (self.parse(text), Phrase::new(text));
+        let query = self.parse(text);
+        let phrase = Phrase::new(text);
         let scored = self
             .documents
             .iter()

@@ -57,9 +57,10 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
         for mark in &student.marks {
             if let Some(run) = run_of(student, &mark.step) {
                 let runs = steps.entry(mark.step.clone()).or_default();
-                let run = match marker.step(&mark.step).is_some_and(|step| step.is_lab()) {
-                    true => format!("{:?}", program(&run)),
-                    false => run.canonical().to_string(),
+                let run = if marker.step(&mark.step).is_some_and(|step| step.is_lab()) {
+                    format!("{:?}", program(&run))
+                } else {
+                    run.canonical().to_string()
                 };
                 runs.entry(run).or_default().push(index);
             }
@@ -74,9 +75,12 @@ pub(super) fn flag_runs(students: &mut [Student], marker: &mut Marker) -> Vec<Sh
         for group in runs.into_values().filter(|group| group.len() > 1) {
             let members: Vec<&Student> = group.iter().map(|index| &students[*index]).collect();
             if is_suspect(&step, &name, &members, class) {
-                flag_group(students, &group, |by| match step.is_lab() {
-                    true => Flag::SameProgram(name.clone(), by),
-                    false => Flag::SameRun(name.clone(), by),
+                flag_group(students, &group, |by| {
+                    if step.is_lab() {
+                        Flag::SameProgram(name.clone(), by)
+                    } else {
+                        Flag::SameRun(name.clone(), by)
+                    }
                 });
                 shared.push(SharedRun {
                     step: name.clone(),

@@ -77,9 +77,10 @@ impl<'a> Row<'a> {
     /// whether the row has an id of the same form, since another kind of id proves nothing.
     fn has_other_author(&self) -> bool {
         let shape = |id: &str| id.replace(|sign: char| sign.is_ascii_digit(), "0");
-        match self.listed_name().is_empty() || self.typed.name.is_empty() {
-            true => (self.listed.iter()).any(|(_, id)| shape(id) == shape(&self.id)),
-            false => !self.has_own_name(),
+        if self.listed_name().is_empty() || self.typed.name.is_empty() {
+            (self.listed.iter()).any(|(_, id)| shape(id) == shape(&self.id))
+        } else {
+            !self.has_own_name()
         }
     }
 }

@@ -87,15 +87,16 @@ impl Gradebook {
 
     /// The notes on low marks that are not the student's failure.
     fn review_notes(&self) -> impl Iterator<Item = String> {
-        let versions = self.names(Student::has_other_version).map(|some| match self.imports_other_versions {
-            true => t!(
+        let versions = self.names(Student::has_other_version).map(|some| if self.imports_other_versions {
+            t!(
                 "A step that was made by another version earns no point, although it may have passed then: {some}.",
                 some
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "Left out of the gradebook until you decide, because a step that fails now was made by another version and may have passed then: {some}.",
                 some
-            ),
+            )
         });
         let is_changed = |flag: &Flag| matches!(flag, Flag::LessonChanged(_));
         let edits = self.names(|it| it.flags.iter().any(is_changed)).map(|some| {
@@ -115,7 +116,8 @@ t!("The lesson has changed since these students answered. Mark them with the ear
     /// The students who get a row.
     #[must_use]
     pub fn imported(&self, lms: Lms) -> Vec<&Student> {
-        let (students, fits) = (self.students.iter(), self.fits(lms));
+        let students = self.students.iter();
+        let fits = self.fits(lms);
         students
             .filter(|student| self.has_points(student) && fits(student))
             .filter(|student| lms != Lms::MoodleWorksheet || !self.keeps_grade(student))

@@ -70,7 +70,7 @@ impl Marking {
                         _ => (Finding::OtherVersion, None),
                     }
                 }
-                _ => self.judge((&held, engine), (name, record), finding, &mut flags),
+                _ => self.judge(&held, engine, name, record, finding, &mut flags),
             };
             marks.push(Mark {
                 step: name.clone(),
@@ -94,8 +94,10 @@ impl Marking {
     /// A step's finding, and whether it earns its point; adds its flags.
     fn judge(
         &mut self,
-        (progress, engine): (&Progress, &str),
-        (name, record): (&str, &Record),
+        progress: &Progress,
+        engine: &str,
+        name: &str,
+        record: &Record,
         finding: Finding,
         flags: &mut Vec<Flag>,
     ) -> (Finding, Option<bool>) {

@@ -93,7 +93,8 @@ fn fit(words: &[String], full: &[String], may_be_short: bool) -> bool {
     let is_edge = |at: usize| is_run_together || edges.contains(&at);
     let mut longest_first: Vec<&String> = words.iter().collect();
     longest_first.sort_by_key(|word| std::cmp::Reverse(word.len()));
-    let (mut taken, mut placed) = (vec![false; text.len()], 0);
+    let mut taken = vec![false; text.len()];
+    let mut placed = 0;
     for word in longest_first {
         let is_place = |at: &usize| {
             text[*at..].starts_with(word.as_str())

@@ -15,7 +15,8 @@ impl Gradebook {
     /// also where letter case is ignored, and ends in `.js`, `.mjs`, `.cjs` or `.json`.
     #[must_use]
     pub fn programs(&self) -> Vec<(String, String)> {
-        let (mut files, mut taken) = (Vec::new(), BTreeSet::new());
+        let mut files = Vec::new();
+        let mut taken = BTreeSet::new();
         for student in &self.students {
             for (step, run) in self.runs_of(student) {
                 let Some(program) = link::decode(run).ok().and_then(|(run, _)| run.code()) else {
@@ -90,15 +91,17 @@ fn safe(name: &str) -> String {
     let safe = safe.trim_matches(['.', '-', '_']);
     let stem = safe.split('.').next().unwrap_or_default().to_lowercase();
     let stem = stem.trim_end_matches(char::is_numeric);
-    match ["con", "prn", "aux", "nul", "com", "lpt"].contains(&stem) || safe.is_empty() {
-        true => format!("_{safe}"),
-        false => safe.into(),
+    if ["con", "prn", "aux", "nul", "com", "lpt"].contains(&stem) || safe.is_empty() {
+        format!("_{safe}")
+    } else {
+        safe.into()
     }
 }
 
 /// A path that is not `taken` yet, with a number if necessary.
 fn unique(taken: &mut BTreeSet<String>, path: &str, extension: &str) -> String {
-    let (mut unique, mut number) = (format!("{path}{extension}"), 1);
+    let mut unique = format!("{path}{extension}");
+    let mut number = 1;
     while !taken.insert(unique.to_uppercase()) {
         number += 1;
         unique = format!("{path}-{number}{extension}");

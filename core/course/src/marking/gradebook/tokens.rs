@@ -82,7 +82,8 @@ fn expects_value(tokens: &[&str]) -> bool {
 
 /// The length of the string or regular expression that `delimiter` begins; at most its line.
 fn delimited(text: &str, delimiter: char) -> usize {
-    let (mut signs, mut is_in_class) = (text.char_indices().skip(1), false);
+    let mut signs = text.char_indices().skip(1);
+    let mut is_in_class = false;
     while let Some((at, sign)) = signs.next() {
         match sign {
             '\\' => drop(signs.next()),

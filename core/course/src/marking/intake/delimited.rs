@@ -38,10 +38,13 @@ fn split(text: &str, separator: u8, most: usize) -> Vec<Row> {
     builder.has_headers(false).flexible(true);
     builder.delimiter(separator);
     let mut reader = builder.from_reader(text.as_bytes());
-    let (mut rows, mut record) = (Vec::new(), StringRecord::new());
+    let mut rows = Vec::new();
+    let mut record = StringRecord::new();
     // `origin` is the offset at which the CSV reader started; `end` and `line` are the offset and
     // line number after the last row.
-    let (mut origin, mut end, mut line) = (0, 0, 1);
+    let mut origin = 0;
+    let mut end = 0;
+    let mut line = 1;
     while rows.len() < most && reader.read_record(&mut record).unwrap_or(false) {
         let read = &text[end..origin + reader.position().byte() as usize];
         let mut raw = read.trim_start_matches('\n');

@@ -58,8 +58,10 @@ fn links(tag: &str) -> String {
 }
 
 fn convert(mut rest: &str, mut keeps_lines: bool) -> String {
-    let (mut out, mut link) = (String::new(), String::new());
-    let (mut in_cell, mut hidden) = (false, false);
+    let mut out = String::new();
+    let mut link = String::new();
+    let mut in_cell = false;
+    let mut hidden = false;
     while !rest.is_empty() {
         let Some((name, length)) = tag(rest) else {
             let next = rest.match_indices('<').map(|(at, _)| at).find(|at| *at > 0);

@@ -90,7 +90,8 @@ fn message(reader: &mut Reader, file: &str, bytes: &[u8]) -> Vec<Submission> {
         );
         return vec![Submission::unreadable(file, cause)];
     }
-    let (mut found, mut unreadable) = (body(reader, file, &mail), Vec::new());
+    let mut found = body(reader, file, &mail);
+    let mut unreadable = Vec::new();
     for part in mail.attachments().filter(|part| !is_decoration(part)) {
         let name = part.attachment_name().unwrap_or("attachment");
         for it in reader.contents(&format!("{file}/{name:.200}"), &contents(&part)) {

@@ -87,9 +87,10 @@ impl Size {
             cells.resize(column, String::new());
             cells.push(value.into());
         }
-        match self.0 > MAX_TEXT_MB << 20 {
-            true => Err(too_large()),
-            false => Ok(()),
+        if self.0 > MAX_TEXT_MB << 20 {
+            Err(too_large())
+        } else {
+            Ok(())
         }
     }
 }
@@ -111,7 +112,8 @@ fn document(archive: &mut Archive<'_>, file: &str, name: &str) -> Found {
         return super::text(archive.reader.finder, file, &text(document.root(), &links)?);
     };
     let sheets = elements(book, "table");
-    let (mut found, mut size) = (Vec::new(), Size::default());
+    let mut found = Vec::new();
+    let mut size = Size::default();
     for sheet in &sheets {
         let rows = open_rows(*sheet, &mut size)?;
         found.extend((archive.reader.finder)(
@@ -127,9 +129,11 @@ fn open_rows(sheet: Node<'_, '_>, size: &mut Size) -> Result<Vec<Row>, String> {
         let stated = attribute(node, name).and_then(|times| times.parse().ok());
         stated.unwrap_or(1_usize)
     };
-    let (mut rows, mut number) = (Vec::new(), 1_usize);
+    let mut rows = Vec::new();
+    let mut number = 1_usize;
     for row in elements(sheet, "table-row") {
-        let (mut cells, mut column) = (Vec::new(), 0);
+        let mut cells = Vec::new();
+        let mut column = 0;
         for cell in row.children().filter(Node::is_element) {
             let value = text(cell, &Links::new())?;
             let end = column + times(cell, "number-columns-repeated").min(MAX_COLUMNS);

@@ -63,7 +63,8 @@ fn blackboard(part: &str) -> Option<Person> {
 fn brightspace(part: &str) -> Option<Person> {
     let mut fields = part.split(" - ");
     let (id, assignment) = fields.next()?.split_once('-')?;
-    let (name, date) = (fields.next()?, fields.next()?);
+    let name = fields.next()?;
+    let date = fields.next()?;
     // A folder such as `2026-27 - Systems - Autumn 2026` has no time of day.
     let has_time = date.contains("20") && date.bytes().filter(u8::is_ascii_digit).count() >= 8;
     let is_year = id.len() == 4 && id.starts_with("20") && assignment.len() <= 4;
@@ -73,7 +74,9 @@ fn brightspace(part: &str) -> Option<Person> {
 /// `brookada_900_text.html`, or `brookada_LATE_900_123456_code.txt`
 fn canvas(file: &str) -> Option<Person> {
     let mut words = file.split('_').filter(|word| *word != "LATE");
-    let (name, id, next) = (words.next()?, words.next()?, words.next()?);
+    let name = words.next()?;
+    let id = words.next()?;
+    let next = words.next()?;
     let is_typed = ["text.html", "link.html"].contains(&next);
     let is_upload = is_number(next) && next.len() >= 5 && !is_date(next) && words.next().is_some();
     let is_name =

@@ -44,7 +44,8 @@ impl Record {
 
     /// The index of the column with this 1-based number or this heading.
     pub(crate) fn find(&self, column: &str) -> Option<usize> {
-        let (wanted, headings) = (column.trim().to_lowercase(), &self.layout.headings);
+        let wanted = column.trim().to_lowercase();
+        let headings = &self.layout.headings;
         let index = wanted
             .parse::<usize>()
             .ok()
@@ -58,7 +59,8 @@ impl Record {
     }
 
     fn column(&self, index: usize) -> Column {
-        let (headings, number) = (&self.layout.headings, (index + 1).to_string());
+        let headings = &self.layout.headings;
+        let number = (index + 1).to_string();
         let is_unique = |text: &&String| !text.is_empty() && self.find(text) == Some(index);
         Column {
             name: headings
@@ -83,7 +85,8 @@ pub struct Column {
 
 impl Display for Column {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (some, by) = (self.name.clone(), self.example.clone());
+        let some = self.name.clone();
+        let by = self.example.clone();
         f.write_str(&t!("column {some} ({by})", some, by))
     }
 }
@@ -129,7 +132,8 @@ impl Ambiguity {
 impl Display for Ambiguity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all: Vec<_> = self.candidates.iter().map(Column::to_string).collect();
-        let (from, some) = (self.file.clone(), all.join(", "));
+        let from = self.file.clone();
+        let some = all.join(", ");
         f.write_str(&match self.used.as_ref().map(|it| it.name.clone()) {
             None => t!(
                 "{from}: no column is used as the id. Possible: {some}.",
@@ -191,7 +195,8 @@ impl Submission {
         else {
             return false;
         };
-        let (id, layout) = (headings::without_hash(record.cell(index)), &record.layout);
+        let id = headings::without_hash(record.cell(index));
+        let layout = &record.layout;
         self.id = (!id.is_empty()).then(|| id.into());
         if let Some(heading) = layout
             .headings

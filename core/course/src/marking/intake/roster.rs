@@ -62,7 +62,9 @@ impl ClassList {
             let key = (learner.id.to_lowercase(), name);
             match known.get(&key) {
                 Some(first) if is_row(first) && is_row(&entry) => {
-                    let (by, from, to) = (learner.who(), place(first), place(&entry));
+                    let by = learner.who();
+                    let from = place(first);
+                    let to = place(&entry);
                     return Err(t!(
                         "{by} is listed twice ({from} and {to}): remove one entry, or give each student an id of their own",
                         by,
@@ -78,7 +80,8 @@ impl ClassList {
                 }
             }
         }
-        let (from, most) = (file.to_owned(), MAX_STUDENTS);
+        let from = file.to_owned();
+        let most = MAX_STUDENTS;
         match list.students.len() {
             0 if list.skipped.is_empty() => Err(t!("{from} lists no student", from)),
             0 => Err(list.skipped.swap_remove(0)),
@@ -231,10 +234,8 @@ fn by_shape(rows: &[&Row]) -> Vec<(usize, Person)> {
         rows.iter().filter(|(_, parts)| has(parts)).count() * 2 > rows.len()
     };
     let is_split = is_usual(&|it| it.texts.first().is_some_and(|text| !text.contains(' ')));
-    let (has_ids, is_table) = (
-        is_usual(&|it| !it.ids.is_empty()),
-        is_usual(&|it| it.cells > 1),
-    );
+    let has_ids = is_usual(&|it| !it.ids.is_empty());
+    let is_table = is_usual(&|it| it.cells > 1);
     let is_title = |parts: &Parts| has_ids && parts.ids.is_empty() || is_table && parts.cells == 1;
     let titles = rows.iter().take_while(|(_, it)| is_title(it)).count();
     let person = |(index, (number, parts)): (usize, &(usize, Parts))| {

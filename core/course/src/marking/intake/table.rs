@@ -39,22 +39,23 @@ impl Row {
     /// This row without the identifiers in these columns.
     fn without(&self, columns: &[usize]) -> Self {
         let cells = self.cells.iter().enumerate();
-        let cells =
-            cells.map(
-                |(index, cell)| match columns.contains(&index) && person::is_id(cell) {
-                    true => "",
-                    false => cell.as_str(),
-                },
-            );
+        let cells = cells.map(|(index, cell)| {
+            if columns.contains(&index) && person::is_id(cell) {
+                ""
+            } else {
+                cell.as_str()
+            }
+        });
         Self::new(self.number, cells)
     }
 
     /// Its text without markup and escapes.
     fn text(&self) -> String {
         let plain = |cell: &String| {
-            let mut text = match cell.contains(['<', '&']) {
-                true => html::fragment(cell),
-                false => cell.clone(),
+            let mut text = if cell.contains(['<', '&']) {
+                html::fragment(cell)
+            } else {
+                cell.clone()
             };
             // A mail filter encodes a link once more when it wraps it in its own.
             for _ in 0..2 {
@@ -69,9 +70,10 @@ impl Row {
     /// Guesses the student from the cells' contents, for a row with a result code but no header.
     fn person_by_shape(&self) -> Person {
         let telling = |cell: &String| scan::is_code_like(cell) || person::is_id(cell);
-        match self.filled().count() > 1 && self.filled().any(telling) {
-            true => Person::in_cells(&self.cells),
-            false => Person::before_code(&self.text()),
+        if self.filled().count() > 1 && self.filled().any(telling) {
+            Person::in_cells(&self.cells)
+        } else {
+            Person::before_code(&self.text())
         }
     }
 
@@ -121,7 +123,8 @@ const fn is_intact(found: &Found) -> bool {
 
 /// The codes of each row. All rows are searched as one text, because a code may span several.
 fn codes(rows: &[Row]) -> Vec<Codes> {
-    let (mut text, mut starts) = (String::new(), Vec::new());
+    let mut text = String::new();
+    let mut starts = Vec::new();
     for row in rows {
         starts.push(text.len());
         text += &row.text();
@@ -130,7 +133,8 @@ fn codes(rows: &[Row]) -> Vec<Codes> {
     let row_at = |offset: usize| starts.partition_point(|start| *start <= offset) - 1;
     let mut all: Vec<Codes> = rows.iter().map(|_| Codes::default()).collect();
     for found in scan::codes(&text) {
-        let (first, last) = (row_at(found.span.start), row_at(found.span.end));
+        let first = row_at(found.span.start);
+        let last = row_at(found.span.end);
         for codes in &mut all[first + 1..=last] {
             codes.continued = true;
         }

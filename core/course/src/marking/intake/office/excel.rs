@@ -64,13 +64,15 @@ fn column(reference: &str) -> usize {
 
 impl Workbook {
     fn rows(&mut self, archive: &mut Archive<'_>, name: &str) -> Result<Vec<Row>, String> {
-        let (xml, targets) = (part(archive, name)?, links_with_codes(archive, name)?);
+        let xml = part(archive, name)?;
+        let targets = links_with_codes(archive, name)?;
         let sheet = parse(&xml)?;
         let mut links: BTreeMap<_, _> = elements(sheet.root(), "hyperlink")
             .into_iter()
             .filter_map(|element| Some((attribute(element, "ref")?.split(':').next()?, element)))
             .collect();
-        let (mut rows, mut number) = (Vec::new(), 0_usize);
+        let mut rows = Vec::new();
+        let mut number = 0_usize;
         for row in elements(sheet.root(), "row") {
             let stated = attribute(row, "r").and_then(|number| number.parse().ok());
             number = stated.unwrap_or(number.saturating_add(1));

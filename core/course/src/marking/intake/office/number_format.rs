@@ -46,7 +46,8 @@ impl NumberFormat {
     }
 
     fn parse(code: &str) -> Self {
-        let (mut symbols, mut rest) = (String::new(), code.chars());
+        let mut symbols = String::new();
+        let mut rest = code.chars();
         while let Some(next) = rest.next() {
             match next {
                 ';' => break,

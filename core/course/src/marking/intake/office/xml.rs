@@ -47,11 +47,13 @@ fn check_limits(mut rest: &str) -> Option<()> {
 
 /// The outermost elements with this name below a node, in any namespace.
 pub(super) fn elements<'a, 'x>(node: Node<'a, 'x>, name: &str) -> Vec<Node<'a, 'x>> {
-    let (mut found, mut pending) = (Vec::new(), vec![node]);
+    let mut found = Vec::new();
+    let mut pending = vec![node];
     while let Some(node) = pending.pop() {
-        match node.tag_name().name() == name {
-            true => found.push(node),
-            false => pending.extend(node.children().rev()),
+        if node.tag_name().name() == name {
+            found.push(node)
+        } else {
+            pending.extend(node.children().rev())
         }
     }
     found
