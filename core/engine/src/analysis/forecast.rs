@@ -164,7 +164,9 @@ fn extrapolate(found: [i128; 3], at: i128) -> i128 {
     let [a, b, c] = TRIAL_SIZES.map(i128::from);
     let [x, y, z] = found;
     // A common denominator limits rounding to one division at the end.
-    let (ab, ac, bc) = (b - a, c - a, c - b);
+    let ab = b - a;
+    let ac = c - a;
+    let bc = c - b;
     let over = ab * ac * bc;
     let sum =
         x * (at - b) * (at - c) * bc - y * (at - a) * (at - c) * ac + z * (at - a) * (at - b) * ab;
@@ -175,8 +177,10 @@ fn extrapolate(found: [i128; 3], at: i128) -> i128 {
 fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> Cost {
     let client = usize::from(membership.servers());
     let mut world = open(&single_client(scenario, membership));
-    let (mut peak, mut first) = (0, 0);
-    let (mut answers, mut waited) = (0, 0);
+    let mut peak = 0;
+    let mut first = 0;
+    let mut answers = 0;
+    let mut waited = 0;
     while waited < MAX_STEPS_PER_OPERATION && peak < MAX_IN_FLIGHT {
         peak = peak.max(world.in_flight_count());
         let done = requests_of(world.as_ref(), client)
@@ -202,9 +206,10 @@ fn run_trial(scenario: &Scenario, membership: Membership, measure: Measure) -> C
         // continues.
         let so_far = i128::from(measure(world.as_ref()));
         let passed = i128::from(world.now().0.max(1));
-        let events = match world.ended() {
-            true => so_far,
-            false => so_far * i128::from(scenario.until.0).max(passed) / passed,
+        let events = if world.ended() {
+            so_far
+        } else {
+            so_far * i128::from(scenario.until.0).max(passed) / passed
         };
         return Cost {
             events,
@@ -235,10 +240,8 @@ fn requests_of(world: &dyn World, client: usize) -> &[RequestRecord] {
 
 /// When an operation completed or failed.
 fn ended(asked: &RequestRecord) -> Option<Time> {
-    let (answered, failed) = (
-        asked.response.map(|(at, _)| at),
-        asked.failed.map(|(at, _)| at),
-    );
+    let answered = asked.response.map(|(at, _)| at);
+    let failed = asked.failed.map(|(at, _)| at);
     answered.or(failed)
 }
 

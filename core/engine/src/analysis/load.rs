@@ -27,7 +27,8 @@ pub(crate) fn meter(world: &dyn World) -> Meter {
         );
         entries.extend(request.failed.map(|it| it.0.0 << 2 | FAILURE));
     }
-    let (mut meter, now) = (Meter::default(), world.now());
+    let mut meter = Meter::default();
+    let now = world.now();
     for entry in ascending(entries.into_iter()) {
         match (Time(entry >> 2), entry & 3) {
             (at, _) if at > now => break,

@@ -195,9 +195,10 @@ pub fn name_of(
         return None;
     };
     let scripted = ScriptedEvent::of(&scenario.script.get(*index as usize)?.args);
-    match received {
-        true => scripted.receive_name(own.node),
-        false => scripted.name,
+    if received {
+        scripted.receive_name(own.node)
+    } else {
+        scripted.name
     }
 }
 

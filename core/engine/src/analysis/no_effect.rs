@@ -27,7 +27,8 @@ pub fn warning(world: &dyn World, index: u32) -> Option<String> {
 }
 
 fn reason(world: &dyn World, index: u32, action: &FaultInjection) -> Option<String> {
-    let (scenario, log) = (world.scenario(), world.event_log());
+    let scenario = world.scenario();
+    let log = world.event_log();
     if action.at > scenario.until {
         let end = scenario.until;
         return Some(t!("No effect: the run ends before it, at {end}.", end));

@@ -65,10 +65,8 @@ impl<'a> Operations<'a> {
     /// The first request that a message is about, if it is about one.
     #[must_use]
     pub fn carried(&self, transit: &Transit) -> Option<Op> {
-        let (label, about) = (
-            transit.label,
-            self.spec.kinds.get(usize::from(transit.kind))?.about,
-        );
+        let label = transit.label;
+        let about = self.spec.kinds.get(usize::from(transit.kind))?.about;
         let client = [transit.from, transit.to]
             .into_iter()
             .find(|it| self.membership.role(*it).issues_requests);
@@ -120,9 +118,10 @@ impl<'a> Operations<'a> {
     pub fn result(&self, op: Op, result: u64) -> Option<String> {
         let key = key_name(self.keyed(op).filter(|op| op.read)?.key);
         let value = self.stored(result);
-        Some(match has_siblings(result) && result as u32 > 0 {
-            true => t!("{key} = {value} and its siblings", key, value),
-            false => format!("{key} = {value}"),
+        Some(if has_siblings(result) && result as u32 > 0 {
+            t!("{key} = {value} and its siblings", key, value)
+        } else {
+            format!("{key} = {value}")
         })
     }
 
@@ -160,9 +159,12 @@ impl<'a> Operations<'a> {
             .char_indices()
             .filter_map(|(at, _)| self.parse(&says[at..]));
         let seen = self.scenario.stores_keys() && mentioned.any(|(op, _)| !listed(op));
-        self.with_keys(self.replace(says, |op| match seen && listed(op) {
-            true => Form::Compact,
-            false => Form::Full,
+        self.with_keys(self.replace(says, |op| {
+            if seen && listed(op) {
+                Form::Compact
+            } else {
+                Form::Full
+            }
         }))
     }
 
@@ -208,17 +210,16 @@ impl<'a> Operations<'a> {
             }
         }
         if let Some(issued) = keyed {
-            let (key, value) = (key_name(issued.key), self.written(op.client, op.number));
+            let key = key_name(issued.key);
+            let value = self.written(op.client, op.number);
             return match (issued.read, form) {
                 (true, _) => format!("get {key}"),
                 (false, Form::Full) => format!("put {key} = {value}{variant}"),
                 (false, _) => format!("{key} = {value}{variant}"),
             };
         }
-        let (client, number) = (
-            self.membership.short(op.client),
-            format!("{}{variant}", op.number),
-        );
+        let client = self.membership.short(op.client);
+        let number = format!("{}{variant}", op.number);
         match (self.spec.words.jobs, form) {
             (true, Form::Full) => t!("job {number} of {client}", number, client),
             (true, _) => t!("{client} job {number}", client, number),
@@ -231,7 +232,8 @@ impl<'a> Operations<'a> {
         if !text.contains('#') {
             return text.into();
         }
-        let (mut resolved, mut rest) = (String::new(), text);
+        let mut resolved = String::new();
+        let mut rest = text;
         while let Some(letter) = rest.chars().next() {
             let in_word = resolved.ends_with(char::is_alphanumeric);
             let Some((op, after)) = self.parse(rest).filter(|_| !in_word) else {

@@ -53,7 +53,8 @@ impl Requests {
     /// Reads it from a run's present state.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
-        let (mut all, now) = (Self::default(), world.now());
+        let mut all = Self::default();
+        let now = world.now();
         all.unsent = unissued(world);
         all.asked = all.unsent;
         for request in issued_requests(world) {
@@ -81,9 +82,10 @@ fn per_client(world: &dyn World) -> usize {
 #[must_use]
 pub fn planned(world: &dyn World, client: NodeId) -> usize {
     let mut script = world.scenario().script.iter();
-    match script.any(FaultInjection::prolongs_workload) {
-        true => world.request_count(client) + world.requests_left(client),
-        false => per_client(world),
+    if script.any(FaultInjection::prolongs_workload) {
+        world.request_count(client) + world.requests_left(client)
+    } else {
+        per_client(world)
     }
 }
 

@@ -59,7 +59,8 @@ impl Grid {
     /// `apart` from each other.
     pub fn ticks(&self, apart: f64) -> (u64, impl Iterator<Item = Time> + use<>) {
         let step = round_step(self.span / self.width * apart) as u64;
-        let (from, end) = (self.from as u64, self.from + self.span);
+        let from = self.from as u64;
+        let end = self.from + self.span;
         let first = from.div_ceil(step) * step;
         let all = iter::successors(Some(first), move |at: &u64| at.checked_add(step));
         let seen = all.take_while(move |at| *at as f64 <= end);
@@ -209,9 +210,10 @@ fn claimed(claim: &Claim, scenario: &Scenario) -> Option<Kind> {
     Some(match claim {
         Claim::Reached { stage, .. } => {
             let stage = spec.stages.get(usize::from(*stage))?;
-            match stage.is_final {
-                true => Kind::Final(spec.word(stage.name)),
-                false => Kind::Reached(spec.word(stage.name)),
+            if stage.is_final {
+                Kind::Final(spec.word(stage.name))
+            } else {
+                Kind::Reached(spec.word(stage.name))
             }
         }
         Claim::Applied { .. } => Kind::Executed(spec.words.done),
@@ -311,9 +313,10 @@ fn claim_texts(claim: &Claim, scenario: &Scenario) -> Option<(String, String)> {
         (claim, kind)
         && let Some(mark) = (scenario.spec.mark)(*stage, *label)
     {
-        let description = match mark.contains(t(name)) {
-            true => mark.clone(),
-            false => format!("{}: {mark}", t(name)),
+        let description = if mark.contains(t(name)) {
+            mark.clone()
+        } else {
+            format!("{}: {mark}", t(name))
         };
         return Some((mark, description));
     }

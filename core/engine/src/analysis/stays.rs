@@ -22,7 +22,8 @@ pub struct Stay {
 /// The stays that begin in these events.
 #[must_use]
 pub fn find(events: &[Event], scenario: &Scenario, now: Time) -> Vec<Stay> {
-    let (mut ended, mut open) = (Vec::new(), Vec::<Stay>::new());
+    let mut ended = Vec::new();
+    let mut open = Vec::<Stay>::new();
     let Some(stages) = scenario.spec.stays else {
         return ended;
     };

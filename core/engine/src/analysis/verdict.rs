@@ -121,12 +121,14 @@ pub fn stall(world: &dyn World) -> Option<Stall> {
 /// Like `stall`, but as if the run ended now: for a run that only repeats itself from here on.
 #[must_use]
 pub fn stall_so_far(world: &dyn World) -> Option<Stall> {
-    let (now, scenario) = (world.now(), world.scenario());
+    let now = world.now();
+    let scenario = world.scenario();
     let oldest = requests::waiting(world).map(|request| request.at).min()?;
     let waiting = requests::waiting(world).count();
     let ends = issued_requests(world).filter_map(|request| request.end().filter(|at| *at <= now));
     let since = ends.fold(oldest, Time::max);
-    let (waited, alert) = (now.since(since), obstacle(world));
+    let waited = now.since(since);
+    let alert = obstacle(world);
     let overdue = (scenario.spec.response_bound)(scenario).is_some_and(|bound| waited > bound);
     let stuck = alert.is_some() && waited >= SHORTEST_STALL;
     (world.is_drained() || overdue || stuck).then(|| Stall {

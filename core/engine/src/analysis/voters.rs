@@ -120,7 +120,8 @@ fn rolls(
     mut untried: Vec<NodeId>,
     group: &Electorate,
 ) -> impl Iterator<Item = Roll> {
-    let (network, mut unreached) = (Connectivity::of(world), untried.clone());
+    let network = Connectivity::of(world);
+    let mut unreached = untried.clone();
     unreached.retain(|it| untried.len() > MAX_COLLECTORS && network.connected(*it, *it));
     (0..untried.len().min(MAX_COLLECTORS)).map(move |_| {
         let collector = unreached.pop().unwrap_or_else(|| untried.remove(0));
@@ -138,7 +139,7 @@ pub fn best_roll(
     asker: Option<NodeId>,
     asker_collects: bool,
 ) -> Option<Roll> {
-    best_roll_by(world, groups, (asker, asker_collects), &Roll::answering)
+    best_roll_by(world, groups, asker, asker_collects, &Roll::answering)
 }
 
 /// [`best_roll`], by another count of a roll's voters, such as [`Roll::votes`].
@@ -146,7 +147,8 @@ pub fn best_roll(
 pub fn best_roll_by(
     world: &dyn World,
     groups: Vec<Electorate>,
-    (asker, asker_collects): (Option<NodeId>, bool),
+    asker: Option<NodeId>,
+    asker_collects: bool,
     count: &dyn Fn(&Roll) -> usize,
 ) -> Option<Roll> {
     let network = Connectivity::of(world);
@@ -165,7 +167,8 @@ pub fn best_roll_by(
 /// Whether a node is a client that reaches no server. That says nothing about their quorum.
 #[must_use]
 pub fn is_lone_client(world: &dyn World, node: NodeId) -> bool {
-    let (scenario, network) = (world.scenario(), Connectivity::of(world));
+    let scenario = world.scenario();
+    let network = Connectivity::of(world);
     let is_struck = || {
         let mut lasting = world.ongoing_faults().into_iter();
         !world.node_status(node).up
@@ -194,7 +197,8 @@ pub(crate) fn is_advancing(world: &dyn World) -> bool {
     };
     let servers = Vec::from_iter((0..scenario.servers()).map(NodeId));
     let has_quorum = !lacks_quorum(world, &servers, quorums.quorum as usize);
-    let (kinds, mut found) = (scenario.spec.mask_of(later), false);
+    let kinds = scenario.spec.mask_of(later);
+    let mut found = false;
     world.in_flight(&mut |it| {
         found = found
             || kinds >> it.transit.kind & 1 == 1
@@ -229,7 +233,9 @@ pub fn shortage(
             .find(|it| !is_lone_client(world, *it))
     });
     let roll = best_roll(world, groups, asker, collector.is_some()).filter(Roll::is_short)?;
-    let (count, n, needed) = (roll.answering(), roll.members.len(), roll.needed);
+    let count = roll.answering();
+    let n = roll.members.len();
+    let needed = roll.needed;
     let many = world
         .scenario()
         .membership
@@ -238,21 +244,22 @@ pub fn shortage(
     let lies = |it: &(NodeId, Presence)| {
         it.1 == Presence::Traitor && Condition::of(world, it.0).takes_part()
     };
-    let full = match roll.members.iter().any(lies) {
-        true => t!(
+    let full = if roll.members.iter().any(lies) {
+        t!(
             "Only {count} of {n} {many} {count:is|are} correct and reachable, but a quorum needs {needed}",
             count,
             n,
             many,
             needed
-        ),
-        false => t!(
+        )
+    } else {
+        t!(
             "Only {count} of {n} {many} {count:answers|answer}, but a quorum needs {needed}",
             count,
             n,
             many,
             needed
-        ),
+        )
     };
     Some(Text::from(full).or(t!("Stalled: no quorum")))
 }

@@ -159,9 +159,10 @@ impl<'a> Audit<'a> {
     /// The nodes that a node can prove faulty on its own [4].
     #[must_use]
     pub fn proves(&self, node: NodeId) -> Servers {
-        match self.is_signed() {
-            true => self.knows(node),
-            false => Servers::NONE,
+        if self.is_signed() {
+            self.knows(node)
+        } else {
+            Servers::NONE
         }
     }
 
@@ -189,9 +190,10 @@ impl<'a> Audit<'a> {
     /// The first proof for each culprit and offence in these transcripts, by culprit.
     #[must_use]
     pub fn proofs(&self, pool: Servers) -> Vec<Proof> {
-        match self.is_signed() {
-            true => self.offences(pool, |case| self.stands(case, pool)),
-            false => Vec::new(),
+        if self.is_signed() {
+            self.offences(pool, |case| self.stands(case, pool))
+        } else {
+            Vec::new()
         }
     }
 
@@ -275,7 +277,8 @@ impl<'a> Audit<'a> {
         if self.offence(case).needs_all_transcripts() {
             return Servers::NONE;
         }
-        let (mut one, mut two) = (Servers::NONE, Servers::NONE);
+        let mut one = Servers::NONE;
+        let mut two = Servers::NONE;
         for entry in self.transcripts.entries_of(case) {
             two = two | (one & entry.holders);
             one = one | entry.holders;

@@ -165,7 +165,8 @@ impl Checker for AccountableSafety {
     }
 
     fn evaluate(&mut self, _: &EvaluationContext<'_>) -> Option<Evaluation> {
-        let (culprits, needed) = (self.findings.culprits, self.needed);
+        let culprits = self.findings.culprits;
+        let needed = self.needed;
         let is_short = culprits.len() < needed;
         let fork = self.findings.fork.filter(|_| self.is_over || !is_short);
         let witness = |at| Witness {

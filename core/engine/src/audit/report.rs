@@ -33,7 +33,8 @@ fn proof(audit: &Audit<'_>, proof: &Proof) -> Value {
 
 fn statement(audit: &Audit<'_>, exhibit: &Exhibit) -> Value {
     let statement = &exhibit.receipt.statement;
-    let (kind, mut all) = (audit.kind(statement), audit.details(statement));
+    let kind = audit.kind(statement);
+    let mut all = audit.details(statement);
     all["signer"] = statement.signer.0.into();
     all["kind"] = kind.name.into();
     all["view"] = statement.view.into();

@@ -15,9 +15,10 @@ impl Servers {
     /// The set of one node; empty if its number is too high.
     #[must_use]
     pub const fn of(node: NodeId) -> Self {
-        match node.0 < MAX_SERVERS {
-            true => Self(1 << node.0),
-            false => Self::NONE,
+        if node.0 < MAX_SERVERS {
+            Self(1 << node.0)
+        } else {
+            Self::NONE
         }
     }
 

@@ -182,7 +182,8 @@ impl Transcripts {
 
     /// The index of a statement's entry, which is added if it is new.
     fn intern(&mut self, statement: Statement, scenario: &Scenario) -> u32 {
-        let (signer, kind) = (statement.signer, statement.kind);
+        let signer = statement.signer;
+        let kind = statement.kind;
         let new = self.entries.len() as u32;
         let slot = (statement.sequence, statement.view, kind, signer);
         let first = match self.slots.get(slot) {
@@ -218,8 +219,11 @@ impl Transcripts {
 
     /// Adds the cases that the next entry completes. `rival` is the only other entry of its slot.
     fn add_cases(&mut self, statement: &Statement, rival: Option<u32>, scenario: &Scenario) {
-        let (new, signer, kind) = (self.entries.len() as u32, statement.signer, statement.kind);
-        let (sequence, view) = (statement.sequence, statement.view);
+        let new = self.entries.len() as u32;
+        let signer = statement.signer;
+        let kind = statement.kind;
+        let sequence = statement.sequence;
+        let view = statement.view;
         let earlier = |kind| {
             let latest = self.latest[self.place(signer, kind)];
             self.chain(latest, |it| it.previous_of_kind)
@@ -355,7 +359,8 @@ impl Recorder for Transcripts {
     }
 
     fn sent(&mut self, scenario: &Scenario, body: u32, message: (NodeId, &dyn Any), when: Instant) {
-        let ((sender, message), read) = (message, self.declared.read);
+        let (sender, message) = message;
+        let read = self.declared.read;
         let is_server = sender.0 < self.servers;
         let mut statements = Statements {
             transcripts: self,

@@ -14,7 +14,8 @@ fn rounded(micros: f64) -> Span {
 pub(crate) fn normal(mean: Span, sd: Span, mut bits: u64) -> Span {
     const TURN: f64 = 2.0 * std::f64::consts::PI;
     for _ in 0..32 {
-        let (u, v) = (unit(bits), unit(mix(bits ^ 1)));
+        let u = unit(bits);
+        let v = unit(mix(bits ^ 1));
         let deviate = libm::sqrt(-2.0 * libm::log(u)) * libm::cos(TURN * v);
         let micros = mean.0 as f64 + sd.0 as f64 * deviate;
         if micros >= 0.0 {

@@ -138,7 +138,8 @@ impl<'a> Field<'a> {
     ) -> Result<&'static str, Problem> {
         let names: Vec<&'static str> = names.collect();
         let Some(text) = self.value.as_str() else {
-            let (names, value) = (listed(&names), shown(self.value));
+            let names = listed(&names);
+            let value = shown(self.value);
             let message = t!("must be {what}: {names}, not {value}", what, names, value);
             return Err(self.refuse(message));
         };

@@ -130,7 +130,8 @@ mod tests {
 
     #[test]
     fn matches_vec_and_clones_are_independent() {
-        let (mut rows, mut list) = (PersistentList::default(), Vec::new());
+        let mut rows = PersistentList::default();
+        let mut list = Vec::new();
         let mut kept = Vec::new();
         for step in 0..9000_u64 {
             let index = mix(step) as usize % (list.len() + 1);

@@ -136,9 +136,10 @@ impl<K: Copy + Ord, T: Clone> PersistentMap<K, T> {
         let half = PAGE / 2;
         let rest = Rc::make_mut(entries).split_off(half);
         self.pages.insert(page + 1, (rest[0].0, Rc::new(rest)));
-        match index > half {
-            true => (page + 1, index - half),
-            false => (page, index),
+        if index > half {
+            (page + 1, index - half)
+        } else {
+            (page, index)
         }
     }
 
@@ -185,7 +186,8 @@ mod tests {
 
     #[test]
     fn matches_btree_map_and_clones_are_independent() {
-        let (mut pages, mut tree) = (PersistentMap::default(), BTreeMap::new());
+        let mut pages = PersistentMap::default();
+        let mut tree = BTreeMap::new();
         let mut kept = Vec::new();
         for step in 0..3000_u64 {
             // Mostly ascending keys, and some random ones.

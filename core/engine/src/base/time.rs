@@ -96,7 +96,8 @@ impl Span {
 
     pub(crate) fn try_from_ms_up_to(ms: f64, max: f64) -> Result<Self, String> {
         if !(0.0..=max).contains(&ms) {
-            let (most, given) = (max as u64, format_float(ms));
+            let most = max as u64;
+            let given = format_float(ms);
             return Err(t!(
                 "must be a number of milliseconds from 0 to {most} (just over {days} days), not {given}",
                 most,
@@ -171,7 +172,9 @@ impl fmt::Display for Span {
 
 /// Writes microseconds as milliseconds, without trailing zeros, in the current language.
 fn ms(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let (whole, micros, point) = (micros / 1000, micros % 1000, t!("."));
+    let whole = micros / 1000;
+    let micros = micros % 1000;
+    let point = t!(".");
     match micros {
         0 => write!(f, "{whole} ms"),
         _ if micros % 100 == 0 => write!(f, "{whole}{point}{} ms", micros / 100),

@@ -117,12 +117,17 @@ impl FaultAssumptions {
     /// The assumptions for the current state of a run.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
-        let (scenario, now) = (world.scenario(), world.now());
+        let scenario = world.scenario();
+        let now = world.now();
         let mut acted = world.begun_actions();
         acted.retain(|begun| begun.has_acted);
-        let (mut active_byzantine, mut byzantine, mut faulty_clocks, mut state_loss_nodes) =
-            (0, 0, 0, Vec::new());
-        let (mut correct, mut down, mut lost) = (Vec::new(), 0, false);
+        let mut active_byzantine = 0;
+        let mut byzantine = 0;
+        let mut faulty_clocks = 0;
+        let mut state_loss_nodes = Vec::new();
+        let mut correct = Vec::new();
+        let mut down = 0;
+        let mut lost = false;
         for node in (0..scenario.servers()).map(NodeId) {
             let status = world.node_status(node);
             let behaviour = scenario.behaviour_of(node, now);
@@ -318,9 +323,10 @@ impl FaultAssumptions {
     /// settings ask for one.
     #[must_use]
     pub fn accepted_replies(&self) -> u32 {
-        match self.settings.flag(REPLY_QUORUM.name) {
-            true => self.quorums.quorum,
-            false => self.quorums.weak().min(self.quorums.quorum),
+        if self.settings.flag(REPLY_QUORUM.name) {
+            self.quorums.quorum
+        } else {
+            self.quorums.weak().min(self.quorums.quorum)
         }
     }
 

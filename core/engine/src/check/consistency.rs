@@ -243,9 +243,10 @@ fn eventual(history: &[Operation], places: &[usize]) -> Conformance {
         }
     }
     let agree = last.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    match agree && !last.is_empty() {
-        true => Conformance::Holds,
-        false => Conformance::NotYet,
+    if agree && !last.is_empty() {
+        Conformance::Holds
+    } else {
+        Conformance::NotYet
     }
 }
 

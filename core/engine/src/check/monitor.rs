@@ -205,8 +205,11 @@ impl Monitor {
     /// that no response is due; `waiting` holds each node's queue length.
     pub(crate) fn evaluate(
         &mut self,
-        (now, bound, status): (Time, Option<Span>, &RunStatus),
-        (request_counts, waiting): (&[u32], &[u32]),
+        now: Time,
+        bound: Option<Span>,
+        status: &RunStatus,
+        request_counts: &[u32],
+        waiting: &[u32],
         event_log: &EventLog,
     ) {
         let context = EvaluationContext {

@@ -99,7 +99,8 @@ impl Occasion {
             set_clients(scenario, Some(clients));
         }
         if let Some((name, value)) = self.setting {
-            let (spec, settings) = (scenario.spec, &scenario.settings);
+            let spec = scenario.spec;
+            let settings = &scenario.settings;
             if spec.with(settings, name, None) == *settings {
                 scenario.settings = spec.with(settings, name, Some(value.clone()));
             }
@@ -295,7 +296,8 @@ impl Attacks {
     pub fn with_count(
         &self,
         scenario: &Scenario,
-        (role, count): (usize, u16),
+        role: usize,
+        count: u16,
         weight_lists: &[&'static str],
     ) -> Scenario {
         let resize = |scenario: &Scenario| {

@@ -246,7 +246,8 @@ pub fn has_time_left(world: &dyn World) -> bool {
 /// Whether a message of this kind is in flight to the node that [`on_spare`] picks in a role.
 #[must_use]
 pub fn spare_awaits(world: &dyn World, role: usize, kind: &str) -> bool {
-    let (node, mut found) = (spare(world.scenario(), role), false);
+    let node = spare(world.scenario(), role);
+    let mut found = false;
     world.in_flight(&mut |it| {
         found |= Some(it.transit.to.0) == node
             && world.kinds()[usize::from(it.transit.kind)].name == kind;

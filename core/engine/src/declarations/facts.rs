@@ -45,21 +45,24 @@ impl Fact {
     /// them with ≠.
     #[must_use]
     pub fn but(self, other: Self) -> Facts {
-        let (all, is_pair) = (vec![self, other], true);
+        let all = vec![self, other];
+        let is_pair = true;
         Facts { all, is_pair }
     }
 
     /// This fact, and one that repeats it or must not follow it.
     #[must_use]
     pub fn and(self, again: Self) -> Facts {
-        let (all, is_pair) = (vec![self, again], false);
+        let all = vec![self, again];
+        let is_pair = false;
         Facts { all, is_pair }
     }
 
     /// This fact as a violation by itself.
     #[must_use]
     pub fn alone(self) -> Facts {
-        let (all, is_pair) = (vec![self], false);
+        let all = vec![self];
+        let is_pair = false;
         Facts { all, is_pair }
     }
 }
@@ -95,7 +98,8 @@ impl<'a> Violation<'a> {
     #[must_use]
     pub fn new(world: &'a dyn World, property: usize, index: usize) -> Option<Self> {
         let status = world.properties().get(property)?;
-        let (witness, log) = (status.witnesses.get(index)?, &world.event_log().events);
+        let witness = status.witnesses.get(index)?;
+        let log = &world.event_log().events;
         let past = &log[..event_index(log, world.events())];
         let past = &past[..past.partition_point(|it| it.at <= witness.at)];
         let broken = EventKind::Violated {
@@ -189,7 +193,8 @@ impl<'a> Violation<'a> {
 
     /// The claims of correct nodes before the cause, the latest first.
     pub fn claims(&self) -> impl Iterator<Item = (&'a Event, &'a Claim)> + use<'a> {
-        let (world, before) = (self.world, usize::from(self.has_cause));
+        let world = self.world;
+        let before = usize::from(self.has_cause);
         let all = self.events.iter().rev().skip(before).filter_map(claim_of);
         all.filter(move |(event, _)| world.node_status(event.node).honest)
     }
@@ -205,7 +210,8 @@ impl<'a> Violation<'a> {
     /// The same fact at the first nodes of the witness.
     #[must_use]
     pub fn at_each(&self, text: impl Into<Text>) -> Option<Facts> {
-        let (text, nodes) = (text.into(), self.witness.nodes.iter().take(MAX_ALIKE));
+        let text = text.into();
+        let nodes = self.witness.nodes.iter().take(MAX_ALIKE);
         let all = Vec::from_iter(nodes.map(|node| fact(*node, text.clone())));
         let is_pair = false;
         (!all.is_empty()).then_some(Facts { all, is_pair })

@@ -40,7 +40,8 @@ pub fn inputs(scenario: &Scenario) -> Vec<Ignored> {
         .filter(has_subject)
         .copied()
         .collect();
-    let (stated, mut found) = (scenario.canonical(), Vec::new());
+    let stated = scenario.canonical();
+    let mut found = Vec::new();
     let sections = [
         ("settings", &scenario.settings, &[][..]),
         ("workload", &scenario.workload, &shared),
@@ -155,7 +156,8 @@ fn listed_too_late(scenario: &Scenario) -> Vec<Ignored> {
 
 /// A checksum of where and when the messages that are sent at an instant will arrive.
 fn in_flight(scenario: &Scenario, at: Time) -> Option<u64> {
-    let (mut world, mut sum) = (open(scenario), 0u64);
+    let mut world = open(scenario);
+    let mut sum = 0u64;
     world.run_until(at, MAX_STEPS).then_some(())?;
     world.in_flight(&mut |it| {
         let link = u64::from(it.transit.from.0) << 16 | u64::from(it.transit.to.0);

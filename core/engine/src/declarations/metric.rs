@@ -208,7 +208,8 @@ pub const BYTES_PER_ANSWER: Metric = Metric {
         responses. It needs a limited bandwidth.",
     unit: Unit::Count,
     measure: |world| {
-        let (bytes, answers) = (world.bytes_sent()?, response_times(world).count());
+        let bytes = world.bytes_sent()?;
+        let answers = response_times(world).count();
         (answers > 0).then(|| bytes as f64 / answers as f64)
     },
 };
@@ -302,7 +303,8 @@ fn availability(world: &dyn World) -> Option<f64> {
     // Sorting starts and ends separately leaves the union of the intervals as it is.
     let starts = ascending(slow().map(|(from, _)| from));
     let ends = ascending(slow().map(|(_, to)| to));
-    let (mut outage, mut counted) = (0, first);
+    let mut outage = 0;
+    let mut counted = first;
     for (from, to) in starts.into_iter().zip(ends) {
         outage += to - from.max(counted);
         counted = to;

@@ -236,7 +236,8 @@ impl Bound {
     }
 
     fn by_voters(self, roll: &Roll) -> Self {
-        let (left, quorum) = (roll.answering() as u32, roll.needed as u32);
+        let left = roll.answering() as u32;
+        let quorum = roll.needed as u32;
         let present = left + roll.count(Presence::Traitor) as u32;
         if present == roll.members.len() as u32 {
             return self;
@@ -260,8 +261,10 @@ impl Bound {
         let Some(most) = self.threshold.filter(|_| self.setting == "byzantine") else {
             return self;
         };
-        let (faults, spec) = (FaultAssumptions::of(world), world.scenario().spec);
-        let (f, others) = (faults.byzantine + faults.down, faults.down);
+        let faults = FaultAssumptions::of(world);
+        let spec = world.scenario().spec;
+        let f = faults.byzantine + faults.down;
+        let others = faults.down;
         if others == 0 {
             return self;
         }
@@ -282,7 +285,8 @@ impl Bound {
 
     /// Lets the quorums decide, and keeps the formula's sentence where it tells the same.
     fn by_quorums(self, faults: &FaultAssumptions) -> Self {
-        let (Quorums { n, quorum, .. }, left) = (faults.quorums, faults.available);
+        let Quorums { n, quorum, .. } = faults.quorums;
+        let left = faults.available;
         let holds = faults.progress() == LivenessExpectation::Guaranteed;
         let description = if holds == self.holds {
             self.description
@@ -305,24 +309,26 @@ impl Bound {
     }
 
     fn by_formula(n: u32, f: u32, factor: u32, extra: u32) -> Self {
-        let (max, needed) = (n.saturating_sub(extra) / factor, factor * f + extra);
+        let max = n.saturating_sub(extra) / factor;
+        let needed = factor * f + extra;
         let formula = match factor {
             1 => format!("n ≥ f + {extra}"),
             _ => format!("n ≥ {factor}f + {extra}"),
         };
-        let description = match n >= needed {
-            true => t!(
+        let description = if n >= needed {
+            t!(
                 "{formula} holds: n = {n} tolerates {most:# traitor|# traitors}.",
                 formula,
                 n,
                 most = max
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "{formula} fails: {f:# traitor needs|# traitors need} n = {needed}.",
                 formula,
                 f,
                 needed
-            ),
+            )
         };
         Self {
             setting: "byzantine",
@@ -336,18 +342,19 @@ impl Bound {
     #[must_use]
     pub fn quorum(setting: &'static str, quorum: u32, n: u32) -> Self {
         let holds = 2 * quorum > n;
-        let description = match holds {
-            true => t!(
+        let description = if holds {
+            t!(
                 "A quorum is {quorum} of {n}, which tolerates {most:# crash|# crashes}.",
                 quorum,
                 n,
                 most = n.saturating_sub(quorum)
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "Two quorums of {quorum} out of {n} need not intersect.",
                 quorum,
                 n
-            ),
+            )
         };
         Self {
             setting,

@@ -159,7 +159,9 @@ impl FaultAssumptions {
         silent: &[NodeId],
     ) -> Self {
         let scenario = world.scenario();
-        let (mut crashed, mut down, mut effects) = (Vec::new(), Vec::new(), Vec::new());
+        let mut crashed = Vec::new();
+        let mut down = Vec::new();
+        let mut effects = Vec::new();
         for node in (0..scenario.total_nodes()).map(NodeId) {
             let status = world.node_status(node);
             crashed.extend((status.crashes > 0 || silent.contains(&node)).then_some(node));

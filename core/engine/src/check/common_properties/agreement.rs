@@ -38,7 +38,8 @@ impl Checker for Agreement {
 
 /// Compares an execution with the first one of the same sequence number.
 fn check_execution(label: Label, ops: &Rc<[Op]>, context: &mut CheckContext<'_>) {
-    let (now, node) = (context.now, context.node);
+    let now = context.now;
+    let node = context.node;
     // Fast path: most executions are of the newest log position, and agree.
     let newest = context.event_log.decided.last();
     let newest = newest.filter(|(sequence, _)| **sequence == label.sequence);

@@ -214,9 +214,12 @@ fn report(
     context: &mut CheckContext<'_>,
 ) {
     let is_known = |write| operation(context.event_log, write, context.now).is_some();
-    let name = |result: u64| match stores_keys && op.read && write_of(result).is_none_or(is_known) {
-        true => describe_write(write_of(result)),
-        false => format!("{result:016x}"),
+    let name = |result: u64| {
+        if stores_keys && op.read && write_of(result).is_none_or(is_known) {
+            describe_write(write_of(result))
+        } else {
+            format!("{result:016x}")
+        }
     };
     let honest = correct.map(name);
     let fields = Fields::new(&context.membership)

@@ -168,7 +168,8 @@ impl Checker for Fresh {
         if !op.read {
             return self.record_write(*op, began, now);
         }
-        let (read, latest) = (write_of(*result), self.latest(op.key, began, context));
+        let read = write_of(*result);
+        let latest = self.latest(op.key, began, context);
         let Some(newer) = overwriter(context, *op, read, latest) else {
             return;
         };

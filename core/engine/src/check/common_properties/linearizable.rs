@@ -84,7 +84,8 @@ impl ValueInterval {
 
     /// Whether this value must have been current before the other.
     fn before(&self, other: &Self) -> bool {
-        let (ended, (began, client)) = (self.first.0, other.last);
+        let ended = self.first.0;
+        let (began, client) = other.last;
         let own_order = ended == began && self.first.1 == Some(client);
         self.write.is_none() || ended < began || own_order
     }
@@ -186,9 +187,10 @@ impl Checker for Linearizability {
         let Claim::Answered { op, result, .. } = claim else {
             return;
         };
-        let value = match op.read {
-            true => write_of(*result),
-            false => Some((op.client, op.number)),
+        let value = if op.read {
+            write_of(*result)
+        } else {
+            Some((op.client, op.number))
         };
         let Some((template, other)) = self.add(*op, value, context) else {
             return;

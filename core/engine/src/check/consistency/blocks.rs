@@ -110,7 +110,8 @@ impl Blocks {
 impl Block {
     /// Builds a block from the indices of a write and its reads; the write comes first.
     fn of(history: &[Operation], indices: &[usize]) -> Result<Option<Self>, usize> {
-        let (first, value) = (indices[0], history[indices[0]].value);
+        let first = indices[0];
+        let value = history[indices[0]].value;
         let write = history[first].writes.then_some(first);
         if value != 0 {
             write.ok_or(first)?;
@@ -158,9 +159,10 @@ fn minimize(history: &[Operation], mut counterexample: Vec<usize>) -> Vec<usize>
     while place < counterexample.len() {
         let mut fewer = counterexample.clone();
         fewer.remove(place);
-        match Blocks::of(history, &fewer).is_ok_and(|blocks| blocks.has_cycle()) {
-            true => counterexample = fewer,
-            false => place += 1,
+        if Blocks::of(history, &fewer).is_ok_and(|blocks| blocks.has_cycle()) {
+            counterexample = fewer;
+        } else {
+            place += 1;
         }
     }
     counterexample

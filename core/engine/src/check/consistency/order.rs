@@ -138,7 +138,8 @@ fn shortest_cycle_through(edges: &[Vec<Edge>], left: &[bool], start: usize) -> O
 
 /// The operations along a cycle.
 fn operations(parents: &[Option<(usize, (usize, usize))>], start: usize) -> Vec<usize> {
-    let (mut shown, mut block) = (Vec::new(), start);
+    let mut shown = Vec::new();
+    let mut block = start;
     while let Some((from, (one, other))) = parents[block] {
         shown.extend([one, other]);
         block = from;

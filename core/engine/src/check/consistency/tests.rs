@@ -74,7 +74,8 @@ fn random_history(seed: u64) -> Vec<Operation> {
     for client in 0..3 {
         let mut now = 1 + next(6);
         for _ in 0..next(4) {
-            let (called, long) = (now, 1 + next(12));
+            let called = now;
+            let long = 1 + next(12);
             let returned = if next(8) == 0 { 0 } else { called + long };
             rows.push((client, next(2) == 0, 0, called, returned));
             now = called + long + 1 + next(3);

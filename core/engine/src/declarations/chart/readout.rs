@@ -177,15 +177,17 @@ fn of_lanes(lanes: &Lanes, (x, y): (f64, f64)) -> Option<String> {
             let state = t(lanes.states[usize::from(piece.state)].name);
             let Piece { name, from, to, .. } = piece;
             // Both are translated already; omit the state if the name starts with it.
-            match name.starts_with(state) {
-                true => t!("{name}, {from} to {to}", name, from, to),
-                false => t!("{name}, {state}, {from} to {to}", name, state, from, to),
+            if name.starts_with(state) {
+                t!("{name}, {from} to {to}", name, from, to)
+            } else {
+                t!("{name}, {state}, {from} to {to}", name, state, from, to)
             }
         })
         .collect();
-    let what = match here.is_empty() {
-        true => t!("nothing").into(),
-        false => here.join("; "),
+    let what = if here.is_empty() {
+        t!("nothing").into()
+    } else {
+        here.join("; ")
     };
     Some(t!(
         "{who} at {instant}: {what}",

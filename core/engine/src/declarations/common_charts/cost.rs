@@ -101,12 +101,13 @@ fn plot(scenario: &Scenario, runs: &[Scenario], measurements: &[f64]) -> Plot {
         curves.push(curve(Stroke::Theory, theory.collect()));
     }
     Plot {
-        caption: match measurements.len() == runs.len() {
-            true => t!(
+        caption: if measurements.len() == runs.len() {
+            t!(
                 "Messages per decision with n nodes. {formulas}.",
                 formulas = formulas.join(". ")
-            ),
-            false => t!("Counting the messages of fault-free runs with one decision.").into(),
+            )
+        } else {
+            t!("Counting the messages of fault-free runs with one decision.").into()
         },
         shape: Shape::Curves(Curves {
             // A linear scale tells linear from quadratic growth, but has no room for more.

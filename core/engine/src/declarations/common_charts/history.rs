@@ -158,17 +158,18 @@ fn caption(
         *model == Model::Regular && matches!(verdict, Conformance::Fails(_))
     });
     let count = counterexample.len();
-    let why = match regular {
-        true => t!(
+    let why = if regular {
+        t!(
             "A stale read returned a value that had been replaced before the read began: these {count} \
                 operations show it.",
             count
-        ),
-        false => t!(
+        )
+    } else {
+        t!(
             "One read returned the new value, and a later read the old one: these {count} operations \
                 violate linearizability.",
             count
-        ),
+        )
     };
     format!("{words} {why}")
 }

@@ -43,7 +43,8 @@ pub fn latencies(world: &dyn World, theory: Option<Theory<'_>>) -> Plot {
     let mut says = caption(&all);
     if let Some((name, longer)) = theory.filter(|_| !all.is_empty()) {
         let share = |place: usize| {
-            let (from, to) = (bin_start(place), bin_start(place + 1));
+            let from = bin_start(place);
+            let to = bin_start(place + 1);
             ((from + to) / 2.0, longer(from) - longer(to))
         };
         says = format!(

@@ -129,7 +129,8 @@ impl LoadPeriod {
     /// Whether the run has ended, or has no request or script action left: health checks never end.
     #[must_use]
     pub fn is_over(world: &dyn World) -> bool {
-        let (scenario, now) = (world.scenario(), world.now());
+        let scenario = world.scenario();
+        let now = world.now();
         let mut clients = (scenario.membership.servers()..scenario.membership.total()).map(NodeId);
         world.ended()
             || clients.all(|node| world.request_count(node) >= planned(world, node))
@@ -141,7 +142,8 @@ impl LoadPeriod {
     /// The load period of a run for which [`Self::is_over`] holds.
     #[must_use]
     pub fn of(world: &dyn World) -> Self {
-        let (mut last_request, mut last_outcome) = (Time::ZERO, Time::ZERO);
+        let mut last_request = Time::ZERO;
+        let mut last_outcome = Time::ZERO;
         for request in issued_requests(world) {
             last_request = last_request.max(request.at);
             last_outcome = last_outcome.max(outcome(request).unwrap_or(world.now()));
@@ -224,11 +226,12 @@ fn caption(world: &dyn World, curves: &[Curve]) -> String {
         Some(format!("{} {value:.0}", t(curve.key.name)))
     });
     let newest: Vec<String> = newest.collect();
-    match newest.is_empty() {
-        true => t!("No requests yet.").into(),
-        false => t!(
+    if newest.is_empty() {
+        t!("No requests yet.").into()
+    } else {
+        t!(
             "Latest rates per second: {values}.",
             values = newest.join(", ")
-        ),
+        )
     }
 }

@@ -31,7 +31,8 @@ const STATES: &[Key] = &[
 ];
 
 fn plot(world: &dyn World) -> Plot {
-    let (membership, now) = (&world.scenario().membership, world.now());
+    let membership = &world.scenario().membership;
+    let now = world.now();
     let mut lanes = vec![(Vec::new(), Time::ZERO, UP); membership.servers().into()];
     for past in world.history() {
         let state = match past.annotation {

@@ -115,7 +115,8 @@ impl Slider {
         if let Some(role) = self.role(scenario) {
             return resized(scenario, scenario.membership.with(role, value), &[]).0;
         }
-        let (spec, mut changed) = (scenario.spec, scenario.clone());
+        let spec = scenario.spec;
+        let mut changed = scenario.clone();
         if self.name == Self::LATENCY {
             changed.latency = scale::with_mean(&scenario.latency, Span::from_ms(value.into()));
             return changed.with_timeouts_following(scenario);

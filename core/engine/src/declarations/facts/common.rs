@@ -24,20 +24,23 @@ pub fn facts(violation: &Violation<'_>) -> Option<Facts> {
 }
 
 fn invented(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, op) = (violation.node(0)?, violation.op(0)?);
+    let node = violation.node(0)?;
+    let op = violation.op(0)?;
     let executed = fact(node, t!("executed {op}", op = violation.op_name(op)));
     let never = fact(op.client, t!("never requested it")).or(t!("not sent"));
     Some(executed.or(t!("executed")).but(never))
 }
 
 fn executed_twice(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
+    let node = violation.node(0)?;
+    let op = violation.op_name(violation.op(0)?);
     let again = fact(node, t!("executed it again")).or(t!("again"));
     Some(fact(node, t!("executed {op}", op)).or(op).and(again))
 }
 
 fn out_of_order(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, slot) = (violation.node(0)?, violation.witness.sequence);
+    let node = violation.node(0)?;
+    let slot = violation.witness.sequence;
     let mut own = violation.claims().filter(|claim| claim.0.node == node);
     let before = own.find_map(|(_, claim)| match claim {
         Claim::Applied { label, .. } | Claim::StateTransferred { label } => Some(label.sequence),
@@ -90,9 +93,10 @@ fn wrong_answer(violation: &Violation<'_>) -> Option<Facts> {
 #[must_use]
 pub fn unanswered(violation: &Violation<'_>) -> Option<Facts> {
     let op = violation.op(0)?;
-    let op = match violation.world.scenario().stores_keys() {
-        true => violation.operations().name(op),
-        false => violation.op_name(op),
+    let op = if violation.world.scenario().stores_keys() {
+        violation.operations().name(op)
+    } else {
+        violation.op_name(op)
     };
     let text = t!("no response to {op}", op);
     violation.at_each(Text::from(text).or(t!("no response")))
@@ -125,8 +129,10 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
     let Some(newer) = violation.op(1) else {
         return Some(stale.alone());
     };
-    let (log, now) = (violation.world.event_log(), violation.witness.at);
-    let (write, value) = ((newer.client, newer.number), violation.op_name(newer));
+    let log = violation.world.event_log();
+    let now = violation.witness.at;
+    let write = (newer.client, newer.number);
+    let value = violation.op_name(newer);
     let began = times(log, (op.client, op.number), now)?.0;
     let is_acknowledged = times(log, write, began).is_some_and(|it| it.1.is_some());
     let mut readers = violation.claims().filter(|(event, claim)| {
@@ -144,7 +150,8 @@ pub fn stale_read(violation: &Violation<'_>) -> Option<Facts> {
 #[must_use]
 pub fn not_unanimous(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
-    let (input, decision) = (t(violation.value(0)?), t(violation.value(1)?));
+    let input = t(violation.value(0)?);
+    let decision = t(violation.value(1)?);
     let began = fact(node, t!("all began with {value}", value = input)).or(input);
     Some(began.but(fact(node, t!("decided {value}", value = decision)).or(decision)))
 }

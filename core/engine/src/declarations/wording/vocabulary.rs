@@ -62,7 +62,8 @@ impl Note {
     #[must_use]
     pub const fn all<const COUNT: usize>(lists: &[&[Wording]]) -> [Option<Self>; COUNT] {
         let mut all = [None; COUNT];
-        let (mut free, mut lists) = (all.as_mut_slice(), lists);
+        let mut free = all.as_mut_slice();
+        let mut lists = lists;
         while let [list, other_lists @ ..] = lists {
             let mut declarations = *list;
             while let [wording, others @ ..] = declarations {
@@ -91,7 +92,8 @@ impl Note {
 macro_rules! vocabulary {
     (@table $table:ident, $note:ident) => {{
         const COUNT: usize = {
-            let (mut count, mut notes) = (0, NOTES);
+            let mut count = 0;
+            let mut notes = NOTES;
             while let [note, others @ ..] = notes {
                 count += matches!(note, Some(Note::$note(_))) as usize;
                 notes = others;
@@ -99,7 +101,9 @@ macro_rules! vocabulary {
             count
         };
         &const {
-            let (mut table, mut filled, mut notes) = ([Note::BLANK.$table; COUNT], 0, NOTES);
+            let mut table = [Note::BLANK.$table; COUNT];
+            let mut filled = 0;
+            let mut notes = NOTES;
             while let [note, others @ ..] = notes {
                 if let Some(Note::$note(entry)) = note {
                     table.as_mut_slice()[filled] = *entry;
