@@ -304,9 +304,10 @@ impl PartialEq for FaultInjection {
         self.written_at() == other.written_at()
             && self.fault.name == other.fault.name
             && self.must_act == other.must_act
-            && match self.is_bound() || other.is_bound() {
-                true => are_same(&self.unbound(), &other.unbound()),
-                false => are_same(self, other),
+            && if self.is_bound() || other.is_bound() {
+                are_same(&self.unbound(), &other.unbound())
+            } else {
+                are_same(self, other)
             }
     }
 }

@@ -182,7 +182,8 @@ fn per_mille(scope: &Scope<'_>) -> u32 {
 
 /// Applies an effect to the links that [`FROM`], [`TO`] and [`BOTH`] select.
 fn add_link_rules(scope: &Scope<'_>, network: &mut Network, effect: LinkEffect) {
-    let (from, to) = (scope.args.node("from"), scope.args.node("to"));
+    let from = scope.args.node("from");
+    let to = scope.args.node("to");
     add_link_rule(scope, network, (from, to), effect);
     if scope.args.flag("both") && from != to {
         add_link_rule(scope, network, (to, from), effect);

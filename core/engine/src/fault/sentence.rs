@@ -84,7 +84,8 @@ fn fields<'a>(
     sending: Option<Sending>,
     over: bool,
 ) -> Fields<'a> {
-    let (spec, args) = (scenario.spec, &action.args);
+    let spec = scenario.spec;
+    let args = &action.args;
     let known = |name: &str| {
         action
             .fault
@@ -97,9 +98,10 @@ fn fields<'a>(
     // By the end of a fault, its node may have lost the role by which the script has chosen it.
     let written = if over { action } else { &action.unbound() };
     for (name, value) in &written.args.0 {
-        let arg = match refers(value) {
-            true => Some(describe_references(value, args.0.get(name), scenario)),
-            false => arg(name, value, scenario),
+        let arg = if refers(value) {
+            Some(describe_references(value, args.0.get(name), scenario))
+        } else {
+            arg(name, value, scenario)
         };
         match arg {
             Some(arg) if known(name) => fields = fields.with(name, arg),
@@ -158,9 +160,10 @@ fn describe_references(written: &Value, bound: Option<&Value>, scenario: &Scenar
         if !numbered.is_empty() {
             phrases.push(names(&numbered, &scenario.membership));
         }
-        match phrases.is_empty() {
-            true => t!("no node").into(),
-            false => list(&phrases),
+        if phrases.is_empty() {
+            t!("no node").into()
+        } else {
+            list(&phrases)
         }
     };
     let groups: Vec<String> = lists(written).into_iter().enumerate().map(group).collect();
@@ -241,9 +244,10 @@ fn arg(parameter: &str, value: &Value, scenario: &Scenario) -> Option<Arg> {
 /// The label of a setting's value, or its identifier in plain words if it has no label.
 fn choice(spec: &Spec, parameter: &str, name: &str) -> String {
     let label = spec.choice_label(parameter, name);
-    match label == capital(t(name)) {
-        true => phrase(spec, name).map_or_else(|| plain(name), Into::into),
-        false => label,
+    if label == capital(t(name)) {
+        phrase(spec, name).map_or_else(|| plain(name), Into::into)
+    } else {
+        label
     }
 }
 
@@ -255,7 +259,8 @@ fn phrase(spec: &Spec, name: &str) -> Option<&'static str> {
 /// A behaviour's argument with its name, unless it is self-explanatory, as `client 5` and the
 /// groups of an equivocation are.
 fn describe_setting(action: &FaultInjection, name: &str, arg: &Arg, scenario: &Scenario) -> String {
-    let (value, membership) = (arg.text(&scenario.membership), &scenario.membership);
+    let value = arg.text(&scenario.membership);
+    let membership = &scenario.membership;
     let is_self_explanatory = match arg {
         Arg::Sides(_) => true,
         Arg::Nodes(nodes) => nodes

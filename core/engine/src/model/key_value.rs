@@ -55,9 +55,10 @@ impl Scenario {
             matches!(action.fault.name, names::READ | names::WRITE)
                 && (action.args.0.contains_key("key") || action.args.0.contains_key("value"))
         };
-        match self.spec.optional_values {
-            true => self.script.iter().any(names_entry),
-            false => self.spec.stores_keys(),
+        if self.spec.optional_values {
+            self.script.iter().any(names_entry)
+        } else {
+            self.spec.stores_keys()
         }
     }
 }

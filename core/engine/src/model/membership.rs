@@ -407,9 +407,10 @@ impl Membership {
     /// The role of a node.
     #[must_use]
     pub fn role(&self, node: NodeId) -> &'static Role {
-        match self.services().contains(&node.0) {
-            true => &Role::SERVICE,
-            false => &self.roles[self.role_index(node)],
+        if self.services().contains(&node.0) {
+            &Role::SERVICE
+        } else {
+            &self.roles[self.role_index(node)]
         }
     }
 

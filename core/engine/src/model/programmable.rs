@@ -265,12 +265,13 @@ fn read_code(system: &Programmable, scenario: &mut Scenario, value: &Value) -> R
     (system.available)().map_err(|why| Problem::new("protocol", t(why)))?;
     if !value.is_null() {
         let code = Code::from_json(value)?.to_json();
-        match code == system.default_code {
-            true => scenario.settings.0.remove(FIELD),
-            false => scenario
+        if code == system.default_code {
+            scenario.settings.0.remove(FIELD)
+        } else {
+            scenario
                 .settings
                 .0
-                .insert(FIELD, parameter::Value::text(&code.to_string())),
+                .insert(FIELD, parameter::Value::text(&code.to_string()))
         };
     }
     Ok(())
@@ -292,9 +293,10 @@ fn read_kinds(field: &Field<'_>) -> Result<parameter::Value, Problem> {
             name.ok_or_else(|| entry.must_be(t!("the type of a message")))?,
         ));
     }
-    match names.is_empty() {
-        true => Err(field.refuse(t!("is empty: leave it out for all message types"))),
-        false => Ok(parameter::Value::Names(names)),
+    if names.is_empty() {
+        Err(field.refuse(t!("is empty: leave it out for all message types")))
+    } else {
+        Ok(parameter::Value::Names(names))
     }
 }
 
@@ -302,9 +304,10 @@ fn read_kinds(field: &Field<'_>) -> Result<parameter::Value, Problem> {
 fn read_body(field: &Field<'_>) -> Result<parameter::Value, Problem> {
     let parsed = field.value.as_str().and_then(|text| json::parse(text).ok());
     let body = parsed.as_ref().unwrap_or(field.value);
-    match body["type"].as_str().is_some_and(is_kind) {
-        true => Ok(parameter::Value::text(&body.to_string())),
-        false => Err(field.refuse(t!("must be a JSON object whose field type is a text"))),
+    if body["type"].as_str().is_some_and(is_kind) {
+        Ok(parameter::Value::text(&body.to_string()))
+    } else {
+        Err(field.refuse(t!("must be a JSON object whose field type is a text")))
     }
 }
 
@@ -351,12 +354,13 @@ fn kind(name: &'static str) -> Kind {
         .chars()
         .find(char::is_ascii_alphanumeric)
         .unwrap_or('m');
-    let (letter, description) = match name.ends_with("_ok") {
-        true => (letter.to_ascii_lowercase(), "answers a request"),
-        false => (
+    let (letter, description) = if name.ends_with("_ok") {
+        (letter.to_ascii_lowercase(), "answers a request")
+    } else {
+        (
             letter.to_ascii_uppercase(),
             "is a message type of the program",
-        ),
+        )
     };
     Kind {
         title,

@@ -194,7 +194,8 @@ impl Figure {
     /// A metric with this label and value.
     #[must_use]
     pub fn new(label: impl Into<String>, value: impl Into<Text>) -> Self {
-        let (label, value) = (label.into(), value.into());
+        let label = label.into();
+        let value = value.into();
         Self {
             label,
             value,

@@ -88,7 +88,8 @@ impl Voters {
     /// Whether `who` is among them.
     #[must_use]
     pub fn contains(&self, who: NodeId) -> bool {
-        let (word, bit) = (who.index() / 64, 1u64 << (who.index() % 64));
+        let word = who.index() / 64;
+        let bit = 1u64 << (who.index() % 64);
         self.words().get(word).is_some_and(|bits| bits & bit != 0)
     }
 

@@ -49,9 +49,10 @@ impl Network {
     /// A node's clock reading, and that of a monotonic clock: same rate, but never set.
     #[inline(always)]
     pub(crate) fn readings(&self, node: NodeId, now: Time) -> (i64, i64) {
-        match self.clocks.is_empty() {
-            true => (now.0 as i64, now.0 as i64),
-            false => self.skewed_readings(node, now),
+        if self.clocks.is_empty() {
+            (now.0 as i64, now.0 as i64)
+        } else {
+            self.skewed_readings(node, now)
         }
     }
 

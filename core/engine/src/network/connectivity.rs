@@ -51,9 +51,12 @@ impl Network {
         let is_inside = |node: &NodeId| self.connects(member, *node);
         let group = Vec::from_iter(all().filter(is_inside));
         let is_closed = |node: NodeId| {
-            all().all(|other| match is_inside(&other) {
-                true => self.connects(node, other),
-                false => self.blocks(other, node),
+            all().all(|other| {
+                if is_inside(&other) {
+                    self.connects(node, other)
+                } else {
+                    self.blocks(other, node)
+                }
             })
         };
         let mut distinct = group.chunk_by(|one, other| self.treats_alike(*one, *other));

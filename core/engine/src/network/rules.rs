@@ -189,7 +189,8 @@ mod tests {
 
     #[test]
     fn groups_act_like_their_rules_one_by_one() {
-        let (mut rules, mut unused) = (Rules::default(), Unused::default());
+        let mut rules = Rules::default();
+        let mut unused = Unused::default();
         for count in 0..3000 {
             rules.add(7, random_rule(count));
             unused.add(count);
@@ -202,7 +203,8 @@ mod tests {
                 kind: 0,
                 count,
             };
-            let (mut fate, mut expected) = (PacketFate::default(), PacketFate::default());
+            let mut fate = PacketFate::default();
+            let mut expected = PacketFate::default();
             let before = unused.clone();
             rules.apply(&packet, &mut fate, &mut unused);
             for rule in rules.iter() {

@@ -266,7 +266,8 @@ pub fn fields(world: &dyn World) -> Fields<'_> {
 /// [`fields`], without a run.
 #[must_use]
 pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
-    let (role, words) = (setup.membership.role(NodeId(0)), setup.spec.words);
+    let role = setup.membership.role(NodeId(0));
+    let words = setup.spec.words;
     Fields::new(&setup.membership)
         .text("one", role.noun())
         .text("many", role.nouns())
@@ -277,7 +278,8 @@ pub fn scenario_fields(setup: &Scenario) -> Fields<'_> {
 /// The sentence for a node's use of a rule.
 #[must_use]
 pub fn applied(world: &dyn World, node: NodeId, rule: &Rule, label: Label) -> String {
-    let (scenario, names) = (world.scenario(), Operations::of(world));
+    let scenario = world.scenario();
+    let names = Operations::of(world);
     let is_own_request =
         rule.about == About::Request && scenario.membership.role(node).issues_requests;
     let op = is_own_request.then(|| names.name(Op::plain(node, label.sequence as u32, false)));

@@ -50,8 +50,9 @@ pub async fn replay_from_start(
 
 /// Continues a replay until a condition holds.
 pub const fn until(is_done: bool) -> ControlFlow<()> {
-    match is_done {
-        true => ControlFlow::Break(()),
-        false => ControlFlow::Continue(()),
+    if is_done {
+        ControlFlow::Break(())
+    } else {
+        ControlFlow::Continue(())
     }
 }

@@ -25,8 +25,11 @@ pub fn finish<T>(work: impl Future<Output = T>) -> T {
 /// Ends the current slice.
 pub fn pause() -> impl Future<Output = ()> {
     let mut has_paused = false;
-    std::future::poll_fn(move |_| match std::mem::replace(&mut has_paused, true) {
-        true => Poll::Ready(()),
-        false => Poll::Pending,
+    std::future::poll_fn(move |_| {
+        if std::mem::replace(&mut has_paused, true) {
+            Poll::Ready(())
+        } else {
+            Poll::Pending
+        }
     })
 }

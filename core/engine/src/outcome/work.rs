@@ -36,9 +36,10 @@ pub(crate) fn is_undecided(world: &dyn World) -> bool {
 
 /// The requests that count. Those of a program include probes, and may fail by design.
 pub fn requests(world: &dyn World) -> Requests {
-    match world.scenario().spec.is_programmable() {
-        true => Requests::default(),
-        false => Requests::of(world),
+    if world.scenario().spec.is_programmable() {
+        Requests::default()
+    } else {
+        Requests::of(world)
     }
 }
 

@@ -155,9 +155,10 @@ macro_rules! define_registry {
                 points: &[$(($linked::SPEC.name, $linked::SYSTEM.points)),*],
                 demos: &[$(($linked::SPEC.name, $linked::SYSTEM.demos)),*],
                 backlogs: &[$(($linked::SPEC.name, $crate::outcome::explainer::Backlog::of($linked::SYSTEM.explainer))),*],
-                accountability: match linked::loads_lazily($built_in) {
-                    true => &[],
-                    false => &[$(($system::SPEC.name, $system::SYSTEM.accountability)),*],
+                accountability: if linked::loads_lazily($built_in) {
+                    &[]
+                } else {
+                    &[$(($system::SPEC.name, $system::SYSTEM.accountability)),*]
                 },
                 own_actions: &[$((
                     $system::SPEC.name,

@@ -54,7 +54,8 @@ pub(super) fn read_action(
     let name = what.name(text!("action"), names.iter().copied())?;
     let fault = actions::of(context.spec).find(|fault| fault.name == name);
     let fault = fault.ok_or_else(|| {
-        let (action, system) = (quoted(name), context.spec.name);
+        let action = quoted(name);
+        let system = context.spec.name;
         what.refuse(t!(
             "{order} has no effect in {system}",
             order = action,
@@ -129,10 +130,8 @@ fn check_behaviour_role(
     if context.membership.allows(node, behaviour.by) {
         return Ok(());
     }
-    let (name, roles) = (
-        quoted(behaviour.name),
-        context.membership.role(node).nouns(),
-    );
+    let name = quoted(behaviour.name);
+    let roles = context.membership.role(node).nouns();
     let message = t!("{name} is not a behaviour of {roles}", name, roles);
     Err(Problem::new(from.path_to("behaviour"), message))
 }
@@ -267,7 +266,8 @@ impl ArgumentParser<'_> {
 /// A script action as scenario JSON.
 #[must_use]
 pub fn action_to_value(action: &FaultInjection) -> Value {
-    let (action, mut entry) = (action.unbound(), Map::new());
+    let action = action.unbound();
+    let mut entry = Map::new();
     entry.insert("at_ms".into(), json::ms(action.at.since(Time::ZERO)));
     entry.insert("do".into(), action.fault.name.into());
     if let Some(until) = action.until {

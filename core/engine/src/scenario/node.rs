@@ -58,10 +58,8 @@ impl NodeParser<'_> {
 
     /// The nodes that one JSON value names: exactly one, or at least one if `in_list`.
     pub(super) fn entry(self, field: &Field<'_>, in_list: bool) -> Result<Vec<NodeId>, Problem> {
-        let (membership, text) = (
-            &self.context.membership,
-            field.value.as_str().map(str::trim),
-        );
+        let membership = &self.context.membership;
+        let text = field.value.as_str().map(str::trim);
         let single = match text {
             Some(text) => given(membership, text).or_else(|| numbered(membership, text)),
             None => (field.whole(0, u16::MAX.into()).ok()).map(|index| NodeId(index as u16)),
@@ -74,18 +72,20 @@ impl NodeParser<'_> {
                 None => return Ok(vec![self.reference(field, text, in_list)?]),
             },
         };
-        match nodes
+        if nodes
             .iter()
             .all(|node| membership.allows(*node, self.among))
         {
-            true => Ok(nodes),
-            false => Err(self.out_of_range(field, nodes[0])),
+            Ok(nodes)
+        } else {
+            Err(self.out_of_range(field, nodes[0]))
         }
     }
 
     /// The error for a number that it does not accept, with the name that has this number, if any.
     fn out_of_range(self, field: &Field<'_>, node: NodeId) -> Problem {
-        let (membership, expected) = (&self.context.membership, self.expected(field));
+        let membership = &self.context.membership;
+        let expected = self.expected(field);
         let name = membership.name_with_number(&node.to_string());
         let fits = |name: &&str| {
             given(membership, name).is_some_and(|it| membership.allows(it, self.among))
@@ -108,7 +108,8 @@ impl NodeParser<'_> {
         let Some(reference) = found.or(own_word.map(|_| NodeReference::Leader)) else {
             return Err(self.unknown(field, text));
         };
-        let (name, by_lead) = (quoted(text), reference != NodeReference::Crashed);
+        let name = quoted(text);
+        let by_lead = reference != NodeReference::Crashed;
         let possible = |node| !by_lead || !membership.is_client(node);
         let why = if by_lead && spec.words.leads.is_none() {
             let system = quoted(spec.name);
@@ -142,7 +143,9 @@ impl NodeParser<'_> {
                 role = role.noun()
             ),
             _ => {
-                let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
+                let roles = role.nouns();
+                let first = nodes.start;
+                let last = nodes.end - 1;
                 t!("{roles} are {first} to {last}", roles, first, last)
             }
         };
@@ -157,7 +160,9 @@ impl NodeParser<'_> {
             }
             (NodeFilter::Any, _) => field.must_be(&t!("a node: {nodes}", nodes = self.listed())),
             (_, [(role, nodes)]) => {
-                let (roles, first, last) = (role.nouns(), nodes.start, nodes.end - 1);
+                let roles = role.nouns();
+                let first = nodes.start;
+                let last = nodes.end - 1;
                 field.must_be(&t!(
                     "one of the {roles}, from {first} to {last}",
                     roles,
@@ -172,7 +177,8 @@ impl NodeParser<'_> {
     /// The error for an unknown node name, with the closest match or valid examples.
     fn unknown(self, field: &Field<'_>, text: &str) -> Problem {
         let ParseContext { membership, spec } = self.context;
-        let (mut known, mut examples) = (Vec::new(), Vec::new());
+        let mut known = Vec::new();
+        let mut examples = Vec::new();
         if self.references && self.among != NodeFilter::Requesting {
             let possible =
                 |it: &&NodeReference| spec.words.leads.is_some() || **it == NodeReference::Crashed;
@@ -254,7 +260,9 @@ fn role(
         if !(plural || alike(role.name, text) || alike(role.noun(), text)) {
             continue;
         }
-        let (name, roles, count) = (quoted(text), role.nouns(), nodes.len());
+        let name = quoted(text);
+        let roles = role.nouns();
+        let count = nodes.len();
         let short = |node| quoted(&membership.short(NodeId(node)));
         return match count {
             0 => Err(field.refuse(t!("is {name}, but there are no {roles}", name, roles))),

@@ -108,7 +108,8 @@ fn reject_unsupported_behaviour(field: &Field<'_>, spec: &Spec) -> Result<(), Pr
     if spec.why_no_false_messages.is_empty() || spec.behaviour(name).is_some() || !elsewhere() {
         return Ok(());
     }
-    let (name, why) = (quoted(name), spec.why_no_false_messages);
+    let name = quoted(name);
+    let why = spec.why_no_false_messages;
     Err(field.refuse(t!(
         "is {name}, which requires false messages: {why}",
         name,
@@ -175,16 +176,18 @@ fn groups(
     } else {
         Partition::MAX_GROUPS
     };
-    let (mut taken, mut groups) = (Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut groups = Vec::new();
     for group in field.list(max)? {
         groups.push(position.nodes(group, &mut taken)?);
         if paths {
             taken.clear();
         }
     }
-    match groups.is_empty() && !paths {
-        true => Err(empty),
-        false => Ok(groups),
+    if groups.is_empty() && !paths {
+        Err(empty)
+    } else {
+        Ok(groups)
     }
 }
 

@@ -82,9 +82,12 @@ pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membe
         let plurals: Vec<&'static str> = spec.roles.iter().map(|role| role.plural).collect();
         counts.only(&plurals)?;
     }
-    let shorthand = |index| match index == spec.main_role() {
-        true => Some("nodes"),
-        false => short_form(spec, index),
+    let shorthand = |index| {
+        if index == spec.main_role() {
+            Some("nodes")
+        } else {
+            short_form(spec, index)
+        }
     };
     let mut membership = Membership::with_default_counts(spec.roles);
     for (index, role) in spec.roles.iter().enumerate() {
@@ -117,9 +120,10 @@ pub(super) fn membership(from: &Object<'_>, spec: &'static Spec) -> Result<Membe
 pub(super) fn short_form(spec: &Spec, index: usize) -> Option<&'static str> {
     let role = spec.roles.get(index)?;
     let servers = spec.roles.iter().filter(|role| role.serves).count();
-    match role.serves {
-        true => (servers == 1).then_some("nodes"),
-        false => (role.plural == "clients").then_some("clients"),
+    if role.serves {
+        (servers == 1).then_some("nodes")
+    } else {
+        (role.plural == "clients").then_some("clients")
     }
 }
 

@@ -44,8 +44,7 @@ pub fn resized(
         membership,
         ..scenario.clone()
     };
-    let (script, lost) =
-        renumber_script(&scenario.script, (scenario.membership, membership), &moved);
+    let (script, lost) = renumber_script(&scenario.script, scenario.membership, membership, &moved);
     changed.script = script;
     for parameter in scenario
         .spec
@@ -107,7 +106,8 @@ pub fn fitted(mut scenario: Scenario, kept: &str, sizes: Option<(u16, u16)>) -> 
 
 /// Keeps each node in its region under the regional latency model.
 fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
-    let (old, new) = (scenario.membership, changed.membership);
+    let old = scenario.membership;
+    let new = changed.membership;
     let Latency::Regions(regions) = &mut changed.latency else {
         return;
     };
@@ -139,12 +139,13 @@ fn preserve_regions(changed: &mut Scenario, scenario: &Scenario) {
 /// Renumbers the script's nodes, and reports the dropped or reduced actions.
 fn renumber_script(
     script: &[FaultInjection],
-    (membership, new): (Membership, Membership),
+    membership: Membership,
+    new: Membership,
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> (Vec<FaultInjection>, Vec<ScriptLoss>) {
     let mut lost = Vec::new();
     let mut kept: Vec<Option<FaultInjection>> = Vec::new();
-    let stand_ins = stand_ins(script, (membership, new), moved);
+    let stand_ins = stand_ins(script, membership, new, moved);
     for (index, action) in script.iter().enumerate() {
         let action = renumber_action(action, moved).or_else(|| relocate(action, &stand_ins, moved));
         match &action {
@@ -181,10 +182,12 @@ fn victims(action: &FaultInjection) -> Vec<NodeId> {
 /// the last one that only other actions harm.
 fn stand_ins(
     script: &[FaultInjection],
-    (old, new): (Membership, Membership),
+    old: Membership,
+    new: Membership,
     moved: &impl Fn(NodeId) -> Option<NodeId>,
 ) -> Vec<(NodeId, NodeId)> {
-    let (mut own, mut harmed) = (Vec::new(), Vec::new());
+    let mut own = Vec::new();
+    let mut harmed = Vec::new();
     for action in script.iter().filter(|action| action.is_failure()) {
         let nodes = victims(action);
         harmed.extend(nodes.iter().copied().filter_map(moved));

@@ -32,7 +32,9 @@ fn needed(scenario: &Scenario, count: usize) -> Option<(&'static Parameter, Valu
 /// # Errors
 /// Says which limit of the system the setting would exceed.
 pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
-    let (spec, membership, mut changed) = (scenario.spec, scenario.membership, scenario.clone());
+    let spec = scenario.spec;
+    let membership = scenario.membership;
+    let mut changed = scenario.clone();
     if let Some((setting, value)) = needed(scenario, count)
         && !scenario.settings.0.contains_key(setting.name)
     {
@@ -52,7 +54,8 @@ pub fn raised(scenario: &Scenario, count: usize) -> Result<Scenario, Problem> {
 /// The scenario without the value that [`raised`] gives it for its initial traitors.
 #[must_use]
 pub fn lowered(scenario: &Scenario) -> Scenario {
-    let (mut changed, mut plans) = (scenario.clone(), Vec::new());
+    let mut changed = scenario.clone();
+    let mut plans = Vec::new();
     for action in &scenario.script {
         if is_initial_corruption(action, &scenario.membership) {
             let mut plan = action.unbound().args;

@@ -124,7 +124,8 @@ pub static ALL: &[TopLevelField] = &[
 
 /// The names of all fields. Reading them links nothing else of the table.
 pub const TOP_LEVEL_FIELDS: &[&str] = &{
-    let (mut names, mut at) = ([""; ALL.len()], 0);
+    let mut names = [""; ALL.len()];
+    let mut at = 0;
     while at < names.len() {
         names[at] = ALL[at].name;
         at += 1;

@@ -165,7 +165,8 @@ mod tests {
         for _ in 0..1_000_000 {
             chain.push(());
         }
-        let (mut at, mut jumps) = (&chain, 0);
+        let mut at = &chain;
+        let mut jumps = 0;
         while let Some(link) = at.0.as_ref().filter(|link| link.index > 123_456) {
             at = link.back(link.jump.len() >= 123_456);
             jumps += 1;

@@ -32,7 +32,8 @@ impl SequenceSet {
         let Some(word) = (number / 64).checked_sub(self.full) else {
             return false;
         };
-        let (after, bit) = (word as usize, 1 << (number % 64));
+        let after = word as usize;
+        let bit = 1 << (number % 64);
         self.more.resize(self.more.len().max(after), 0);
         let word = match after.checked_sub(1) {
             None => &mut self.word,

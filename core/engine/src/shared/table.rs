@@ -122,7 +122,8 @@ mod tests {
 
     #[test]
     fn matches_btree_map_under_random_operations() {
-        let (mut table, mut map) = (Table::new(), BTreeMap::new());
+        let mut table = Table::new();
+        let mut map = BTreeMap::new();
         for step in 0..20_000_u64 {
             let bits = mix(step);
             // Keys rise with time, and some arrive late.

@@ -14,8 +14,9 @@ pub fn suffices(timeout: Span, timers: Span, delays: u64, delay: Span) -> bool {
 /// more delay, rounded up to a millisecond.
 pub fn fitting(preferred: Span, timers: Span, delays: u64, delay: Span) -> Span {
     let needed = timers + delay.times(delays);
-    match preferred > needed {
-        true => preferred,
-        false => Span::from_ms((needed.0 + delay.0.max(1)).div_ceil(1000)),
+    if preferred > needed {
+        preferred
+    } else {
+        Span::from_ms((needed.0 + delay.0.max(1)).div_ceil(1000))
     }
 }

@@ -14,7 +14,9 @@ pub fn brief(
     over: bool,
     leader: Option<NodeId>,
 ) -> String {
-    let (args, subjects, membership) = (&action.args, action.subjects(), &scenario.membership);
+    let args = &action.args;
+    let subjects = action.subjects();
+    let membership = &scenario.membership;
     let mut fields = fields(action, scenario, None, over).nodes("who", &subjects);
     if let [node] = subjects[..]
         && leader == Some(node)
@@ -46,7 +48,8 @@ fn short_template(
     scenario: &Scenario,
     over: bool,
 ) -> Option<&'static str> {
-    let (args, subjects) = (&action.args, action.subjects());
+    let args = &action.args;
+    let subjects = action.subjects();
     let has = |name: &&str| args.0.contains_key(name);
     let is_whole = !subjects.is_empty() && !["to", "peer", "kinds"].iter().any(has);
     let receives = args.name("direction") == Some("receive");

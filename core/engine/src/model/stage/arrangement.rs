@@ -86,9 +86,10 @@ impl Group {
     /// A card for each of one or two clients, and one card for more.
     #[must_use]
     pub fn clients(nodes: Range<u16>, width: u16) -> Self {
-        match nodes.len() > SEPARATE_CLIENTS {
-            true => Self::shared(nodes, width),
-            false => Self::each(nodes, width),
+        if nodes.len() > SEPARATE_CLIENTS {
+            Self::shared(nodes, width)
+        } else {
+            Self::each(nodes, width)
         }
     }
 
@@ -130,9 +131,10 @@ impl Arrangement {
                     u16::MAX
                 }
             };
-            let group = match role.serves {
-                true => Group::each(nodes, WIDTH),
-                false => Group::clients(nodes, WIDTH),
+            let group = if role.serves {
+                Group::each(nodes, WIDTH)
+            } else {
+                Group::clients(nodes, WIDTH)
             };
             let at = tiers.partition_point(|tier| tier.0 < rank);
             match tiers.get_mut(at).filter(|tier| tier.0 == rank) {

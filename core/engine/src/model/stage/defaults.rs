@@ -44,7 +44,8 @@ impl dyn World {
     /// A node's phase, progress, round and votes; of a client, how many requests were answered.
     #[must_use]
     pub fn default_card(&self, node: NodeId) -> Card {
-        let (spec, membership) = (self.scenario().spec, &self.scenario().membership);
+        let spec = self.scenario().spec;
+        let membership = &self.scenario().membership;
         let mut card = Card::of(membership, node);
         if membership.is_client(node) {
             return self.with_requests(card, &[node]);
@@ -81,7 +82,8 @@ impl dyn World {
     #[must_use]
     pub fn shared_title(&self, nodes: &[NodeId]) -> Card {
         let first = nodes.first().copied().unwrap_or_default();
-        let (role, count) = (self.scenario().membership.role(first), nodes.len() as u16);
+        let role = self.scenario().membership.role(first);
+        let count = nodes.len() as u16;
         let short = format!("{count} × {}", role.prefix());
         Card::titled(Text::from(role.counted(count)).or(short))
     }
@@ -89,15 +91,14 @@ impl dyn World {
     /// A node's votes out of those needed for its next step, in the colour of their message type.
     #[must_use]
     pub fn votes_row(&self, node: NodeId) -> Row {
-        let (summary, kinds) = (self.summary(node), self.kinds());
+        let summary = self.summary(node);
+        let kinds = self.kinds();
         let counted = summary.votes.filter(|_| summary.phase != "idle");
         let counted = counted.and_then(|votes| {
             let kind = kinds.iter().position(|kind| kind.name == votes.kind)?;
-            let (title, held, needed) = (
-                kinds[kind].title,
-                votes.held.min(votes.needed),
-                votes.needed,
-            );
+            let title = kinds[kind].title;
+            let held = votes.held.min(votes.needed);
+            let needed = votes.needed;
             let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
             Some((held, needed, kind, text.or(format!("{held}/{needed}"))))
         });

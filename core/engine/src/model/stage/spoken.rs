@@ -60,9 +60,10 @@ impl Row {
             } => {
                 let percent = level.map(|level| format!("{} %", (level * 100.0).round() as u32));
                 let reading = joined(&[&percent.unwrap_or_default(), &note.full], ", ");
-                match reading.is_empty() {
-                    true => reading,
-                    false => joined(&[&label.full, &reading], ": "),
+                if reading.is_empty() {
+                    reading
+                } else {
+                    joined(&[&label.full, &reading], ": ")
                 }
             }
             Self::Arc { text, .. } => text.full.clone(),
@@ -83,9 +84,10 @@ impl Cells {
                 None => runs.push((text, 1)),
             }
         }
-        let dropped = match self.keep_last {
-            true => 0..runs.len().saturating_sub(MAX_RUNS),
-            false => runs.len().min(MAX_RUNS)..runs.len(),
+        let dropped = if self.keep_last {
+            0..runs.len().saturating_sub(MAX_RUNS)
+        } else {
+            runs.len().min(MAX_RUNS)..runs.len()
         };
         let more = self.more + runs.drain(dropped).map(|run| run.1).sum::<usize>();
         let mut all = String::new();
@@ -98,18 +100,20 @@ impl Cells {
         }
         let more = (more > 0).then(|| t!("{more} more", more));
         let all = joined(&[&all, &more.unwrap_or_default(), &self.note.full], "; ");
-        match all.is_empty() {
-            true => all,
-            false => joined(&[&self.label.full, &all], ": "),
+        if all.is_empty() {
+            all
+        } else {
+            joined(&[&self.label.full, &all], ": ")
         }
     }
 }
 
 impl Cell {
     fn spoken(&self) -> String {
-        let what = match self.description.is_empty() {
-            true => &self.text.full,
-            false => &self.description,
+        let what = if self.description.is_empty() {
+            &self.text.full
+        } else {
+            &self.description
         };
         joined(&[what, self.flag.as_deref().unwrap_or_default()], ", ")
     }

@@ -33,7 +33,8 @@ fn operations_are_reproducible() {
         ("work", Value::Name("exponential")),
         ("reads_per_mille", Value::Number(300)),
     ]);
-    let (client, other) = (NodeId(4), NodeId(5));
+    let client = NodeId(4);
+    let other = NodeId(5);
     assert_eq!(busy.op(client, 9, None), busy.op(client, 9, None));
     assert_ne!(
         busy.op(client, 9, None).random_bits,

@@ -48,7 +48,8 @@ pub(crate) fn read(field: Field<'_>, nodes: u16) -> Result<Latency, Problem> {
         }
         "normal" => {
             from.only(&["model", "mean_ms", "sd_ms"])?;
-            let (mean, sd) = (span(&from, "mean_ms")?, span(&from, "sd_ms")?);
+            let mean = span(&from, "mean_ms")?;
+            let sd = span(&from, "sd_ms")?;
             Ok(Latency::Normal { mean, sd })
         }
         "exponential" => {

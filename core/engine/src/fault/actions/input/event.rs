@@ -15,13 +15,14 @@ pub(crate) const EVENT: Fault = Fault {
     title: "Event",
     noun: "the event",
     description: "An event occurs at the node: a local event, or the sending of a message.",
-    start_template: |args| match args
-        .0
-        .keys()
-        .all(|parameter| matches!(*parameter, "node" | "to"))
-    {
-        true => "An event occurs at {node}[: it sends a message to {to}].",
-        false => {
+    start_template: |args| {
+        if args
+            .0
+            .keys()
+            .all(|parameter| matches!(*parameter, "node" | "to"))
+        {
+            "An event occurs at {node}[: it sends a message to {to}]."
+        } else {
             "An event[ {name}] occurs at {node}[: it sends a message to {to}][: it sends a message to {recipients}][, named {message_name}][, to arrive at {arrives_ms} ms][, received as {received_as}]."
         }
     },

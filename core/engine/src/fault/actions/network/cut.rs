@@ -10,11 +10,10 @@ pub(crate) const CUT: Fault = Fault {
     title: "Link failure",
     noun: "the link failure",
     description: "The link between two nodes delivers no messages, in one direction or both.",
-    start_template: |args| match args.flag("hold") {
-        true => {
+    start_template: |args| {
+        if args.flag("hold") {
             "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are held back."
-        }
-        false => {
+        } else {
             "Link failure: {kinds|all} messages[ from {from}][ to {to}][{?both} and back] are lost."
         }
     },

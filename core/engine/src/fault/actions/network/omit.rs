@@ -150,7 +150,8 @@ fn cause(args: &Args) -> &'static str {
 
 /// Adds random loss or corruption to the links.
 fn add_random_loss(scope: &Scope<'_>, network: &mut Network) {
-    let (node, peer) = (scope.args.node("node"), scope.args.node("peer"));
+    let node = scope.args.node("node");
+    let peer = scope.args.node("peer");
     let ends = if receives(scope.args) {
         (peer, node)
     } else {

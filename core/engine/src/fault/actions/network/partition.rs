@@ -64,7 +64,8 @@ pub(super) fn isolating(scope: &Scope<'_>, group: &[NodeId]) -> Partition {
 }
 
 fn between(scope: &Scope<'_>, groups: &[Vec<NodeId>]) -> Partition {
-    let (one_way, hold) = (scope.args.flag("one_way"), scope.args.flag("hold"));
+    let one_way = scope.args.flag("one_way");
+    let hold = scope.args.flag("hold");
     Partition::new(
         scope.action_index,
         scope.membership.total(),

@@ -48,12 +48,15 @@ pub(crate) const WEAR: Fault = Fault {
     ],
     has_duration: true,
     applies_to: |_| true,
-    check: |args| match args.flag("main_role") && args.node("node").is_some() {
-        true => Err(ValidationError::new(
-            "main_role",
-            t!("applies only without node"),
-        )),
-        false => Ok(()),
+    check: |args| {
+        if args.flag("main_role") && args.node("node").is_some() {
+            Err(ValidationError::new(
+                "main_role",
+                t!("applies only without node"),
+            ))
+        } else {
+            Ok(())
+        }
     },
     apply: |scope, network| {
         let (mttf, mttr) = scope.args.span("mttf_ms").zip(scope.args.span("mttr_ms"))?;
