@@ -115,7 +115,8 @@ pub fn peak_timer_slots(scenario: &Scenario, until: crate::base::time::Time) -> 
 #[cfg(feature = "test-support")]
 pub fn peak_queue_size(scenario: &Scenario) -> (usize, usize) {
     let mut world = Simulation::new(scenario, scenario.spec.start.open);
-    let (mut bytes, mut in_flight) = (0, 0);
+    let mut bytes = 0;
+    let mut in_flight = 0;
     while !world.run_until(crate::base::time::Time::NEVER, 100) {
         bytes = bytes.max(world.run.state.queue.bytes());
         in_flight = in_flight.max(world.in_flight_count());

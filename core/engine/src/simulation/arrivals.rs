@@ -42,7 +42,8 @@ impl Run {
         if state.network.arrival_rate().to_bits() == former_rate.to_bits() {
             return;
         }
-        let (mut queued, mut others) = (Vec::<(NodeId, Span)>::new(), Vec::new());
+        let mut queued = Vec::<(NodeId, Span)>::new();
+        let mut others = Vec::new();
         for (at, word) in state.queue.entries() {
             if let Item::Request(client) = Item::of(word) {
                 // Rounding can join two instants, whose order must not depend on the queue's layout.

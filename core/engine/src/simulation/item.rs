@@ -99,7 +99,9 @@ impl Item {
     #[inline(always)]
     pub(super) const fn of(word: Word) -> Self {
         let (number, node) = Self::parts(word);
-        let (to, envelope, serial) = (node, number, number);
+        let to = node;
+        let envelope = number;
+        let serial = number;
         match word as u8 {
             0 => Self::Arrive { envelope, to },
             1 => Self::LeaveBuffer { envelope, to },
@@ -130,8 +132,10 @@ mod tests {
 
     #[test]
     fn largest_items_round_trip_through_52_bits() {
-        let (to, envelope) = (NodeId(u16::MAX - 1), Item::NUMBERS - 1);
-        let (why, copies) = (DropReason::ALL.len() as u8 - 1, Multicast::MAX_COPIES);
+        let to = NodeId(u16::MAX - 1);
+        let envelope = Item::NUMBERS - 1;
+        let why = DropReason::ALL.len() as u8 - 1;
+        let copies = Multicast::MAX_COPIES;
         for item in [
             Item::Start(to),
             Item::Request(to),

@@ -168,7 +168,8 @@ impl Run {
         nodes: &dyn Nodes,
         counts: &dyn Fn(&NodeId) -> bool,
     ) -> Result<Time, Unbounded> {
-        let (state, quorums) = (&self.state, self.scenario.votes());
+        let state = &self.state;
+        let quorums = self.scenario.votes();
         let mut parameters = self
             .scenario
             .script
@@ -178,11 +179,12 @@ impl Run {
             nodes: &state.nodes,
             network: &state.network,
             // An earlier configuration may have needed a server that the present ones do not.
-            last_disturbance: match parameters
+            last_disturbance: if parameters
                 .any(|parameter| parameter.value_type == ParameterType::Members)
             {
-                true => state.monitor.last_change(),
-                false => state.last_disturbance,
+                state.monitor.last_change()
+            } else {
+                state.last_disturbance
             },
         };
         let servers = Vec::from_iter((0..self.scenario.servers()).map(NodeId));
@@ -200,7 +202,8 @@ impl Run {
             let tolerant = all_but(quorums.f).filter(|_| quorums.safe_with(byzantine));
             return Ok(tolerant.ok_or(Unbounded::NotTolerated)?.max(quorate));
         }
-        let (mut latest, mut is_tolerated) = (Time::ZERO, byzantine == 0);
+        let mut latest = Time::ZERO;
+        let mut is_tolerated = byzantine == 0;
         for (group, needed) in &groups {
             latest = latest.max(since(group, *needed).ok_or(Unbounded::NoQuorum)?);
             is_tolerated &= 2 * needed > group.len();

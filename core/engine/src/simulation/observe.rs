@@ -378,7 +378,8 @@ impl Simulation {
     }
 
     fn fork(&self, actions: Vec<FaultInjection>) -> Option<Box<dyn World>> {
-        let (now, end) = (self.run.state.now, self.run.scenario.until);
+        let now = self.run.state.now;
+        let end = self.run.scenario.until;
         let follows = |action: &FaultInjection| {
             let ends = action.until.is_none_or(|until| until > action.at);
             action.at > now && action.at <= end && ends
@@ -476,6 +477,6 @@ impl Run {
         let mut asked: Vec<u32> = asked.collect();
         cut_off.iter().for_each(|client| asked[client.index()] = 0);
         let bound = bound.map(|bound| bound.within);
-        monitor.evaluate((*now, bound, &status), (&asked, &waiting), &self.event_log);
+        monitor.evaluate(*now, bound, &status, &asked, &waiting, &self.event_log);
     }
 }

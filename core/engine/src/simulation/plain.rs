@@ -78,7 +78,8 @@ impl<P: Protocol> Plain<P> {
             .membership
             .matching(NodeFilter::Requesting)
             .collect();
-        let (args, verbs) = (&scenario.workload, scenario.spec.operation_types);
+        let args = &scenario.workload;
+        let verbs = scenario.spec.operation_types;
         let workload = Workload::new(args, verbs, asking.len() as u32, scenario.seed);
         let settings = super::nodes::typed::settings::<P>(scenario);
         let total = scenario.total_nodes();
@@ -269,7 +270,8 @@ impl<P: Protocol> Plain<P> {
     /// Starts waiting pieces of work while the resource has free capacity.
     fn work(&mut self, node: NodeId, on: Resource) {
         let host = &mut self.hosts[node.index()];
-        let (speed, queue) = (host.speed, &mut host.queues[on as usize]);
+        let speed = host.speed;
+        let queue = &mut host.queues[on as usize];
         if queue.free > 0
             && let Some((piece, span)) = queue.waiting.pop_front()
         {
@@ -286,7 +288,8 @@ impl<P: Protocol> Plain<P> {
             return;
         }
         (host.requests_left, host.issued) = (host.requests_left - 1, host.issued + 1);
-        let (number, left) = (host.issued, host.requests_left);
+        let number = host.issued;
+        let left = host.requests_left;
         let op = self.workload.op(client, number, None);
         self.step_node(client, Input::Request(op));
         self.hosts[client.index()].awaited = number;

@@ -119,10 +119,11 @@ impl Queue {
         } else if bucket < self.bucket || being_taken {
             let mut all = self.entries();
             all.push((at, word));
-            match bucket < self.bucket {
-                true => self.bucket = bucket,
+            if bucket < self.bucket {
+                self.bucket = bucket;
+            } else {
                 // With delays this short, a slot would be re-sorted for each of its buckets.
-                false => self.ring.grain = 1,
+                self.ring.grain = 1;
             }
             self.replace(&all);
         } else {

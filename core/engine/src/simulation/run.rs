@@ -237,10 +237,12 @@ impl Run {
         undecided.extend(self.state.deviations.actions());
         undecided.extend(self.state.lies.iter().map(|lie| lie.action));
         let mut event_log = self.event_log.as_of(
-            (*now, counters.events),
+            *now,
+            counters.events,
             &counters.executed,
             &counters.requests,
-            (&begun, &undecided),
+            &begun,
+            &undecided,
         );
         let mut fresh = Self::new(&scenario);
         event_log.reserved = std::mem::take(&mut fresh.event_log.reserved);

@@ -125,7 +125,7 @@ impl Run {
             self.state.deviations.watch(index, *node, plan);
         }
         self.follow_pause(index);
-        self.take_effect(nodes, action, (index, &injection), event);
+        self.take_effect(nodes, action, index, &injection, event);
         self.retime_work();
         self.notify_checkers(nodes);
     }
@@ -135,7 +135,8 @@ impl Run {
         &mut self,
         nodes: &mut dyn Nodes,
         action: Option<NodeAction>,
-        (index, injection): (u32, &FaultInjection),
+        index: u32,
+        injection: &FaultInjection,
         event: EventId,
     ) {
         let stepping = match &action {
@@ -315,7 +316,7 @@ impl Run {
                 self.request(nodes, client, overrides, args, event)
             }
             NodeAction::Event { node, .. } if self.scenario.spec.owns(injection.fault) => {
-                self.own_action(nodes, node, (injection.fault.name, args), event)
+                self.own_action(nodes, node, injection.fault.name, args, event)
             }
             NodeAction::Event { node, .. } => self.scripted_event(nodes, node, args, event),
             NodeAction::Expire(node) => self.expire_early(nodes, node, event),
@@ -337,7 +338,7 @@ impl Run {
                 choice,
             } => {
                 let lie = Lie::new(index, to, pattern, choice);
-                self.tell(nodes, lie, (MessageId(message), injection.liar()), event)
+                self.tell(nodes, lie, MessageId(message), injection.liar(), event)
             }
             NodeAction::Tamper {
                 message,
@@ -345,7 +346,7 @@ impl Run {
                 pattern,
                 how,
             } => {
-                let found = self.tamper(nodes, (MessageId(message), pattern), to, how);
+                let found = self.tamper(nodes, MessageId(message), pattern, to, how);
                 (!found).then_some(NoEffectReason::NotInFlight)
             }
         }
@@ -384,7 +385,7 @@ impl Run {
         let timeouts = self.scenario.spec.timeouts;
         let Some(number) = self.earliest_timer(nodes, node, timeouts) else {
             if self.scenario.spec.forced_timeouts && nodes.summary(node).waiting > 0 {
-                return self.own_action(nodes, node, ("time-out", &Args::default()), event);
+                return self.own_action(nodes, node, "time-out", &Args::default(), event);
             }
             return Some(NoEffectReason::NoTimeoutPending);
         };

@@ -79,12 +79,15 @@ impl Catalogue {
     }
 
     fn find(&self, english: &str) -> Option<&'static str> {
-        let (key, mut from, mut to) = (digest(english), 0, self.keys.len() / WIDTH);
+        let key = digest(english);
+        let mut from = 0;
+        let mut to = self.keys.len() / WIDTH;
         while from < to {
             let middle = usize::midpoint(from, to);
-            match number(self.keys, middle)? < key {
-                true => from = middle + 1,
-                false => to = middle,
+            if number(self.keys, middle)? < key {
+                from = middle + 1;
+            } else {
+                to = middle;
             }
         }
         if number(self.keys, from)? != key {
@@ -233,7 +236,8 @@ mod tests {
 
     #[test]
     fn a_context_selects_a_translation_and_is_never_shown() {
-        let (verb, noun) = (text!("verb" | "Crash"), text!("noun" | "Crash"));
+        let verb = text!("verb" | "Crash");
+        let noun = text!("noun" | "Crash");
         assert!(load_catalogue(
             "de",
             catalogue(&[(verb, "Abstürzen")]).unwrap()

@@ -202,10 +202,8 @@ impl Rendered {
                 } else {
                     role
                 };
-                let (list, count) = (
-                    value.text(membership),
-                    format!("{} {}", nodes.len(), t(noun)),
-                );
+                let list = value.text(membership);
+                let count = format!("{} {}", nodes.len(), t(noun));
                 text = text.replace(&list, &count).replace(&capital(&list), &count);
             }
         }
@@ -314,9 +312,10 @@ fn sentence_case(text: &str, membership: &Membership) -> String {
     let mut rests = membership
         .given_names()
         .filter_map(|(_, name)| text.strip_prefix(name));
-    match rests.any(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric())) {
-        true => text.into(),
-        false => capital(text),
+    if rests.any(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric())) {
+        text.into()
+    } else {
+        capital(text)
     }
 }
 
@@ -339,7 +338,8 @@ pub fn names(nodes: &[NodeId], membership: &Membership) -> String {
             && numbered(one)
             && numbered(other)
     };
-    let (mut named, mut left) = (Vec::new(), nodes.len());
+    let mut named = Vec::new();
+    let mut left = nodes.len();
     for group in nodes.chunk_by(alike) {
         if named.len() == MAX_LIST_ITEMS - 1 && left > group.len() && !nodes.iter().all(numbered) {
             named.push(crate::t!("{left} others", left));

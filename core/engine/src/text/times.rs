@@ -28,7 +28,8 @@ pub fn rounded(span: Span) -> String {
 #[must_use]
 pub fn with_rounded_times(text: &str) -> String {
     let found = times(text);
-    let (mut result, mut from) = (String::new(), 0);
+    let mut result = String::new();
+    let mut from = 0;
     for (place, micros) in &found {
         let near = three_digits(*micros);
         let is_confusable =

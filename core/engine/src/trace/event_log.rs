@@ -291,10 +291,12 @@ impl EventLog {
     /// an effect.
     pub(crate) fn as_of(
         &self,
-        (now, events): (Time, u64),
+        now: Time,
+        events: u64,
         executed: &[Extent],
         requests: &[u32],
-        (begun, open): (&[u32], &[u32]),
+        begun: &[u32],
+        open: &[u32],
     ) -> Self {
         let past = &self.events[..event_index(&self.events, events)];
         debug_assert!(past.last().is_none_or(|last| last.at <= now));
@@ -394,7 +396,8 @@ impl EventLog {
     #[inline(always)]
     pub fn lacks(&mut self, id: EventId) -> bool {
         let first = self.events.first().map_or(id, |first| first.id);
-        let (place, held) = (id.wrapping_sub(first), self.events.len() as u64);
+        let place = id.wrapping_sub(first);
+        let held = self.events.len() as u64;
         if place < held {
             return false;
         }

@@ -65,9 +65,10 @@ impl Meter {
 
     /// The start of the measured period, and its end once there is a response.
     pub(crate) fn period(&self) -> (&Reading, Option<&Reading>) {
-        match self.is_steady() {
-            true => (&self.steady[0], Some(&self.steady[1])),
-            false => (&self.first, (self.last.responses > 0).then_some(&self.last)),
+        if self.is_steady() {
+            (&self.steady[0], Some(&self.steady[1]))
+        } else {
+            (&self.first, (self.last.responses > 0).then_some(&self.last))
         }
     }
 }

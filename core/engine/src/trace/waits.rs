@@ -71,7 +71,8 @@ impl EventLog {
                 .copied()
                 .unwrap_or_default()
         };
-        let (sender, receiver) = (stay(Time::NEVER), stay(event.at));
+        let sender = stay(Time::NEVER);
+        let receiver = stay(event.at);
         // A partition may have held the message, and released it before its turn on the uplink.
         let before = event.at.since(transit.sent + receiver.total());
         let transmission = sender.service.min(before);

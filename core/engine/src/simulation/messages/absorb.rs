@@ -35,11 +35,10 @@ impl State {
             && at <= limit
             && let Item::Arrive { envelope: body, to } = Item::of(word)
         {
-            let (envelope, gate) = (self.envelopes.at(body), &mut gates[to.index()]);
-            let (from, msg) = (
-                AuthenticatedSender::new(envelope.from),
-                &bodies[body as usize],
-            );
+            let envelope = self.envelopes.at(body);
+            let gate = &mut gates[to.index()];
+            let from = AuthenticatedSender::new(envelope.from);
+            let msg = &bodies[body as usize];
             if envelope.cause < gate.fast_path_from || !absorb(&mut nodes[to.index()], from, msg) {
                 break;
             }

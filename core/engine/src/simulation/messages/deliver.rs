@@ -99,11 +99,12 @@ impl Run {
             copies,
             ..multicast
         };
-        match self.state.network.buffers() {
-            true => multicast
+        if self.state.network.buffers() {
+            multicast
                 .recipients(from)
-                .for_each(|to| self.receive(nodes, multicast.envelope, to, false)),
-            false => nodes.deliver_multicast(self, multicast),
+                .for_each(|to| self.receive(nodes, multicast.envelope, to, false))
+        } else {
+            nodes.deliver_multicast(self, multicast)
         }
         copies.into()
     }
@@ -113,16 +114,18 @@ impl Run {
     pub(crate) fn receive(&mut self, nodes: &mut dyn Nodes, body: u32, to: NodeId, waited: bool) {
         let envelope = self.state.envelopes.at(body);
         let node = &self.state.nodes[to.index()];
-        let (up, twins) = (node.up, node.twins);
+        let up = node.up;
+        let twins = node.twins;
         let ignores = node.byzantine.as_ref().and_then(|plan| plan.ignores);
         if !up || envelope.cause < node.crashed {
             self.lose(nodes, body, to, DropReason::Crashed as u8);
             return;
         }
         let envelope = *envelope;
-        let item = match waited {
-            true => Item::LeaveBuffer { envelope: body, to },
-            false => Item::Arrive { envelope: body, to },
+        let item = if waited {
+            Item::LeaveBuffer { envelope: body, to }
+        } else {
+            Item::Arrive { envelope: body, to }
         };
         if self.defers(to, item) {
             return;
@@ -138,7 +141,7 @@ impl Run {
         } else if twins == 1 {
             nodes.step(self, (to, 0), StepInput::Message(from, body), event);
         } else {
-            self.deliver_to_twins(nodes, body, (to, twins), event);
+            self.deliver_to_twins(nodes, body, to, twins, event);
         }
         self.release_copies(nodes.bodies(), body, 1);
     }
@@ -217,7 +220,8 @@ impl Run {
         &mut self,
         nodes: &mut dyn Nodes,
         body: u32,
-        (to, twins): (NodeId, u8),
+        to: NodeId,
+        twins: u8,
         event: EventId,
     ) {
         let Envelope { from, twin, .. } = *self.state.envelopes.at(body);
@@ -335,7 +339,8 @@ impl Run {
     /// Fires a Byzantine node's disruptive timer early, and schedules the next firing.
     pub(crate) fn fire_early(&mut self, nodes: &mut dyn Nodes, node: NodeId) {
         let state = &self.state.nodes[node.index()];
-        let (up, twins) = (state.up, state.twins);
+        let up = state.up;
+        let twins = state.twins;
         let every = state
             .byzantine
             .as_ref()
@@ -363,7 +368,8 @@ impl Run {
     /// Issues the workload's next request at a client.
     pub(crate) fn issue_next_request(&mut self, nodes: &mut dyn Nodes, client: NodeId) {
         let state = &self.state.nodes[client.index()];
-        let (requests_left, up) = (state.requests_left, state.up);
+        let requests_left = state.requests_left;
+        let up = state.up;
         if requests_left == 0 || self.defers(client, Item::Request(client)) {
             return;
         }

@@ -201,7 +201,8 @@ impl Run {
                 *channels.last(from, to) = Time::ZERO;
             }
         }
-        let (mut pending, mut kept) = (Vec::new(), Vec::new());
+        let mut pending = Vec::new();
+        let mut kept = Vec::new();
         for (at, word) in self.state.queue.entries() {
             if let Item::Arrive { envelope, to } = Item::of(word)
                 && let sent = *self.state.envelopes.at(envelope)

@@ -67,7 +67,8 @@ impl Links {
     /// `to` must have the same role.
     #[inline(always)]
     pub(crate) fn each(&self, from: NodeId, to: Range<u16>, mut each: impl FnMut(NodeId, u32)) {
-        let (mut next, multicasts) = (to.start, self.multicasts_to(from, NodeId(to.start)));
+        let mut next = to.start;
+        let multicasts = self.multicasts_to(from, NodeId(to.start));
         while next < to.end {
             let counts = &self.counts[self.chunk(from, next.into())][usize::from(next) % CHUNK..];
             for (count, to) in counts.iter().zip(next..to.end) {

@@ -63,7 +63,8 @@ impl Stations {
     fn serve(
         &mut self,
         node: NodeId,
-        (now, ready): (Time, Time),
+        now: Time,
+        ready: Time,
         service: Span,
         copy: (EventId, NodeId),
     ) -> Stay {
@@ -73,10 +74,8 @@ impl Stations {
             station.messages.pop_front();
         }
         station.messages.push_back((done, copy.0, copy.1));
-        let (queue, contended) = (
-            done.since(ready) - service,
-            self.contention.backlog.left(now),
-        );
+        let queue = done.since(ready) - service;
+        let contended = self.contention.backlog.left(now);
         self.contention.add(now, queue.max(contended) - contended);
         self.longest = self.longest.max(queue + service);
         Stay { queue, service }
@@ -168,7 +167,8 @@ impl Run {
     /// Queues a copy for its sender's uplink, unless a partition has held it since it was sent.
     #[inline(never)]
     pub(super) fn pass_uplink(&mut self, bodies: &dyn Bodies, body: u32, to: NodeId) -> Stay {
-        let (now, sent) = (self.state.now, self.state.envelopes.at(body));
+        let now = self.state.now;
+        let sent = self.state.envelopes.at(body);
         let Some(queues) = self
             .state
             .servers
@@ -195,7 +195,7 @@ impl Run {
         uplink.remainder = amount % rate;
         // What would be sent after the end of any run takes no further time.
         let service = Span(amount / rate).min(Span::MAX.times(2) - uplink.backlog.left(now));
-        let stay = uplinks.serve(sent.from, (now, now), service, (sent.cause, to));
+        let stay = uplinks.serve(sent.from, now, now, service, (sent.cause, to));
         if self.recording {
             self.event_log.note_departure((sent.cause, to), stay);
         }
@@ -209,7 +209,8 @@ impl Run {
         copy: (EventId, NodeId),
         arrival: Arrival,
     ) -> Arrival {
-        let (now, was_overloaded) = (self.state.now, self.is_overloaded());
+        let now = self.state.now;
+        let was_overloaded = self.is_overloaded();
         let ready = match arrival {
             Arrival::Delivered => now,
             Arrival::Waits(until) => until,
@@ -219,7 +220,7 @@ impl Run {
         let service = Span((self.scenario.processing().0 * 1000).div_ceil(speed));
         let processors = self.state.stations(Device::Processor, copy.1);
         let mut stay = processors.map_or_else(Stay::default, |processor| {
-            processor.serve(copy.1, (now, ready), service, copy)
+            processor.serve(copy.1, now, ready, service, copy)
         });
         stay.queue = stay.queue + ready.since(now);
         if self.recording {
@@ -237,7 +238,9 @@ impl Run {
 
     /// Loses the messages that a crashing server has not handled, or not sent.
     pub(crate) fn drop_queued_messages(&mut self, node: NodeId) {
-        let (now, mut unsent, mut is_empty) = (self.state.now, Vec::new(), true);
+        let now = self.state.now;
+        let mut unsent = Vec::new();
+        let mut is_empty = true;
         for device in Device::ALL {
             if let Some(stations) = self.state.stations(device, node) {
                 let station = &mut stations.each[node.index()];
@@ -305,7 +308,8 @@ impl dyn World {
     /// The load of a server's device; `None` if that device costs nothing.
     #[must_use]
     pub fn usage(&self, node: NodeId, device: Device) -> Option<Usage> {
-        let (queues, now) = (self.queues()?, self.now());
+        let queues = self.queues()?;
+        let now = self.now();
         let station = queues.devices[device as usize].each.get(node.index())?;
         Some(Usage {
             queued: (station.messages.len() - station.first_pending(now)) as u32,

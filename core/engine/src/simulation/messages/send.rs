@@ -28,12 +28,12 @@ impl Run {
         if sender.0 == to || to.index() >= self.state.nodes.len() {
             bodies.discard(body.number);
         } else if self.state.network.is_fault_free() && !self.sends_singly {
-            let envelope = self.wrap(bodies, sender, body, (&Recipients::One(to), 1), cause);
+            let envelope = self.wrap(bodies, sender, body, &Recipients::One(to), 1, cause);
             let count = self.state.links.count(sender.0, to);
             let arrives_at = self.state.now + self.latency(sender.0, to, count);
             self.schedule(arrives_at, Item::Arrive { envelope, to });
         } else {
-            self.send_delayed(bodies, (sender, to), *body, Span::ZERO, cause);
+            self.send_delayed(bodies, sender, to, *body, Span::ZERO, cause);
         }
     }
 
@@ -53,7 +53,7 @@ impl Run {
         let range = self.scenario.membership.nodes_of(role.into());
         let copies = others(sender.0, &range);
         let whom = Recipients::Role { role, copies };
-        let envelope = self.wrap(bodies, sender, body, (&whom, 0), cause);
+        let envelope = self.wrap(bodies, sender, body, &whom, 0, cause);
         let sent = match fault_free {
             _ if self.sends_singly => self.fan_out_singly(bodies, sender.0, body, range.clone()),
             true => self.schedule_unaffected(sender.0, envelope, range.clone()),
@@ -113,7 +113,7 @@ impl Run {
             return;
         }
         let whom = Recipients::These(all[..].into());
-        let envelope = self.wrap(bodies, sender, body, (&whom, 0), cause);
+        let envelope = self.wrap(bodies, sender, body, &whom, 0, cause);
         let sent = recipients
             .map(|to| self.dispatch(bodies, envelope, to, Span::ZERO))
             .sum();
@@ -149,7 +149,7 @@ impl Run {
                 return sent;
             }
             let count = self.state.links.sent(from, NodeId(end));
-            sent += self.transmit(bodies, (body.number, NodeId(end)), count, Span::ZERO);
+            sent += self.transmit(bodies, body.number, NodeId(end), count, Span::ZERO);
             to.start = end + 1;
         }
     }
@@ -166,7 +166,7 @@ impl Run {
         let mut sent = 0;
         for to in to.map(NodeId).filter(|to| *to != from) {
             let count = self.state.links.sent(from, to);
-            sent += self.transmit(bodies, (body.number, to), count, Span::ZERO);
+            sent += self.transmit(bodies, body.number, to, count, Span::ZERO);
         }
         sent
     }
@@ -185,7 +185,8 @@ impl Run {
     /// Schedules a message's arrival at each recipient, drawing a separate latency for each.
     #[inline(always)]
     fn schedule_each(&mut self, from: NodeId, envelope: u32, to: Range<u16>) {
-        let (state, rng) = (&mut self.state, self.latency_rng);
+        let state = &mut self.state;
+        let rng = self.latency_rng;
         match self.scenario.latency {
             // The default model has a specialized loop, without a dispatch per recipient.
             Latency::Uniform { min, max } => {
@@ -200,7 +201,8 @@ impl Run {
     /// Schedules a constant-latency multicast, batching many recipients into each queue entry.
     #[inline(always)]
     fn schedule_together(&mut self, from: NodeId, envelope: u32, to: Range<u16>, latency: Span) {
-        let (arrives_at, mut left) = (self.state.now + latency, others(from, &to));
+        let arrives_at = self.state.now + latency;
+        let mut left = others(from, &to);
         let mut to = NodeId(to.start + u16::from(to.start == from.0));
         while left > 0 {
             let copies = left.min(Multicast::MAX_COPIES.into()) as u8;
@@ -221,7 +223,8 @@ impl Run {
     pub(crate) fn send_delayed(
         &mut self,
         bodies: &mut dyn Bodies,
-        (sender, to): (TwinId, NodeId),
+        sender: TwinId,
+        to: NodeId,
         body: Body,
         extra: Span,
         cause: EventId,
@@ -231,7 +234,7 @@ impl Run {
             bodies.discard(body.number);
             return;
         }
-        let envelope = self.wrap(bodies, sender, &body, (&Recipients::One(to), 0), cause);
+        let envelope = self.wrap(bodies, sender, &body, &Recipients::One(to), 0, cause);
         let copies = self.dispatch(bodies, envelope, to, extra);
         self.add_copies(bodies, envelope, copies);
     }
@@ -241,7 +244,8 @@ impl Run {
     fn write_sent(&mut self, bodies: &dyn Bodies, body: u32, to: &Recipients, cause: EventId) {
         let envelope = *self.state.envelopes.at(body);
         if let Some(audit) = &mut self.state.audit {
-            let (at, event) = (envelope.sent, envelope.cause);
+            let at = envelope.sent;
+            let event = envelope.cause;
             let message = (envelope.from, bodies.message(body));
             audit.sent(&self.scenario, body, message, Instant { at, event });
         }
@@ -270,10 +274,13 @@ impl Run {
         bodies: &dyn Bodies,
         sender: TwinId,
         body: &Body,
-        (to, copies): (&Recipients, u32),
+        to: &Recipients,
+        copies: u32,
         cause: EventId,
     ) -> u32 {
-        let (kind, label, now) = (body.kind, body.label, self.state.now);
+        let kind = body.kind;
+        let label = body.label;
+        let now = self.state.now;
         let message = self.state.counters.next_message();
         self.state.counters.stats.sent[usize::from(kind)] += to.copies();
         let (a, b) = words(label);
@@ -315,7 +322,7 @@ impl Run {
     ) -> u32 {
         let from = self.state.envelopes.at(envelope).from;
         let count = self.state.links.count(from, to);
-        self.transmit(bodies, (envelope, to), count, extra)
+        self.transmit(bodies, envelope, to, count, extra)
     }
 
     /// Like [`Self::dispatch`], but the caller updates the link's packet counter; `count` is the
@@ -323,7 +330,8 @@ impl Run {
     fn transmit(
         &mut self,
         bodies: &mut dyn Bodies,
-        (envelope, to): (u32, NodeId),
+        envelope: u32,
+        to: NodeId,
         count: u32,
         extra: Span,
     ) -> u32 {
@@ -352,7 +360,7 @@ impl Run {
             self.event_log
                 .note_departure((cause, to), Stay { queue, ..uplink });
         }
-        self.apply_fate(bodies, (envelope, to), latency, fate)
+        self.apply_fate(bodies, envelope, to, latency, fate)
     }
 
     /// The latency of the packet that follows `count` others on its link.
@@ -369,7 +377,8 @@ impl Run {
     fn apply_fate(
         &mut self,
         bodies: &mut dyn Bodies,
-        (envelope, to): (u32, NodeId),
+        envelope: u32,
+        to: NodeId,
         latency: Span,
         fate: PacketFate,
     ) -> u32 {
@@ -393,7 +402,7 @@ impl Run {
             return 1;
         }
         if let Some(bits) = fate.garble {
-            return self.send_corrupted(bodies, (envelope, to), arrives_at, bits);
+            return self.send_corrupted(bodies, envelope, to, arrives_at, bits);
         }
         self.arrive_in_order(envelope, to, arrives_at);
         if let Some(later) = fate.duplicate {
@@ -413,7 +422,8 @@ impl Run {
     fn send_corrupted(
         &mut self,
         bodies: &mut dyn Bodies,
-        (envelope, to): (u32, NodeId),
+        envelope: u32,
+        to: NodeId,
         arrives_at: Time,
         bits: u64,
     ) -> u32 {
@@ -423,7 +433,8 @@ impl Run {
             self.schedule(arrives_at, Item::Lose { envelope, to, why });
             return 1;
         };
-        let (envelope, label) = (damaged.number, damaged.label);
+        let envelope = damaged.number;
+        let label = damaged.label;
         if let Some(audit) = &mut self.state.audit {
             audit.garbled(envelope);
         }

@@ -61,7 +61,8 @@ impl<P: Protocol> Pending<P> {
     /// Stores a body under a free number.
     #[inline]
     pub(crate) fn store(&mut self, msg: P::Msg) -> Body {
-        let (kind, label) = (msg.kind() as u8, msg.label());
+        let kind = msg.kind() as u8;
+        let label = msg.label();
         let number = self.number();
         match self.bodies.get_mut(number as usize).and_then(Rc::get_mut) {
             Some(discarded) => *discarded = msg,

@@ -144,7 +144,8 @@ impl Run {
         if twin > 0 {
             return;
         }
-        let (at, index) = (self.state.now, &mut self.state.counters.annotations);
+        let at = self.state.now;
+        let index = &mut self.state.counters.annotations;
         set_or_push(
             &mut self.event_log.history,
             *index as usize,

@@ -118,9 +118,10 @@ impl NodeState {
 
     /// The first send event whose message can take the fast delivery path to this node.
     pub(crate) fn fast_path_from(&self) -> EventId {
-        match self.is_working() {
-            true => self.crashed,
-            false => EventId::MAX,
+        if self.is_working() {
+            self.crashed
+        } else {
+            EventId::MAX
         }
     }
 
@@ -136,9 +137,10 @@ impl NodeState {
 
     /// Decides in a restart whether the messages in flight to it are lost.
     pub(crate) const fn reconnects(&mut self, old_messages: bool) {
-        match old_messages {
-            true => self.crashed = self.connected,
-            false => self.connected = self.crashed,
+        if old_messages {
+            self.crashed = self.connected;
+        } else {
+            self.connected = self.crashed;
         }
     }
 
@@ -150,9 +152,10 @@ impl NodeState {
 
     /// Its total downtime so far.
     pub(crate) fn downtime(&self, now: Time) -> Span {
-        match self.up {
-            true => self.past_downtime,
-            false => self.past_downtime + now.since(self.down_since),
+        if self.up {
+            self.past_downtime
+        } else {
+            self.past_downtime + now.since(self.down_since)
         }
     }
 }

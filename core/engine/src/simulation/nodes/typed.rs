@@ -156,7 +156,8 @@ impl<P: Protocol> TypedNodes<P> {
         cause: EventId,
     ) {
         self.watch_clock(run, to);
-        let (moment, from) = (run.moment(to), AuthenticatedSender::new(from));
+        let moment = run.moment(to);
+        let from = AuthenticatedSender::new(from);
         let mut out = self.pending.sink(run, (to, 0), cause);
         self.states[to.index()].step(Input::Message { from, msg }, &moment, &mut out);
         self.watch_clock(run, to);
@@ -215,7 +216,8 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn deliver(&mut self, run: &mut Run, first: (u32, NodeId), limit: Time, max: u64) -> u64 {
-        let ((mut body, mut to), mut left) = (first, max);
+        let (mut body, mut to) = first;
+        let mut left = max;
         loop {
             let envelope = *run.state.envelopes.at(body);
             if run.takes_fast_path(&envelope, to) {
@@ -247,11 +249,9 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn deliver_multicast(&mut self, run: &mut Run, multicast: Multicast) {
-        let (body, mut to, mut plain) = (
-            multicast.envelope,
-            multicast.to,
-            u32::from(multicast.copies),
-        );
+        let body = multicast.envelope;
+        let mut to = multicast.to;
+        let mut plain = u32::from(multicast.copies);
         let envelope = *run.state.envelopes.at(body);
         let msg = self.pending.bodies[body as usize].clone();
         for _ in 0..multicast.copies {
@@ -297,10 +297,12 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
             StepInput::Command(command) => Input::Command(command),
         };
         self.watch_clock(run, who.0);
-        let (node, moment) = (who.0.index(), run.moment(who.0));
+        let node = who.0.index();
+        let moment = run.moment(who.0);
         let twin = self.twin_index(who);
         let is_byzantine = run.state.nodes[node].byzantine.is_some();
-        let (mut effects, mut sink) = (Vec::new(), self.pending.sink(run, who, cause));
+        let mut effects = Vec::new();
+        let mut sink = self.pending.sink(run, who, cause);
         let out: &mut Out<P> = if is_byzantine {
             &mut effects
         } else {
@@ -450,7 +452,8 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn worst_clock_error(&self, run: &Run, node: NodeId) -> Option<Span> {
-        let (correction, now) = (self.states[node.index()].clock_correction()?, run.state.now);
+        let correction = self.states[node.index()].clock_correction()?;
+        let now = run.state.now;
         let reading = run.state.network.reading(node, now);
         let present = Span(reading.saturating_add(correction).abs_diff(now.0 as i64));
         let recorded = self.clock_errors.get(node.index()).copied();
@@ -476,7 +479,8 @@ impl<P: Protocol> Nodes for TypedNodes<P> {
     }
 
     fn visuals<'a>(&'a self, world: &'a Simulation) -> Box<dyn Visuals + 'a> {
-        let (nodes, envelopes) = (&*self.states, &world.run.state.envelopes);
+        let nodes = &*self.states;
+        let envelopes = &world.run.state.envelopes;
         Box::new(VisualsOf {
             run: Observer { world, nodes },
             body: Box::new(|transit| self.body(envelopes.find(transit.message)?)),

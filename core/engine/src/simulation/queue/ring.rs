@@ -97,7 +97,8 @@ impl Ring {
         if self.free == NIL {
             self.add_block();
         }
-        let (block, next) = (self.free, self.next.as_mut_slice());
+        let block = self.free;
+        let next = self.next.as_mut_slice();
         self.free = std::mem::replace(&mut next[block as usize], NIL);
         self.occupied[slot / 64] |= 1 << (slot % 64);
         let slot = &mut self.slots[slot];
@@ -169,7 +170,8 @@ impl Ring {
         let mut room = std::mem::take(&mut self.starts);
         room.resize(parts, 0);
         list.resize(len, (Time::ZERO, 0));
-        let (starts, list) = (&mut room[..parts], list.as_mut_slice());
+        let starts = &mut room[..parts];
+        let list = list.as_mut_slice();
         for block in self.chain(bucket) {
             for &packed in block {
                 starts[part(packed)] += 1;
@@ -199,7 +201,9 @@ impl Ring {
 
     /// A slot's number of entries, and the minimum and maximum of their stored time bits.
     fn extent(&self, bucket: u64) -> (usize, u64, u64) {
-        let (mut len, mut first, mut last) = (0, u16::MAX, 0);
+        let mut len = 0;
+        let mut first = u16::MAX;
+        let mut last = 0;
         for block in self.chain(bucket) {
             len += block.len();
             for &packed in block {

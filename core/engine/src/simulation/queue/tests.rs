@@ -29,7 +29,9 @@ fn one_instant_is_first_in_first_out_even_across_levels() {
 fn behaves_as_a_stable_sort_under_any_interleaving() {
     let rng = Rng::new(3, Stream::Latency);
     let mut queue = Queue::new();
-    let (mut waiting, mut now, mut id) = (Vec::<(u64, u64)>::new(), 0, 0);
+    let mut waiting = Vec::<(u64, u64)>::new();
+    let mut now = 0;
+    let mut id = 0;
     for k in 0..20_000 {
         if below(rng.draw(0, 0, k), 5) < 3 {
             let span = below(rng.draw(0, 1, k), 1 << below(rng.draw(0, 2, k), 20));
@@ -72,7 +74,8 @@ fn late_entries_follow_older_ones_of_the_same_instant() {
 
 #[test]
 fn far_entries_keep_fifo_order() {
-    let (mut queue, far) = (Queue::new(), 90_000_000);
+    let mut queue = Queue::new();
+    let far = 90_000_000;
     for (at, item) in [(far, 0), (far + 200_000, 1), (5, 2)] {
         queue.push(Time(at), item);
     }
@@ -88,7 +91,8 @@ fn far_entries_keep_fifo_order() {
 #[test]
 fn a_backlog_of_thousands_of_pages_keeps_its_order() {
     let rng = Rng::new(7, Stream::Latency);
-    let (mut queue, mut waiting) = (Queue::new(), std::collections::BTreeSet::new());
+    let mut queue = Queue::new();
+    let mut waiting = std::collections::BTreeSet::new();
     let mut now = 0;
     for id in 0..20_000 {
         let at = now + 50_000 * below(rng.draw(0, 0, id), 5000);
@@ -166,11 +170,15 @@ fn buckets_share_slots_until_a_delay_is_shorter_than_a_slot() {
 /// entries.
 fn run_bursts(min_delay: fn(u64) -> u64) -> Queue {
     let rng = Rng::new(5, Stream::Latency);
-    let (mut queue, mut waiting) = (Queue::new(), std::collections::BTreeSet::new());
-    let (mut now, mut id) = (0, 0);
+    let mut queue = Queue::new();
+    let mut waiting = std::collections::BTreeSet::new();
+    let mut now = 0;
+    let mut id = 0;
     for round in 0..3000 {
         let up_to = |name, bits| 1 << below(rng.draw(name, 0, round), bits);
-        let (min, spread, grid) = (up_to(0, 19) - 1, up_to(1, 19), up_to(2, 8));
+        let min = up_to(0, 19) - 1;
+        let spread = up_to(1, 19);
+        let grid = up_to(2, 8);
         for _ in 0..up_to(3, 9) {
             let at = now + min_delay(round) + min + below(rng.draw(4, 0, id), spread);
             let at = Time(at.next_multiple_of(grid));

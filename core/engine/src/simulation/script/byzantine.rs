@@ -52,7 +52,7 @@ impl Run {
             }
         }
         for to in recipients.into_iter().filter(|to| *to != who.0) {
-            self.send_by_plan(nodes, (who, to), body, cause);
+            self.send_by_plan(nodes, who, to, body, cause);
         }
         nodes.bodies().discard(body.number);
     }
@@ -61,7 +61,8 @@ impl Run {
     fn send_by_plan(
         &mut self,
         nodes: &mut dyn Nodes,
-        (who, to): (TwinId, NodeId),
+        who: TwinId,
+        to: NodeId,
         body: &Body,
         cause: EventId,
     ) {
@@ -72,7 +73,7 @@ impl Run {
             return;
         }
         let mut rules = byzantine.rules.iter();
-        let rule = rules.find(|rule| self.applies(rule, (who.0, to), body));
+        let rule = rules.find(|rule| self.applies(rule, who.0, to, body));
         let mut post = |run: &mut Self, extra| {
             let copy = nodes.copy(body);
             run.send_or_lie(nodes, (who, to), copy, extra, cause);
@@ -122,7 +123,7 @@ impl Run {
         }
     }
 
-    fn applies(&self, rule: &ByzantineRule, (from, to): (NodeId, NodeId), body: &Body) -> bool {
+    fn applies(&self, rule: &ByzantineRule, from: NodeId, to: NodeId, body: &Body) -> bool {
         let number = body.label.sequence;
         rule.kinds >> body.kind & 1 == 1
             && (rule.to.is_empty() || rule.to.contains(&to))

@@ -18,7 +18,8 @@ impl Run {
         &mut self,
         nodes: &mut dyn Nodes,
         node: NodeId,
-        (name, args): (&'static str, &Args),
+        name: &'static str,
+        args: &Args,
         cause: EventId,
     ) -> Option<NoEffectReason> {
         if !self.state.nodes[node.index()].up {

@@ -44,10 +44,11 @@ impl Run {
         &mut self,
         nodes: &mut dyn Nodes,
         lie: Lie,
-        (held, liar): (MessageId, Option<NodeId>),
+        held: MessageId,
+        liar: Option<NodeId>,
         cause: EventId,
     ) -> Option<NoEffectReason> {
-        match self.dictate(nodes, (held, lie.pattern), lie.to, lie.choice, cause) {
+        match self.dictate(nodes, held, lie.pattern, lie.to, lie.choice, cause) {
             Some(true) => {}
             Some(false) => self.warn_of_no_alternative(lie),
             None if liar.is_some_and(|liar| self.plan_lie(nodes, liar, lie)) => {}
@@ -91,7 +92,7 @@ impl Run {
         let waits = |lie: &Lie| lie.to == to && lie.pattern.matches(who.0, body.kind, body.label);
         let Some(index) = self.state.lies.iter().position(waits) else {
             nodes.share_proposal(body.number);
-            return self.send_delayed(nodes.bodies(), (who, to), body, extra, cause);
+            return self.send_delayed(nodes.bodies(), who, to, body, extra, cause);
         };
         let lie = self.state.lies.remove(index);
         if lie.choice == "withhold" {

@@ -47,7 +47,8 @@ impl Run {
     pub(crate) fn dictate(
         &mut self,
         nodes: &mut dyn Nodes,
-        (id, pattern): (MessageId, MessagePattern),
+        id: MessageId,
+        pattern: MessagePattern,
         to: NodeId,
         choice: &str,
         cause: EventId,
@@ -65,7 +66,8 @@ impl Run {
             all.position(|held| !pattern.is_blank() && suits(held, false))
         });
         let held = self.state.awaited.remove(place?);
-        let (body, link) = (held.body, (held.who, to));
+        let body = held.body;
+        let link = (held.who, to);
         // A choice may name the kind of message that the node would send anyway.
         let obeyed =
             choice == "genuine" || self.state.spec.kinds[usize::from(body.kind)].name == choice;
@@ -95,13 +97,14 @@ impl Run {
         let events = &mut self.event_log.events;
         events.truncate(event_index(events, self.state.counters.events));
         if let Some(Intercepted { id, to, cause, .. }) = self.state.awaited.first().copied() {
-            self.dictate(nodes, (id, MessagePattern::default()), to, choice, cause);
+            self.dictate(nodes, id, MessagePattern::default(), to, choice, cause);
         }
     }
 
     /// An intercepted message with its alternatives.
     pub(crate) fn offer(&self, nodes: &dyn Nodes, held: &Intercepted) -> world::Awaited {
-        let (sender, body) = (held.who.0, &held.body);
+        let sender = held.who.0;
+        let body = &held.body;
         let colluders = self.byzantine_nodes();
         let offered = |choice: &&str| {
             matches!(*choice, "genuine" | "withhold")

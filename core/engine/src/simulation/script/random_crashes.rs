@@ -84,10 +84,8 @@ impl Run {
     /// Crashes or repairs a machine.
     pub(crate) fn crash_or_repair(&mut self, nodes: &mut dyn Nodes, index: u32) {
         let mut process = self.state.crash_processes[index as usize];
-        let (node, lasts) = (
-            process.node,
-            self.state.network.causes_random_crashes(process.action),
-        );
+        let node = process.node;
+        let lasts = self.state.network.causes_random_crashes(process.action);
         process.count += 1;
         if process.down {
             process.down = false;

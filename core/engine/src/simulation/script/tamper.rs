@@ -18,7 +18,8 @@ impl Run {
     pub(super) fn tamper(
         &mut self,
         nodes: &mut dyn Nodes,
-        (message, pattern): (MessageId, MessagePattern),
+        message: MessageId,
+        pattern: MessagePattern,
         to: NodeId,
         how: Tampering,
     ) -> bool {

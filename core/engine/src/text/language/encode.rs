@@ -21,7 +21,9 @@ pub fn catalogue(pairs: &[(&str, &str)]) -> Result<Vec<u8>, String> {
     if let Some([(_, (one, _)), (_, (other, _))]) = twice {
         return Err(format!("{one:?} and {other:?} have one digest"));
     }
-    let (mut keys, mut ends, mut texts) = (Vec::new(), Vec::new(), String::new());
+    let mut keys = Vec::new();
+    let mut ends = Vec::new();
+    let mut texts = String::new();
     for (key, (_, text)) in sorted {
         texts.push_str(text);
         keys.extend(key.to_le_bytes());
