@@ -50,7 +50,8 @@ fn history(length: u64, keys: u32) -> Vec<Operation> {
     let mut last = vec![0; keys as usize];
     let operation = |index: u64| {
         let key = (index * 7919 % u64::from(keys)) as u32;
-        let (writes, latest) = (index.is_multiple_of(10), &mut last[key as usize]);
+        let writes = index.is_multiple_of(10);
+        let latest = &mut last[key as usize];
         if writes {
             *latest = index + 1;
         }

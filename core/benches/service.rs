@@ -12,7 +12,8 @@ use quorumscope_engine::world::{World, open};
 /// Servers at 80 % utilization, with Poisson arrivals and exponential service times.
 fn scenario(servers: u32, policy: &str, requests: u32) -> Scenario {
     const CLIENTS: u32 = 50;
-    let (per_client, rate) = (requests / CLIENTS, 80 * servers);
+    let per_client = requests / CLIENTS;
+    let rate = 80 * servers;
     let text = format!(
         r#"{{"protocol":"service","cast":{{"servers":{servers},"clients":{CLIENTS}}},
             "latency":{{"model":"constant","ms":1}},"until_ms":1000000000,

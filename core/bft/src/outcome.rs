@@ -26,7 +26,8 @@ impl Premise {
     /// Whether it holds in a run.
     #[must_use]
     pub fn holds(self, world: &dyn World) -> bool {
-        let (scenario, sizes) = (world.scenario(), world.scenario().votes());
+        let scenario = world.scenario();
+        let sizes = world.scenario().votes();
         let servers = (0..scenario.servers()).map(|it| world.node_status(NodeId(it)));
         let faulty =
             servers.filter(|server| !server.honest || server.stale && self == Self::Overlap);

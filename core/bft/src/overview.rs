@@ -65,5 +65,5 @@ pub fn too_many_traitors(attacks: &Attacks, scenario: &Scenario) -> Option<Scena
 pub fn enough_servers(attacks: &Attacks, scenario: &Scenario) -> Option<Scenario> {
     let needed = u16::try_from(3 * byzantine_count(scenario) + 1).ok()?;
     let fits = needed > scenario.servers() && needed <= scenario.spec.roles[0].bounds.1;
-    fits.then(|| attacks.with_count(scenario, (0, needed), &[]))
+    fits.then(|| attacks.with_count(scenario, 0, needed, &[]))
 }

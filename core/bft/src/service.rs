@@ -111,15 +111,17 @@ impl Service {
     /// The result of a read in the present state.
     #[must_use]
     pub fn read(&self, op: Op) -> u64 {
-        match self.stores_keys {
-            true => self.store.read(op.key),
-            false => self.state,
+        if self.stores_keys {
+            self.store.read(op.key)
+        } else {
+            self.state
         }
     }
 
     /// The results that these requests would have, computed on a copy.
     pub fn preview(&self, ops: &[Op]) -> impl Iterator<Item = (Op, u64)> {
-        let (mut state, mut store) = (self.state, self.stores_keys.then(|| self.store.clone()));
+        let mut state = self.state;
+        let mut store = self.stores_keys.then(|| self.store.clone());
         (ops.iter()).map(move |op| (*op, perform(&mut state, store.as_mut(), *op)))
     }
 

@@ -229,9 +229,12 @@ impl Session {
     #[must_use]
     pub fn details(&self, summary: NodeSummary, membership: Membership) -> NodeDetails {
         let waiting = self.current.iter().chain(&self.queue);
-        let name = |result| match self.stores_keys && value_of(result) == result {
-            true => t(&describe_write(write_of(result))).to_owned(),
-            false => hex(result),
+        let name = |result| {
+            if self.stores_keys && value_of(result) == result {
+                t(&describe_write(write_of(result))).to_owned()
+            } else {
+                hex(result)
+            }
         };
         let results = self.replies.iter().map(|matching| {
             let who = Vec::from_iter(matching.all.iter().map(|id| membership.bare_name(id)));

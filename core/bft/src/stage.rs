@@ -76,9 +76,10 @@ pub fn ranked_name(world: &dyn World, digest: u64, empty: &str) -> (u64, Text) {
 /// The value that a proposal or a vote with this digest states, for `Values::stated`.
 #[must_use]
 pub fn stated_value(log: &EventLog, digest: u64) -> u64 {
-    match digest == NULL || log.value(digest).is_some() {
-        true => digest,
-        false => INVENTED,
+    if digest == NULL || log.value(digest).is_some() {
+        digest
+    } else {
+        INVENTED
     }
 }
 
@@ -86,10 +87,8 @@ pub fn stated_value(log: &EventLog, digest: u64) -> u64 {
 #[must_use]
 pub fn execution<'a>(log: &'a EventLog, witness: &Witness, index: usize) -> Option<&'a Executed> {
     let executed = log.executed[witness.nodes.get(index)?.index()].iter();
-    let (mut executed, value) = (
-        executed.take_while(|it| it.at <= witness.at),
-        witness.values.get(index)?,
-    );
+    let mut executed = executed.take_while(|it| it.at <= witness.at);
+    let value = witness.values.get(index)?;
     executed.find(|it| it.sequence == witness.sequence && value_name(&it.ops) == *value)
 }
 
@@ -119,7 +118,8 @@ pub fn vote_gauge(world: &dyn World, node: NodeId, text: Text) -> Row {
 /// The matching replies that a client holds, and its latest request.
 #[must_use]
 pub fn client_card(world: &dyn World, node: NodeId) -> Card {
-    let (mut card, summary) = (world.default_card(node), world.summary(node));
+    let mut card = world.default_card(node);
+    let summary = world.summary(node);
     if summary.phase == "retrying" {
         card.tag = Text::from(t!("retrying")).toned(Tone::Warn);
     }
@@ -164,11 +164,13 @@ pub fn client_principal(world: &dyn World, node: NodeId) -> Principal {
 
 fn latest_request(world: &dyn World, node: NodeId) -> Row {
     let summary = world.summary(node);
-    let (waits, mut cells) = (summary.slot > 0, Vec::new());
+    let waits = summary.slot > 0;
+    let mut cells = Vec::new();
     let number = if waits { summary.slot } else { summary.done };
     if number > 0 {
         let batch = [Op::plain(node, number as u32, false)];
-        let (text, hue) = (batch_name(world, &batch, ""), batch_hue(world, &batch));
+        let text = batch_name(world, &batch, "");
+        let hue = batch_hue(world, &batch);
         let fill = if waits { Fill::Tentative } else { Fill::Solid };
         cells.push(Cell::new(text, hue, fill, String::new()));
     }

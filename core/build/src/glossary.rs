@@ -120,7 +120,9 @@ impl Term {
     }
 
     fn code(&self) -> String {
-        let (name, definition, step) = (&self.name, self.definition.join(" "), &self.step);
+        let name = &self.name;
+        let definition = self.definition.join(" ");
+        let step = &self.step;
         let field = |name| self.fields.get(name).map(String::as_str);
         let [id, source, synonyms] =
             ["id", "source", "synonyms"].map(|name| field(name).unwrap_or_default());

@@ -46,7 +46,8 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<(PathBuf, String)>, Mista
     let mut all = Vec::new();
     for entry in fs::read_dir(folder).map_err(unreadable)? {
         let entry = entry.map_err(unreadable)?;
-        let (name, path) = (entry.file_name(), entry.path());
+        let name = entry.file_name();
+        let path = entry.path();
         let name = name.to_string_lossy();
         // File managers and editors leave such files.
         if name.starts_with(['.', '#']) || name.ends_with('~') {

@@ -101,9 +101,10 @@ impl PresetFile {
 
     fn constant(&self) -> String {
         let name = self.name.to_uppercase().replace('-', "_");
-        match name.starts_with(char::is_numeric) {
-            true => format!("_{name}"),
-            false => name,
+        if name.starts_with(char::is_numeric) {
+            format!("_{name}")
+        } else {
+            name
         }
     }
 }
@@ -227,7 +228,8 @@ fn statement(fields: &mut Fields<'_>, texts: &mut Vec<String>) -> Result<String,
 fn module(files: &[PresetFile]) -> String {
     let mut code = String::new();
     for file in files {
-        let (name, preset) = (file.constant(), &file.preset);
+        let name = file.constant();
+        let preset = &file.preset;
         code += &format!("pub(crate) const {name}: Preset = {preset};\n");
     }
     let all = Vec::from_iter(files.iter().map(|file| format!("&{}", file.constant()))).join(", ");

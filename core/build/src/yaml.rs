@@ -72,7 +72,8 @@ impl<'a> Field<'a> {
         };
         let mut all = Vec::new();
         for (key, node) in entries {
-            let (file, line) = (self.file, key.span.start.line());
+            let file = self.file;
+            let line = key.span.start.line();
             let unnamed = || Mistake::new(file, line, "a field's name must be a text in quotes");
             let name = key.data.as_str().ok_or_else(unnamed)?;
             all.push(Self {

@@ -109,9 +109,10 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
     let row = |value: usize| {
         let Side { name, voters, .. } = &both[value];
         let count = voters.len();
-        let result = match count >= quorum {
-            true => t!("{count:# vote|# votes}: a quorum", count),
-            false => t!("{count:# vote|# votes}: no quorum", count),
+        let result = if count >= quorum {
+            t!("{count:# vote|# votes}: a quorum", count)
+        } else {
+            t!("{count:# vote|# votes}: no quorum", count)
         };
         VoteRow::unanimous(t!("for {name}", name), voters, value, result)
     };
@@ -119,7 +120,8 @@ pub fn reason(past: &dyn World, heading: String, both: &[Side; 2], wording: &Wor
     let table = VoteTable::new(past, heading, values, vec![row(0), row(1)]);
     let table = table.marking_overlap(t!("voted for both"));
     let ahead = usize::from(both[1].voters.len() > both[0].voters.len());
-    let (more, fewer) = (&both[ahead], &both[1 - ahead]);
+    let more = &both[ahead];
+    let fewer = &both[1 - ahead];
     let fact = match (more.voters.len() >= quorum, fewer.voters.len() >= quorum) {
         (true, false) => wording.one,
         (true, true) => wording.both,

@@ -46,7 +46,8 @@ const COMMON: &[Guard] = &[
 /// premise holds.
 #[must_use]
 pub fn explain(world: &dyn World, own: &[Guard]) -> Option<Reason> {
-    let (sizes, begun) = (world.scenario().votes(), world.begun_actions());
+    let sizes = world.scenario().votes();
+    let begun = world.begun_actions();
     // A silence may have kept every lie from the others, so that no check met one.
     let is_silenced = |node: &NodeId| {
         let mut silences = (begun.iter())

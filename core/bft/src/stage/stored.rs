@@ -68,7 +68,8 @@ pub fn principal<P: Holder>(run: &Observer<'_, P>, node: NodeId) -> Option<Princ
 #[must_use]
 pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
     let op = answered(world.scenario(), world.event_log(), transit)?;
-    let (names, result) = (Operations::of(world), transit.label.digest);
+    let names = Operations::of(world);
+    let result = transit.label.digest;
     let Cell { text, hue, .. } = result_cell(names, op, result);
     let kind = world.default_label(transit).text.full;
     let full = (names.result(op, result)).unwrap_or_else(|| format!("{kind} {}", text.full));
@@ -83,7 +84,8 @@ pub fn label(world: &dyn World, transit: &Transit) -> Option<MessageLabel> {
 pub fn state<P: Holder>(run: &Observer<'_, P>, node: NodeId, mut state: Value) -> Value {
     let service = run.node(node).service();
     if let Some(service) = service.filter(|_| run.world.scenario().stores_keys()) {
-        let (names, mut values) = (Operations::of(run.world), Map::new());
+        let names = Operations::of(run.world);
+        let mut values = Map::new();
         for entry in service.store.entries() {
             let value = write_of(entry.write).map(|(client, number)| names.written(client, number));
             values.insert(key_name(entry.key), value.into());
@@ -176,11 +178,13 @@ fn tally_rows(world: &dyn World, node: NodeId, tally: &Tally) -> Vec<Row> {
         let before = counted.count();
         counted.merge(&replies.all);
         let result = result_cell(Operations::of(world), tally.op, replies.result);
-        let (count, value) = (counted.count() - before, result.text.full);
+        let count = counted.count() - before;
+        let value = result.text.full;
         let full = format!("{count} × {value}");
-        let fill = match is_accepted(replies) {
-            true => Fill::Solid,
-            false => Fill::Tentative,
+        let fill = if is_accepted(replies) {
+            Fill::Solid
+        } else {
+            Fill::Tentative
         };
         let text = Text::from(full.clone()).or(format!("{count}×{value}"));
         (count > 0).then(|| Cell::new(text, result.hue, fill, full))
