@@ -55,9 +55,10 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
     let is_demo = demo::of(scenario).is_some() && scenario.notes().is_empty();
     let tells_added = added_at.is_none_or(|at| steps.iter().any(|step| step.at == at));
     let has_lead = !steps.is_empty() && tells_added && !is_demo && !is_count;
-    let stories = match has_lead && point.is_some() {
-        true => Vec::new(),
-        false => story::of(scenario).await,
+    let stories = if has_lead && point.is_some() {
+        Vec::new()
+    } else {
+        story::of(scenario).await
     };
     let mut account = match (point, moment) {
         (Some(account), _) => ending::of_written(account),
@@ -65,9 +66,10 @@ pub async fn of(scenario: &Scenario, Focus { moment, added }: Focus) -> Account 
         (None, None) => ending::of(scenario, &stories, added).await,
     };
     let run = Recording::until(scenario, account.point.at).await;
-    account.lead = match has_lead {
-        true => steps,
-        false => lead::of(&run, &stories, &account, added).await,
+    account.lead = if has_lead {
+        steps
+    } else {
+        lead::of(&run, &stories, &account, added).await
     };
     let has_notes = !scenario.notes().is_empty();
     if !(has_lead && has_notes) {

@@ -148,7 +148,8 @@ impl<'a> Narrator<'a> {
 
     /// Describes similar events, given in order, in one line.
     fn line(&self, events: &[&Event], level: Level) -> Option<Line> {
-        let (first, last) = (events.first()?, events.last()?);
+        let first = events.first()?;
+        let last = events.last()?;
         let participants = Participants::of(events);
         let repeats = match level {
             Level::Summary => self.repeat_count(last.id),
@@ -255,8 +256,8 @@ impl<'a> Narrator<'a> {
                 kind, label, to, ..
             } => {
                 let sentence = match level {
-                    Level::Summary => self.explain_message(event, (*kind, *label), participants),
-                    _ => self.sent(event, (*kind, *label), to, paper),
+                    Level::Summary => self.explain_message(event, *kind, *label, participants),
+                    _ => self.sent(event, *kind, *label, to, paper),
                 };
                 (Tone::Kind(*kind), sentence, None)
             }
@@ -337,7 +338,8 @@ impl<'a> Narrator<'a> {
     fn explain_message(
         &self,
         event: &Event,
-        (kind, label): (u8, Label),
+        kind: u8,
+        label: Label,
         participants: &Participants,
     ) -> Rendered {
         let about = self.label_meaning(kind, label);
@@ -354,7 +356,8 @@ impl<'a> Narrator<'a> {
     fn sent(
         &self,
         event: &Event,
-        (kind, label): (u8, Label),
+        kind: u8,
+        label: Label,
         to: &Recipients,
         paper: bool,
     ) -> Rendered {

@@ -360,7 +360,8 @@ pub async fn explain(world: &dyn World) -> Option<Outcome> {
 
 /// Each time that another node has taken over as the leader of a run.
 pub(crate) async fn changes_of_leader(world: &dyn World) -> Vec<measure::leaders::Failover> {
-    let (explainer, trials) = (explainer(world.scenario()), Trials::of(world));
+    let explainer = explainer(world.scenario());
+    let trials = Trials::of(world);
     measure::leaders::history(world, explainer, &trials)
         .await
         .changes
@@ -392,7 +393,8 @@ pub fn bound(world: &dyn World) -> Option<Bound> {
 }
 
 fn backlog(world: &dyn World) -> Backlog {
-    let (all, system) = (registry().backlogs, world.scenario().spec.name);
+    let all = registry().backlogs;
+    let system = world.scenario().spec.name;
     let own = deferred::lookup(all, system, |it| Backlog::of(it.explainer));
     own.unwrap_or(Backlog::of(None))
 }

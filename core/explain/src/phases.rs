@@ -156,11 +156,15 @@ impl Phases {
         }
         // One request or round passes the phases in order, but a leader change may interrupt it.
         let interrupts = |stretch: &Stretch| phases[stretch.phase].occurs == Occurs::LeaderChange;
-        let continues = |a: &Stretch, b: &Stretch| match interrupts(a) {
-            true => b.phase > 0,
-            false => !a.is_final && a.phase <= b.phase,
+        let continues = |a: &Stretch, b: &Stretch| {
+            if interrupts(a) {
+                b.phase > 0
+            } else {
+                !a.is_final && a.phase <= b.phase
+            }
         };
-        let (all, begun) = (&self.stretches, self.begun(present));
+        let all = &self.stretches;
+        let begun = self.begun(present);
         let first = (1..begun)
             .rfind(|it| !continues(&all[it - 1], &all[*it]))
             .unwrap_or(0);
@@ -176,9 +180,10 @@ impl Phases {
         let is_normal = |index: &usize| phases[*index].occurs == Occurs::Always;
         if let Some(latest) = all[first..begun].iter().map(|it| it.phase).rfind(is_normal) {
             for index in (0..phases.len()).filter(is_normal) {
-                states[index].progress = match index <= latest {
-                    true => Progress::Done,
-                    false => Progress::Ahead,
+                states[index].progress = if index <= latest {
+                    Progress::Done
+                } else {
+                    Progress::Ahead
                 };
             }
         }

@@ -37,7 +37,8 @@ pub(super) fn of(
     added: Option<usize>,
     tells_random: bool,
 ) -> Vec<Step> {
-    let (begun, now) = (faults(world), world.now());
+    let begun = faults(world);
+    let now = world.now();
     let mut all = traitors(world, &begun);
     let mut had_quorum = true;
     for story in stories.iter().filter(|story| story.start() <= now) {
@@ -149,11 +150,14 @@ fn told_or_counted(all: Vec<Cause>) -> Vec<Step> {
             kept.push(index);
         }
     }
-    let (mut steps, mut count, mut last) = (Vec::new(), 0, Time::ZERO);
+    let mut steps = Vec::new();
+    let mut count = 0;
+    let mut last = Time::ZERO;
     for (index, cause) in all.into_iter().enumerate() {
-        match kept.contains(&index) {
-            true => steps.push(cause.step),
-            false => (count, last) = (count + cause.count, cause.step.at),
+        if kept.contains(&index) {
+            steps.push(cause.step)
+        } else {
+            (count, last) = (count + cause.count, cause.step.at);
         }
     }
     let sentence = t!("By now, {count} more faults have begun or ended.", count);

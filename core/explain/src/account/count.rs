@@ -50,10 +50,8 @@ const LEFT_BEHIND: &str = text!("In the end, {behind} {behind:is|are} behind the
 pub(super) async fn of(scenario: &Scenario) -> Option<Account> {
     let is_fault = |action: &FaultInjection| action.is_failure() || action.liar().is_some();
     let last = scenario.script.iter().rposition(is_fault)?;
-    let (action, votings) = (
-        &scenario.script[last],
-        deferred::votings(scenario.spec.name),
-    );
+    let action = &scenario.script[last];
+    let votings = deferred::votings(scenario.spec.name);
     Fate::of(action)?;
     if votings.is_empty() || removable::removed(&scenario.settings).is_some() {
         return None;
@@ -124,8 +122,10 @@ struct Count<'a> {
 
 impl<'a> Count<'a> {
     fn of(poll: Poll<'a>, struck: Struck) -> Option<Self> {
-        let (world, transit) = (poll.world, struck.transit);
-        let (held, status) = (poll.held_by(transit.to), world.node_status(transit.to));
+        let world = poll.world;
+        let transit = struck.transit;
+        let held = poll.held_by(transit.to);
+        let status = world.node_status(transit.to);
         let value = if transit.forged && struck.is_proposal(world) {
             held.genuine()?
         } else {
@@ -135,11 +135,12 @@ impl<'a> Count<'a> {
         let is_repeat =
             (votes.iter()).any(|&(at, voter)| voter == transit.from && at < transit.sent);
         let mut voters = votes.iter().map(|(_, voter)| *voter);
-        let is_counted = match struck.is_proposal(world) {
+        let is_counted = if struck.is_proposal(world) {
             // It stands for a vote only where its recipient also counts those of others.
-            true => voters.any(|voter| voter != transit.from && voter != transit.to),
+            voters.any(|voter| voter != transit.from && voter != transit.to)
+        } else {
             // A voter may count itself without any event.
-            false => !poll.voters.contains(&transit.to) || held.has_voted(),
+            !poll.voters.contains(&transit.to) || held.has_voted()
         };
         let is_in_count = |other: &Struck| {
             let vote = other.vote(world, poll.voting);
@@ -277,7 +278,8 @@ impl<'a> Count<'a> {
     }
 
     fn fields(&self, count: usize) -> Option<Fields<'a>> {
-        let (world, node) = (self.poll.world, self.struck.transit.to);
+        let world = self.poll.world;
+        let node = self.struck.transit.to;
         let membership = &world.scenario().membership;
         let label = Label {
             digest: self.value,

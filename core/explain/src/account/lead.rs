@@ -166,7 +166,8 @@ fn in_order(steps: Vec<Step>) -> Vec<Step> {
 
 /// A beat as a step. Its messages are under way a little after its start.
 pub(super) fn of_beat(beat: &Beat, world: &dyn World) -> Step {
-    let (start, end) = (beat.during.start, beat.during.end);
+    let start = beat.during.start;
+    let end = beat.during.end;
     let delay = world.scenario().latency.sampled_mean();
     let mut step = Step::new(start, beat.says.clone());
     step.nodes.clone_from(&beat.nodes);
@@ -183,8 +184,10 @@ fn beats(
     has_changes: bool,
     tells_results: bool,
 ) -> Vec<Candidate> {
-    let (mut all, mut seen) = (Vec::new(), Vec::new());
-    let (mut faults, delay) = (0, world.scenario().latency.sampled_mean());
+    let mut all = Vec::new();
+    let mut seen = Vec::new();
+    let mut faults = 0;
+    let delay = world.scenario().latency.sampled_mean();
     for story in stories {
         faults += usize::from(story.has(Part::Fault));
         for beat in story.beats.iter().skip(1) {
@@ -224,12 +227,15 @@ fn beats(
 /// The first action of each kind that strains the system from an instant on, and is no failure. One
 /// of several at once, such as the drift of one clock among all, would seem to stand out.
 fn stresses(world: &dyn World, since: Time) -> Vec<Candidate> {
-    let (mut all, mut seen, begun) = (Vec::new(), Vec::new(), faults(world));
+    let mut all = Vec::new();
+    let mut seen = Vec::new();
+    let begun = faults(world);
     for fault in begun
         .iter()
         .filter(|fault| fault.has_acted && fault.action.at >= since)
     {
-        let (name, at) = (fault.action.fault.name, fault.action.at);
+        let name = fault.action.fault.name;
+        let at = fault.action.at;
         let alike = begun
             .iter()
             .filter(|other| (other.action.fault.name, other.action.at) == (name, at));

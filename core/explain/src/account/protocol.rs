@@ -68,7 +68,8 @@ pub(super) fn latest(run: &Recording, since: Time) -> Vec<Step> {
     if !run.is_whole {
         return Vec::new();
     }
-    let (phases, now) = (run.phases(), run.world.now());
+    let phases = run.phases();
+    let now = run.world.now();
     let stretches = phases.stretches.iter().rev();
     let stretches =
         stretches.filter(|stretch| (since..now).contains(&stretch.from) && !is_request(stretch));
@@ -92,9 +93,11 @@ fn is_request(stretch: &Stretch) -> bool {
 
 /// The caption of a phase, about its messages.
 fn of_stretch(run: &Recording, stretch: &Stretch) -> (Topic, Step) {
-    let (world, narrator) = (&*run.world, run.narrator());
+    let world = &*run.world;
+    let narrator = run.narrator();
     let (topic, sentence) = narrator.phase_caption(world, stretch, &Observer);
-    let (scenario, events) = (world.scenario(), narrator.events());
+    let scenario = world.scenario();
+    let events = narrator.events();
     // The narration of a request names it, which the caption of all clients' requests cannot.
     let log = world.event_log();
     let request = log
@@ -150,7 +153,9 @@ impl Pass {
 fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
     let briefs = deferred::briefs(run.world.scenario().spec.name);
     let mut told: Vec<(Topic, Option<Pass>, Candidate)> = Vec::new();
-    let (phases, mut has_rival, mut attacked) = (run.phases(), false, None);
+    let phases = run.phases();
+    let mut has_rival = false;
+    let mut attacked = None;
     let has_faults = story::is_possible(run.world.scenario());
     let stretches = phases
         .stretches
@@ -192,8 +197,11 @@ fn phases(run: &Recording, since: Time) -> Vec<Candidate> {
 
 /// The caption of the first of these events for each topic that no phase and no cause tells.
 fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<Candidate> {
-    let (narrator, scenario) = (run.narrator(), run.world.scenario());
-    let (mut all, mut seen, mut begins_phase) = (Vec::new(), Vec::new(), false);
+    let narrator = run.narrator();
+    let scenario = run.world.scenario();
+    let mut all = Vec::new();
+    let mut seen = Vec::new();
+    let mut begins_phase = false;
     for event in events {
         let Some(topic) = narrator
             .topic(event, &Observer)
@@ -230,14 +238,16 @@ fn briefs<'a>(run: &Recording, events: impl Iterator<Item = &'a Event>) -> Vec<C
 
 /// The caption of an event, and of the similar ones of its instant.
 fn brief(narrator: Narrator<'_>, event: &Event) -> Option<Step> {
-    let (events, topic) = (narrator.events(), narrator.topic(event, &Observer));
+    let events = narrator.events();
+    let topic = narrator.topic(event, &Observer);
     let moment = events[events.partition_point(|other| other.at < event.at)..].iter();
     let moment = moment.take_while(|other| other.at == event.at);
     let mut similar = moment.filter(|other| narrator.topic(other, &Observer) == topic);
     // A lie is what one traitor sends at once.
-    let first = match topic == Some(LIE) {
-        true => event,
-        false => similar.clone().next()?,
+    let first = if topic == Some(LIE) {
+        event
+    } else {
+        similar.clone().next()?
     };
     let (_, line) = narrator.brief(first.id, &Observer)?;
     let told = similar
@@ -287,7 +297,8 @@ fn is_dropped_by_hand(event: &Event, scenario: &Scenario) -> bool {
 /// The first use of each rule, and the first loss, that the system's default run does not have. So
 /// is the first message of a kind, if a traitor sends it.
 fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
-    let (world, narrator) = (&*run.world, run.narrator());
+    let world = &*run.world;
+    let narrator = run.narrator();
     let scenario = world.scenario();
     // A story with a detection tells its own mechanism, so it needs only the declared rules.
     let beats = stories.iter().flat_map(|story| &story.beats);
@@ -298,7 +309,8 @@ fn unusual_events(run: &Recording, stories: &[Story]) -> Vec<Candidate> {
         all.any(|brief| (brief.class, brief.name) == (Brief::RULE, rule))
     };
     let mut seen = usual_features(scenario);
-    let (mut all, mut traitors) = (Vec::new(), Vec::new());
+    let mut all = Vec::new();
+    let mut traitors = Vec::new();
     for event in narrator.events() {
         let own = new_feature(event, world, &seen);
         let Some(own) = own.filter(|_| !is_pretence(event, scenario, &mut traitors)) else {

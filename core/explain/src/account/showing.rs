@@ -135,9 +135,10 @@ fn clearest(step: &Step, world: &dyn World) -> Time {
         match event.kind {
             _ if event.at > step.at && sent.is_empty() => break,
             EventKind::Sent { message, .. } if event.at == step.at => {
-                let is_told = match step.messages.is_empty() {
-                    true => step.nodes.is_empty() || step.nodes.contains(&event.node),
-                    false => step.messages.contains(&message),
+                let is_told = if step.messages.is_empty() {
+                    step.nodes.is_empty() || step.nodes.contains(&event.node)
+                } else {
+                    step.messages.contains(&message)
                 };
                 sent.extend(is_told.then_some(message));
             }
@@ -150,8 +151,9 @@ fn clearest(step: &Step, world: &dyn World) -> Time {
             _ => {}
         }
     }
-    match sent.is_empty() {
-        true => step.at,
-        false => Time(step.at.0.midpoint(arrival.0)),
+    if sent.is_empty() {
+        step.at
+    } else {
+        Time(step.at.0.midpoint(arrival.0))
     }
 }

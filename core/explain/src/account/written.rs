@@ -48,9 +48,10 @@ async fn of_preset(scenario: &Scenario) -> Option<(Step, Callouts)> {
         (point.statement).filter(|_| preset.scenario().membership == scenario.membership)?;
     let trials = Trials::default();
     let world = trials.run_until(scenario, statement.at, &|_| false).await?;
-    let callouts = match statement.tells_violation {
-        true => Callouts::Any,
-        false => Callouts::Off,
+    let callouts = if statement.tells_violation {
+        Callouts::Any
+    } else {
+        Callouts::Off
     };
     Some((point.step(&*world)?, callouts))
 }

@@ -38,7 +38,8 @@ impl Narrator<'_> {
 
 /// Finds a message's send event by binary search: ids increase in send order.
 fn find_send(events: &[Event], number: u64) -> Option<Sending> {
-    let (mut low, mut high) = (0, events.len());
+    let mut low = 0;
+    let mut high = events.len();
     while low < high {
         let middle = low + (high - low) / 2;
         let mut nearest = (low..=middle).rev().filter_map(|index| {

@@ -241,7 +241,8 @@ impl Narrator<'_> {
         let speakers = if correct.is_empty() { &sent } else { &correct };
         let mut ballots = stated(world, speakers.iter().copied());
         let mut traitors = Participants::of(&lies).nodes;
-        let (all, kinds) = (earlier.chain(later), self.kinds_of(Speech::Proposal));
+        let all = earlier.chain(later);
+        let kinds = self.kinds_of(Speech::Proposal);
         let proposals = all.clone().filter(|it| stretch.shares_slot(it, kinds));
         let is_attack =
             viewer.knows_traitors() && self.scenario.byzantine_by(stretch.from).next().is_some();

@@ -13,9 +13,10 @@ const RETURNS: &str = text!("The read returns {result}.");
 
 /// The applied value's name, or "nothing new" for a duplicate.
 fn applied_value(narrator: &Narrator<'_>, label: &Label, ops: &[Op]) -> String {
-    match ops.is_empty() && label.digest != 0 {
-        true => text!("nothing new").into(),
-        false => narrator.ops_name(ops),
+    if ops.is_empty() && label.digest != 0 {
+        text!("nothing new").into()
+    } else {
+        narrator.ops_name(ops)
     }
 }
 
@@ -63,9 +64,10 @@ pub(super) fn describe(
             (Tone::Lost, say(sentences.rolled_back, &fields), None)
         }
         Claim::RoundChangeRequested { round, timed_out } => {
-            let template = match timed_out {
-                true => sentences.gave_up,
-                false => sentences.joined,
+            let template = if *timed_out {
+                sentences.gave_up
+            } else {
+                sentences.joined
             };
             let fields = who.number("round", *round);
             (Tone::Step, say(template, &fields), None)

@@ -246,9 +246,10 @@ impl NarratedLog<'_> {
                 let is_targeted =
                     !matches!(to, Recipients::Role { .. }) && template.contains("{to");
                 let is_byzantine = self.narrator.is_byzantine_at(event);
-                let about = match is_byzantine || has_subject_field(template) {
-                    true => key("sent", label.sequence, label.view, label.digest),
-                    false => key("sent", 0, 0, 0),
+                let about = if is_byzantine || has_subject_field(template) {
+                    key("sent", label.sequence, label.view, label.digest)
+                } else {
+                    key("sent", 0, 0, 0)
                 };
                 GroupKey {
                     kind: *kind,

@@ -103,7 +103,8 @@ impl Evidence {
         mut seen: Seen,
         trials: &Trials,
     ) -> Self {
-        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        let scenario = world.scenario();
+        let explainer = explainer(world.scenario());
         // A cost that is too dear to measure leaves nothing unconfirmed.
         let spare = Trials::of(world);
         let inquiry = Inquiry {
@@ -143,14 +144,16 @@ impl Evidence {
             property, witness, ..
         }: Violation<'_>,
     ) -> Self {
-        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        let scenario = world.scenario();
+        let explainer = explainer(world.scenario());
         let past = Trials::of_one_run()
             .run_until(scenario, witness.at, &|_| false)
             .await;
         // Some properties are evaluated only at the end.
         let past = past.filter(|it| violated_at(it.properties(), property) == Some(witness.at));
         let world = past.as_deref().unwrap_or(world);
-        let (run, trials) = (Record::of(world, explainer), Trials::of(world));
+        let run = Record::of(world, explainer);
+        let trials = Trials::of(world);
         let mut seen = Seen {
             witness: Some(told(world, witness)),
             violation: Some(Breach::new(scenario, property, witness.at)),
@@ -172,15 +175,18 @@ impl Evidence {
 
     /// That for an ended run, apart from any violation.
     pub(super) async fn of_end(world: &dyn World) -> Self {
-        let (scenario, explainer) = (world.scenario(), explainer(world.scenario()));
+        let scenario = world.scenario();
+        let explainer = explainer(world.scenario());
         // The second budget is for replays that only add detail.
-        let (trials, spare) = (Trials::of(world), Trials::of(world));
+        let trials = Trials::of(world);
+        let spare = Trials::of(world);
         let (mut run, finding) = diagnosis::diagnose(world, explainer, &trials).await;
         // Any other finding has more to tell than a wait that is over.
         if !matches!(finding, Finding::Tolerated | Finding::Unguaranteed(_)) {
             run.voters.holdup = None;
         }
-        let (kind, mut seen) = (finding.kind(), Seen::default());
+        let kind = finding.kind();
+        let mut seen = Seen::default();
         let incidental = Violation::gravest(world.properties(), &|it| !it.is_of_progress());
         seen.given_up = incidental.map(|it| it.property);
         seen.violation =

@@ -32,7 +32,8 @@ pub async fn deciding_event(
     stories: &[Story],
 ) -> Option<(Time, Outcome)> {
     let trials = Trials::with_budget(BUDGET);
-    let (world, explainer) = (&*trials.run(scenario).await?, explainer(scenario));
+    let world = &*trials.run(scenario).await?;
+    let explainer = explainer(scenario);
     let added = Vec::from_iter(action.map(Cause::Action));
     let since = added
         .first()
@@ -139,7 +140,8 @@ pub(crate) async fn conclusion(world: &dyn World, stories: &[Story]) -> Option<(
     }
     world.ended().then_some(())?;
     let evidence = Evidence::of_end(world).await;
-    let (outcome, run) = (word::outcome(&evidence), &evidence.run);
+    let outcome = word::outcome(&evidence);
+    let run = &evidence.run;
     let own = match outcome.dated {
         Dated::Turn if Trials::of(world).afford(world) => {
             Some(rest(world, &evidence, None, stories).await)
@@ -175,7 +177,7 @@ async fn rest(
         Some(index) => vec![Cause::Action(index)],
         None => actions(evidence.run.acted()),
     };
-    let at = instant(world, evidence, (changes, since))
+    let at = instant(world, evidence, changes, since)
         .await
         .unwrap_or(world.now());
     let mut at = story_of(stories, action, at).map_or(at, Story::end);
@@ -252,7 +254,8 @@ async fn instant(
         seen,
         ..
     }: &Evidence,
-    (mut changes, since): (Vec<Cause>, Time),
+    mut changes: Vec<Cause>,
+    since: Time,
 ) -> Option<Time> {
     let scenario = world.scenario();
     let starts = changes
@@ -323,7 +326,8 @@ async fn is_attacked_by(world: &dyn World, at: Time) -> bool {
 
 /// When a timer that signals trouble first expires at a correct node, from an instant on.
 async fn first_timeout(world: &dyn World, from: Time) -> Option<Time> {
-    let (alarms, mut found) = (world.scenario().spec.timeouts, None);
+    let alarms = world.scenario().spec.timeouts;
+    let mut found = None;
     replay(world, &mut |past, events| {
         let expires = |event: &&Event| {
             matches!(event.kind, EventKind::TimerFired { timer } if alarms.contains(&timer))

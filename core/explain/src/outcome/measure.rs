@@ -82,7 +82,8 @@ impl Fault {
 
 impl Record {
     pub(super) fn of(world: &dyn World, explainer: &Explainer) -> Self {
-        let (scenario, waiting) = (world.scenario(), (explainer.waiting)(world));
+        let scenario = world.scenario();
+        let waiting = (explainer.waiting)(world);
         let mut setup = scenario.clone();
         setup.script.clear();
         Self {
@@ -231,7 +232,8 @@ pub(super) fn witnesses<'a>(all: &'a [PropertyStatus], property: &Property) -> &
 pub(crate) fn faults(world: &dyn World) -> Vec<Fault> {
     let mut faults: Vec<Fault> = Vec::new();
     for begun in world.begun_actions() {
-        let (action, name) = (begun.action, begun.action.fault.name);
+        let action = begun.action;
+        let name = begun.action.fault.name;
         let has_lost_state = action
             .args
             .name("keeps")

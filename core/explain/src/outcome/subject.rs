@@ -30,7 +30,8 @@ fn may_yield(scenario: &Scenario, property: &Property) -> bool {
 
 /// The violation that a run is about.
 pub(super) async fn of(world: &dyn World) -> Option<Violation<'_>> {
-    let (leading, scenario) = (Violation::leading(world)?, world.scenario());
+    let leading = Violation::leading(world)?;
+    let scenario = world.scenario();
     if !may_yield(scenario, leading.property) {
         return Some(leading);
     }

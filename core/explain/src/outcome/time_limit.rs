@@ -32,7 +32,8 @@ pub(super) struct Search<'a> {
 
 impl Search<'_> {
     pub(super) async fn run(&self, scenario: &Scenario, trials: &Trials) -> Sequel {
-        let (mut sequel, mut before) = (Sequel::Unknown, scenario.until);
+        let mut sequel = Sequel::Unknown;
+        let mut before = scenario.until;
         for &factor in self.factors {
             let Some(trial) = trials.run(&longer(scenario, factor)).await else {
                 break;
@@ -40,9 +41,10 @@ impl Search<'_> {
             let limit = trial.scenario().until;
             if (self.is_finished)(&*trial) {
                 let all = requests(&*trial);
-                return match all.failed > 0 && all.last_response <= Some(scenario.until) {
-                    true => Sequel::GivesUp(limit),
-                    false => Sequel::Finishes(limit),
+                return if all.failed > 0 && all.last_response <= Some(scenario.until) {
+                    Sequel::GivesUp(limit)
+                } else {
+                    Sequel::Finishes(limit)
                 };
             }
             sequel = if requests(&*trial).last_response > Some(before) && is_cut(&*trial) {
@@ -77,9 +79,10 @@ pub async fn finishing(run: &Scenario) -> Option<Time> {
 /// The limit that an ended run needs for its work: its own, unless its outcome would say that
 /// more time helps.
 pub async fn needed(world: &dyn World) -> Time {
-    let later = match is_unfinished(world) {
-        true => sequel(world, &Trials::of(world)).await.finishing_limit(),
-        false => None,
+    let later = if is_unfinished(world) {
+        sequel(world, &Trials::of(world)).await.finishing_limit()
+    } else {
+        None
     };
     later.unwrap_or(world.scenario().until)
 }

@@ -128,9 +128,10 @@ fn causes(evidence: &Evidence) -> Vec<Cause> {
             // A restart with an intact disk ends a stall, and is no cause of it.
             let is_repaired =
                 !fault.has_lost_state && !fault.is_traitor() && kind != OutcomeKind::Violated;
-            match is_repaired {
-                true => fault.indices[0] == *index,
-                false => fault.indices.contains(index),
+            if is_repaired {
+                fault.indices[0] == *index
+            } else {
+                fault.indices.contains(index)
             }
         })
     });
@@ -151,9 +152,10 @@ fn title(evidence: &Evidence) -> String {
         Finding::Tolerated if run.leaders.is_unstable() => t!("No stable leader"),
         Finding::Tolerated if run.deposed().is_some() => {
             // A traitor runs too, but its replacement is not meant.
-            match run.acted().any(Fault::is_traitor) {
-                true => t!("Honest leader replaced"),
-                false => t!("Running leader replaced"),
+            if run.acted().any(Fault::is_traitor) {
+                t!("Honest leader replaced")
+            } else {
+                t!("Running leader replaced")
             }
         }
         // Longer timeouts only outlast the losses, which are the cause.

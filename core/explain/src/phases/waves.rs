@@ -115,9 +115,8 @@ impl Traffic {
         last: usize,
         is_correct: bool,
     ) -> Option<usize> {
-        let (now, decided) = (self.now, |slot: &u64| {
-            log.decided.get(slot).map_or(Time::NEVER, |it| it.at)
-        });
+        let now = self.now;
+        let decided = |slot: &u64| log.decided.get(slot).map_or(Time::NEVER, |it| it.at);
         if log.value(label.digest).is_some_and(|ops| !ops.is_empty())
             && !self.pipeline.contains(&label.sequence)
         {
@@ -134,14 +133,14 @@ impl Traffic {
     /// A message's rank, which is its phase and its place in that, and its caption.
     fn rank(
         &mut self,
-        (world, phases): (&dyn World, &[Phase]),
-        (kind, label): (u8, Label),
+        world: &dyn World,
+        phases: &[Phase],
+        kind: u8,
+        label: Label,
         is_correct: bool,
     ) -> Option<((usize, usize), &'static Brief)> {
-        let (name, briefs) = (
-            world.kinds()[usize::from(kind)].name,
-            deferred::briefs(world.scenario().spec.name),
-        );
+        let name = world.kinds()[usize::from(kind)].name;
+        let briefs = deferred::briefs(world.scenario().spec.name);
         let own = briefs.iter().position(|brief| brief.is_for(name))?;
         // Kinds with one caption share a place. Those that no phase lists come last.
         let ranked = |phase: usize, brief: &'static Brief| {
@@ -183,7 +182,8 @@ impl Traffic {
         else {
             return None;
         };
-        let (scenario, about) = (world.scenario(), world.kinds()[usize::from(kind)].about);
+        let scenario = world.scenario();
+        let about = world.kinds()[usize::from(kind)].about;
         let is_correct = |node| self.traitors.binary_search(&node).is_err();
         let is_sender_correct = is_correct(event.node);
         let colludes = !is_sender_correct && matches!(to, Recipients::One(to) if !is_correct(*to));
@@ -191,7 +191,7 @@ impl Traffic {
             return None;
         }
         self.sent |= 1 << kind;
-        let (rank, brief) = self.rank((world, phases), (kind, label), is_sender_correct)?;
+        let (rank, brief) = self.rank(world, phases, kind, label, is_sender_correct)?;
         let is_leader_change = phases[rank.0].occurs == Occurs::LeaderChange;
         if is_leader_change {
             self.last_leader_change = event.at;
@@ -292,7 +292,8 @@ fn last_phase(phases: &[Phase]) -> usize {
 impl Phases {
     /// Indexes the new events. A server's `repeats`, such as replies to heartbeats, begin no phase.
     pub fn update(&mut self, world: &dyn World, repeats: &[(EventId, u32)]) {
-        let (scenario, events) = (world.scenario(), &world.event_log().events);
+        let scenario = world.scenario();
+        let events = &world.event_log().events;
         let phases = deferred::phases(scenario.spec.name);
         if !deferred::has_message_phases(scenario.spec.name) {
             return self.work.update(phases, events);
@@ -358,7 +359,8 @@ impl Phases {
 
     /// Passes the lead on, after all events of an instant.
     fn end_instant(&mut self) {
-        let (now, traffic) = (self.traffic.now, &mut self.traffic);
+        let now = self.traffic.now;
+        let traffic = &mut self.traffic;
         traffic.waves.retain(|wave| wave.in_flight > 0);
         let next = traffic.next().map(|it| traffic.waves.remove(it));
         let over = traffic

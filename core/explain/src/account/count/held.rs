@@ -41,7 +41,8 @@ pub(super) struct Held {
 impl Poll<'_> {
     /// Whether a vote with this label counts in this slot.
     pub(super) fn includes(&self, label: Label) -> bool {
-        let (own, other) = (self.voting.slot(self.label), self.voting.slot(label));
+        let own = self.voting.slot(self.label);
+        let other = self.voting.slot(label);
         own == other || self.voting.is_cumulative && own.0 == other.0 && own.1 < other.1
     }
 
@@ -64,9 +65,10 @@ impl Poll<'_> {
             if let Some(ballot) = self.ballot(event) {
                 held.add(ballot, limit);
             }
-            let is_counting = match self.voters.contains(&node) {
-                true => held.has_voted(),
-                false => !held.ballots.is_empty(),
+            let is_counting = if self.voters.contains(&node) {
+                held.has_voted()
+            } else {
+                !held.ballots.is_empty()
             };
             let stop = match event.kind {
                 _ if is_counting && held.of_others() == limit => Stop::GoesOn,
@@ -97,7 +99,8 @@ impl Poll<'_> {
     /// Whether the first of these events is a timeout on which its node acts. It ignores that of a
     /// step which it has left.
     fn is_timeout(&self, events: &[Event]) -> bool {
-        let (first, timeouts) = (&events[0], self.world.scenario().spec.timeouts);
+        let first = &events[0];
+        let timeouts = self.world.scenario().spec.timeouts;
         let is_reaction = |event: &&Event| {
             (event.at, event.node) == (first.at, first.node)
                 && !matches!(

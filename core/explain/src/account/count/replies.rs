@@ -23,7 +23,8 @@ const ASKED_AGAIN: &str = text!(
 /// The step in which the recipient of a struck reply accepts a result. There is none for another
 /// message, or if the replies in the trace are not those that the client claims to have counted.
 pub(super) fn point(world: &dyn World, struck: &Struck, began: Time) -> Option<Step> {
-    let (reply, scenario) = (struck.transit, world.scenario());
+    let reply = struck.transit;
+    let scenario = world.scenario();
     if scenario.quorums().is_none() || !scenario.membership.is_client(reply.to) {
         return None;
     }

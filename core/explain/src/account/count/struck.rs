@@ -45,7 +45,8 @@ pub(super) struct Struck {
 impl Struck {
     /// That of the action with this index, unless the trace leaves it in doubt.
     pub(super) fn by(world: &dyn World, index: usize) -> Option<Self> {
-        let (action, log) = (&world.scenario().script[index], world.event_log());
+        let action = &world.scenario().script[index];
+        let log = world.event_log();
         let fate = Fate::of(action).filter(|_| !log.no_effect.contains_key(&(index as u32)))?;
         let shows_fate = |arrow: &Arrow| match fate {
             Fate::Lie => is_lie_of(action, arrow, world),

@@ -19,7 +19,8 @@ const OPERATIONS_PER_BUCKET: u64 = 20;
 
 /// The bucket width; `None` for a small workload.
 pub(super) fn bucket_micros(scenario: &Scenario, hop: Span) -> Option<u64> {
-    let (membership, workload) = (&scenario.membership, &scenario.workload);
+    let membership = &scenario.membership;
+    let workload = &scenario.workload;
     let number = |name| workload.number(name).unwrap_or(0).unsigned_abs();
     let span = |name| workload.span(name).unwrap_or_default().0;
     let clients = membership.matching(NodeFilter::Requesting).count() as u64;

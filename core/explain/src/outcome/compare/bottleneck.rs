@@ -83,9 +83,10 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
     let scenario = world.scenario();
     let concurrency = scenario.workload.number(CONCURRENCY.name)?;
     let is_closed = scenario.workload.name(ARRIVALS.name) == Some("closed");
-    let is_loaded = match is_closed {
-        true => (scenario.has_message_costs() || concurrency > 1) && has_steady_period(world),
-        false => waits_at_clients(world),
+    let is_loaded = if is_closed {
+        (scenario.has_message_costs() || concurrency > 1) && has_steady_period(world)
+    } else {
+        waits_at_clients(world)
     };
     let has_faults = run
         .acted()
@@ -111,7 +112,8 @@ async fn is_client_bound(world: &dyn World, run: &Record) -> Option<bool> {
 
 /// Whether the answered requests spent most of their time at their clients, before they were sent.
 fn waits_at_clients(world: &dyn World) -> bool {
-    let (mut waiting, mut sent) = (Span::ZERO, Span::ZERO);
+    let mut waiting = Span::ZERO;
+    let mut sent = Span::ZERO;
     for request in issued_requests(world) {
         if let Some((end, _)) = request.response {
             let start = request.sent_after(&world.event_log().requests[request.op.client.index()]);

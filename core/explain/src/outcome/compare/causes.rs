@@ -411,7 +411,8 @@ fn costliest(mut replays: Vec<Contrast>) -> Option<Contrast> {
 /// Whether another setting can have helped only by chance: a cluster that is still too small, or
 /// slower messages against a timeout.
 fn is_lucky(run: &Record, replay: &Record) -> bool {
-    let (old, new) = (&run.setup, &replay.setup);
+    let old = &run.setup;
+    let new = &replay.setup;
     new.servers() != old.servers() && replay.exceeded_bound().is_some()
         || run.leaders.needless > 0
             && new.latency != old.latency
@@ -420,7 +421,8 @@ fn is_lucky(run: &Record, replay: &Record) -> bool {
 
 /// How a replay went better than the run, and whether the failure is gone.
 pub(super) fn gain(finding: &Finding, run: &Record, replay: &Record) -> Option<(Gain, bool)> {
-    let (before, after) = (run.requests, replay.requests);
+    let before = run.requests;
+    let after = replay.requests;
     let achieved = (replay.achieved != run.achieved).then_some(Gain::MoreWork);
     let slowest = before
         .slowest

@@ -84,9 +84,10 @@ pub(crate) async fn diagnose(
     let mut run = Record::of(world, explainer);
     // This comes first, so that longer replays cannot use up its budget.
     run.add_history(world, explainer, trials).await;
-    let sequel = match run.is_unfinished {
-        true => Some(sequel(world, trials).await),
-        false => None,
+    let sequel = if run.is_unfinished {
+        Some(sequel(world, trials).await)
+    } else {
+        None
     };
     // Where the votes of traitors complete the quorum, something else is wrong.
     if run.lacks_quorum()
@@ -100,7 +101,7 @@ pub(crate) async fn diagnose(
     }
     // Longer timeouts would also outlast an outage.
     let has_recovered = sequel.is_none() && !run.voters.outages.is_empty();
-    if !has_recovered && are_timeouts_to_blame(world, explainer, (&run, sequel), trials).await {
+    if !has_recovered && are_timeouts_to_blame(world, explainer, &run, sequel, trials).await {
         return (run, Finding::TimeoutTooShort);
     }
     let finding = match sequel {
@@ -204,12 +205,10 @@ async fn unchecked(world: &dyn World, run: &Record) -> Option<Finding> {
         let mut open = open.filter(|(_, status)| is_due(status)).peekable();
         open.peek().and(run.acted().next())?;
         // Settings may switch the check off, as they do with a protocol's periodic repair.
-        let (calm, default) = (
-            baseline(world).await?,
-            Trials::of_one_run()
-                .run(&Scenario::of(run.setup.spec))
-                .await?,
-        );
+        let calm = baseline(world).await?;
+        let default = Trials::of_one_run()
+            .run(&Scenario::of(run.setup.spec))
+            .await?;
         let has_failure = run.acted().any(|fault| fault.action.is_failure());
         open.find(|(index, _)| {
             calm.properties()[*index].checked || has_failure && default.properties()[*index].checked
@@ -288,7 +287,8 @@ async fn is_done_before(
     if at == Time::ZERO || has_input || work::requests(world).last_response >= Some(at) {
         return false;
     }
-    let (mut scenario, end) = (world.scenario().clone(), Time(at.0 - 1));
+    let mut scenario = world.scenario().clone();
+    let end = Time(at.0 - 1);
     // Termination is judged only when a run ends.
     if work::termination(world).is_some() {
         scenario.until = end;

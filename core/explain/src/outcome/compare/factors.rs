@@ -93,7 +93,8 @@ pub(crate) fn faults(run: &Record) -> Vec<Factor> {
 /// The settings that differ from their defaults. If the failure `needs_faults`, they are only those
 /// that decide how many faults are tolerated. Of the workload only the load counts: the rest is the task.
 pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> Vec<Factor> {
-    let (setup, document) = (&run.setup, run.setup.canonical());
+    let setup = &run.setup;
+    let document = run.setup.canonical();
     let fields = top_level::ALL.iter().filter(|it| {
         it.purpose == Purpose::SetUp
             && it.value_type != FieldType::Section
@@ -132,7 +133,9 @@ pub(crate) fn settings(run: &Record, finding: &Finding, needs_faults: bool) -> V
 /// The scenario in which these actions never begin, if dropping them would renumber a random fault.
 /// Its draws depend on its index, so it would then strike other messages.
 pub(crate) fn postponed(scenario: &Scenario, causes: &[Cause]) -> Option<Scenario> {
-    let (mut changed, mut has_gap, mut is_redrawn) = (scenario.unannotated(), false, false);
+    let mut changed = scenario.unannotated();
+    let mut has_gap = false;
+    let mut is_redrawn = false;
     for (index, action) in changed.script.iter_mut().enumerate() {
         action.unbind();
         if causes.contains(&Cause::Action(index)) {

@@ -22,14 +22,18 @@ const AMPLE_TRIPS: u64 = 8;
 pub(super) async fn are_timeouts_to_blame(
     world: &dyn World,
     explainer: &Explainer,
-    (run, sequel): (&Record, Option<Sequel>),
+    run: &Record,
+    sequel: Option<Sequel>,
     trials: &Trials,
 ) -> bool {
-    let (scenario, timeouts, before) = (world.scenario(), explainer.timeouts, run.leaders.needless);
+    let scenario = world.scenario();
+    let timeouts = explainer.timeouts;
+    let before = run.leaders.needless;
     let is_tight = headroom(scenario, timeouts).is_some_and(|headroom| headroom < 1000);
     let fitting = fitting_factor(scenario, timeouts);
     let is_evidence = |trial: &dyn World| {
-        let (replay, known) = (Record::of(trial, explainer), run.broken());
+        let replay = Record::of(trial, explainer);
+        let known = run.broken();
         // A fault that strikes only during a needless change of leader goes with that change.
         let may_lose = is_tight || before > 0 && replay.acted().count() > 0;
         (may_lose || !run.loses_in(&replay, |_| true))

@@ -12,13 +12,15 @@ const QUIET_DELAYS: u64 = 4;
 
 /// When the first reaction to some actions is over, from an instant on.
 pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Option<Time> {
-    let (scenario, trials) = (world.scenario(), Trials::of(world));
+    let scenario = world.scenario();
+    let trials = Trials::of(world);
     let calm = trials.run(&without(scenario, faults)?).await?;
     let notable = |event: &Event| match event.kind {
         EventKind::RuleApplied(rule, _) if rule.narrated && event.at >= since => Some(rule),
         _ => None,
     };
-    let (mut usual, mut found) = (Vec::new(), None::<Time>);
+    let mut usual = Vec::new();
+    let mut found = None::<Time>;
     replay(&*calm, &mut |_, events| {
         for rule in events.iter().filter_map(notable) {
             usual.extend(Some(rule.name).filter(|it| !usual.contains(it)));
@@ -28,7 +30,8 @@ pub(super) async fn end(world: &dyn World, faults: &[Cause], since: Time) -> Opt
     .await;
     let delay = scenario.latency.upper_bound().unwrap_or(Span::from_ms(100));
     replay(world, &mut |past, events| {
-        let (now, mut rules) = (past.now(), events.iter().filter_map(notable));
+        let now = past.now();
+        let mut rules = events.iter().filter_map(notable);
         if found.is_some_and(|last| now.since(last) > delay.times(QUIET_DELAYS)) {
             return until(true);
         } else if rules.any(|rule| !usual.contains(&rule.name)) {

@@ -131,7 +131,7 @@ fn roll_by(
 ) -> Option<Roll> {
     let roll = |asker| {
         let groups = (explainer.electorates)(world);
-        best_roll_by(world, groups, (asker, explainer.collects_votes), count)
+        best_roll_by(world, groups, asker, explainer.collects_votes, count)
     };
     let mut askers = askers
         .iter()

@@ -18,7 +18,8 @@ impl Beats {
 
     /// Adds a beat after the others. A wait keeps its end, and is left out if it has no room.
     pub(super) fn insert(&mut self, mut beat: Beat) {
-        let (is_wait, turn) = (beat.part == Part::Wait, Span(self.delay.0 / 4));
+        let is_wait = beat.part == Part::Wait;
+        let turn = Span(self.delay.0 / 4);
         let Range { mut start, mut end } = beat.during;
         if let Some(last) = self.all.last() {
             let room = end.since(last.during.start);

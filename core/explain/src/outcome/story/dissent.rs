@@ -33,7 +33,8 @@ impl Corrections {
             return;
         };
         self.votes.resize(past.nodes(), Vec::new());
-        let (node, votes) = (event.node, &mut self.votes[event.node.index()]);
+        let node = event.node;
+        let votes = &mut self.votes[event.node.index()];
         match event.kind {
             EventKind::Sent { kind, label, .. }
                 if (values.stated)(past.event_log(), kind, label).is_some()
@@ -65,11 +66,13 @@ impl Plot<'_> {
     pub(super) fn dissent(&self) -> Option<Vec<Beat>> {
         let (complaint, outvoted) = self.vain_complaint()?;
         let corrections = self.corrections(complaint)?;
-        let (world, last) = (&*self.run.world, *corrections.last()?);
+        let world = &*self.run.world;
+        let last = *corrections.last()?;
         let decided = world.event_log().decided.get(&last.executed.sequence)?.at;
         // The others' replies are seen first.
         let since = decided + self.delay.times(2);
-        let (complained, heard) = (complaint.end(), complaint.end() + self.delay);
+        let complained = complaint.end();
+        let heard = complaint.end() + self.delay;
         if since + self.delay > complaint.first.at || heard >= corrections[0].at {
             return None;
         }

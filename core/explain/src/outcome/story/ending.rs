@@ -69,7 +69,8 @@ fn last_decision(seen: &Seen, (from, to): (Time, Time), except: &[NodeId]) -> Op
 /// Sorts beats and the `closing` one by their starts. A wait that lies mostly after that beat begins
 /// there, or else the beat would be told only when the wait is over.
 fn in_order(beats: Vec<Beat>, closing: Beat) -> Vec<Beat> {
-    let (at, mut sorted) = (closing.during.start, Vec::with_capacity(beats.len() + 1));
+    let at = closing.during.start;
+    let mut sorted = Vec::with_capacity(beats.len() + 1);
     for mut beat in beats.into_iter().chain([closing]) {
         let Range { start, end } = beat.during;
         if beat.during.contains(&at) && end.since(at) > at.since(start) {
@@ -137,7 +138,8 @@ impl Plot<'_> {
         }
         let at = Time(self.next.0 - 1).min(self.run.world.now());
         advance(world, at).await;
-        let (world, membership) = (&*world, &self.scenario().membership);
+        let world = &*world;
+        let membership = &self.scenario().membership;
         let waiting = (explainer.waiting)(world);
         let mut clients = (membership.servers()..membership.total()).map(NodeId);
         let asker = (waiting.first().copied())
@@ -259,7 +261,8 @@ impl Plot<'_> {
     }
 
     pub(super) fn finale(&self, state: &State) -> Finale {
-        let (mut done, mut request) = (Time::NEVER, None);
+        let mut done = Time::NEVER;
+        let mut request = None;
         let ending = if self.scenario().spec.is_programmable() {
             Some(Ending::Idle)
         } else if self.scenario().clients() == 0 {
@@ -358,8 +361,10 @@ impl Plot<'_> {
         let is_reacting = told
             .iter()
             .any(|it| it.is_reaction() && it.first.at <= finale.done);
-        let (world, request) = (&*self.run.world, finale.request.as_ref());
-        let (mut at, subjects) = (finale.done, &self.subjects[..]);
+        let world = &*self.run.world;
+        let request = finale.request.as_ref();
+        let mut at = finale.done;
+        let subjects = &self.subjects[..];
         let is_repair = self.is_repair();
         let (part, says) = match finale.ending {
             Some(Ending::OnTime | Ending::Idle) if !beats.is_empty() => return beats,
@@ -399,7 +404,7 @@ impl Plot<'_> {
                     && last_decision(self.calm, (self.onset.at, Time::NEVER), subjects).is_none();
                 (
                     part,
-                    words::done(world, request, ending, (&state.conclusion, is_extra)),
+                    words::done(world, request, ending, &state.conclusion, is_extra),
                 )
             }
             Some(ending) => {
@@ -452,7 +457,7 @@ impl Plot<'_> {
         } else {
             Part::Result
         };
-        let done = || words::done(world, request, Ending::OnTime, (&state.conclusion, false));
+        let done = || words::done(world, request, Ending::OnTime, &state.conclusion, false);
         (part, why.unwrap_or_else(done))
     }
 

@@ -81,7 +81,8 @@ impl<'a> Plot<'a> {
         index: usize,
         cues: &'a [Cue],
     ) -> Option<Self> {
-        let (onset, scenario) = (&run.onsets[index], run.world.scenario());
+        let onset = &run.onsets[index];
+        let scenario = run.world.scenario();
         let random = |it: &Onset| {
             let first = it.changes.first().filter(|change| change.action.is_none());
             first.map(|change| change.is_repair)
@@ -125,7 +126,8 @@ impl<'a> Plot<'a> {
 
     /// A cue is the faults' doing if it comes more often than without them.
     fn find_waves(&self) -> Vec<Wave<'a>> {
-        let (marks, usual) = (self.marks(self.run), self.marks(self.calm));
+        let marks = self.marks(self.run);
+        let usual = self.marks(self.calm);
         let is_caused = Vec::from_iter((0..self.cues.len()).map(|cue| {
             let count = |marks: &[Mark]| marks.iter().filter(|mark| mark.cue == cue).count();
             count(marks) > count(usual)
@@ -186,16 +188,15 @@ impl<'a> Plot<'a> {
             let mut waves = self.waves.iter().take_while(|it| it.first.at <= done);
             waves.any(|it| it.cue.role == role && !it.cue.is_minor)
         };
-        let (has_detection, has_repair) = (has_major(Role::Detection), has_major(Role::Recovery));
+        let has_detection = has_major(Role::Detection);
+        let has_repair = has_major(Role::Recovery);
         let is_stalled = matches!(ending, Some(Ending::NoQuorum | Ending::Blocked));
         let mut told: Vec<Wave<'a>> = Vec::new();
         for (index, wave) in self.waves.iter().enumerate() {
-            let (
-                Mark {
-                    at, node, other, ..
-                },
-                cue,
-            ) = (wave.first, wave.cue);
+            let Mark {
+                at, node, other, ..
+            } = wave.first;
+            let cue = wave.cue;
             let times = told
                 .iter()
                 .filter(|it| it.first.cue == wave.first.cue)
@@ -292,7 +293,8 @@ impl<'a> Plot<'a> {
     }
 
     pub(super) fn tell(&self, state: &State) -> Story {
-        let (scenario, changes) = (self.scenario(), &self.onset.changes);
+        let scenario = self.scenario();
+        let changes = &self.onset.changes;
         let finale = self.finale(state);
         let mut told = self.told(finale.served, finale.ending);
         // Other clients' timeouts after a failure only repeat it.
@@ -355,14 +357,16 @@ impl<'a> Plot<'a> {
 
     /// The beat of its faults or repairs, unless those only make nodes Byzantine.
     fn cause(&self) -> Option<Beat> {
-        let (scenario, &Onset { at, leader, .. }) = (self.scenario(), self.onset);
+        let scenario = self.scenario();
+        let &Onset { at, leader, .. } = self.onset;
         let mut changes = self.onset.changes.clone();
         changes.retain(|change| {
             (change.action).is_none_or(|index| scenario.script[index].fault.name != names::CORRUPT)
         });
-        let part = match changes.first()?.is_repair {
-            true => Part::Return,
-            false => Part::Fault,
+        let part = if changes.first()?.is_repair {
+            Part::Return
+        } else {
+            Part::Fault
         };
         let says = words::onset(scenario, &changes, leader);
         Some(Beat::new(

@@ -206,7 +206,8 @@ impl Watcher<'_> {
         let mut expired = None;
         for event in events {
             self.succession.read(past, event);
-            let (node, timers) = (event.node, &mut self.timers[event.node.index()]);
+            let node = event.node;
+            let timers = &mut self.timers[event.node.index()];
             let mut stop = |timer| {
                 let place = timers.iter().position(|it| it.0 == timer)?;
                 Some(timers.swap_remove(place))
@@ -301,7 +302,8 @@ impl Watcher<'_> {
         };
         let fault = action.map(|it| &past.scenario().script[it]);
         let is_idle = |index: usize| {
-            let (log, index) = (past.event_log(), &(index as u32));
+            let log = past.event_log();
+            let index = &(index as u32);
             log.no_effect.contains_key(index)
                 || log.warnings.get(index) == Some(&ActionWarning::NoWork)
         };
@@ -321,7 +323,8 @@ impl Watcher<'_> {
         }
         let node = fault.and_then(|it| it.args.node("node").or(it.args.node("from")));
         let node = node.unwrap_or(event.node);
-        let (name, is_up) = (fault.map(|it| it.fault.name), past.node_status(node).up);
+        let name = fault.map(|it| it.fault.name);
+        let is_up = past.node_status(node).up;
         let was_down = std::mem::replace(&mut self.down[node.index()], !is_up);
         if !is_up || name == Some("restart") {
             self.timers[node.index()].clear();
@@ -517,7 +520,8 @@ impl Watcher<'_> {
 
     /// The node of an event, and the servers of its role whose same timeout has run about as long.
     fn waiters(&self, past: &dyn World, event: &Event, timer: &str, set: Time) -> Vec<NodeId> {
-        let (scenario, node) = (past.scenario(), event.node);
+        let scenario = past.scenario();
+        let node = event.node;
         let is_shared =
             scenario.spec.timeouts.contains(&timer) && !scenario.membership.is_client(node);
         // One mark of an instant is enough for that.

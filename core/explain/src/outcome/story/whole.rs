@@ -26,9 +26,10 @@ impl<'a> Whole<'a> {
         Self {
             violation: subject::beside(run, baseline),
             adds_failures: Requests::of(run).failed > Requests::of(baseline).failed,
-            sequel: match run.ended() && is_unfinished(run) {
-                true => Some(sequel(run, &Trials::of(run)).await),
-                false => None,
+            sequel: if run.ended() && is_unfinished(run) {
+                Some(sequel(run, &Trials::of(run)).await)
+            } else {
+                None
             },
         }
     }

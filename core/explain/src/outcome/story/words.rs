@@ -65,7 +65,8 @@ pub(super) fn onset(scenario: &Scenario, changes: &[Change], leader: Option<Node
         None if change.is_repair => about(scenario, "{Who} is repaired.", &[change.node]),
         None => about(scenario, "{Who} crashes at random.", &[change.node]),
     };
-    let (first, count) = (sentence(&changes[0]), changes.len());
+    let first = sentence(&changes[0]);
+    let count = changes.len();
     match &changes[1..] {
         [] => first,
         [second] if sentence(second) == first => first,
@@ -204,7 +205,8 @@ pub(super) fn done(
     world: &dyn World,
     request: Option<&RequestRecord>,
     ending: Ending,
-    (conclusion, is_extra): (&str, bool),
+    conclusion: &str,
+    is_extra: bool,
 ) -> String {
     let late = match ending {
         Ending::Late(late) => Some(duration(late)),
@@ -270,9 +272,10 @@ pub(super) fn held_up(scenario: &Scenario, node: NodeId) -> String {
     // A slowdown delays messages on their links, and leaves their sender as fast as it was.
     let slows_node =
         |action: &FaultInjection| action.fault.name == names::WEAKEN && action.subjects() == [node];
-    let template = match scenario.script.iter().any(slows_node) {
-        true => "The work waits for {who}, which is slow.",
-        false => "The work waits for a delayed message from {who}.",
+    let template = if scenario.script.iter().any(slows_node) {
+        "The work waits for {who}, which is slow."
+    } else {
+        "The work waits for a delayed message from {who}."
     };
     about(scenario, template, &[node])
 }
@@ -332,11 +335,12 @@ pub(super) fn corrected(
         .maybe("held", value(world, held));
     let template = "{Who} {who:catches up: it executes|catch up: they execute} {executed} like the others, not {held}.";
     let says = tell(scenario, template, &fields);
-    match is_answered {
-        true => joined(&[
+    if is_answered {
+        joined(&[
             &says,
             &say("Request {held} gets its turn later.", &fields).text,
-        ]),
-        false => says,
+        ])
+    } else {
+        says
     }
 }

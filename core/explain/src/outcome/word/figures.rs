@@ -14,7 +14,8 @@ const MAX_BARS: usize = 5;
 
 /// The timer that expired, and the messages that were still on their way.
 pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
-    let (membership, (set, expired)) = (&run.setup.membership, suspicion.timer);
+    let membership = &run.setup.membership;
+    let (set, expired) = suspicion.timer;
     let timeout = duration(expired.since(set));
     let mut bars = vec![Bar {
         title: t!("timer of {node}", node = membership.short(suspicion.node)),
@@ -31,10 +32,8 @@ pub(super) fn late_messages(run: &Record, suspicion: &Suspicion) -> Timeline {
         let of_kind = suspicion.late.iter().filter(|it| it.transit.kind == index);
         let last = of_kind.max_by_key(|it| (it.arrives_at, it.transit.from, it.transit.to));
         bars.extend(last.map(|it| {
-            let (from, to) = (
-                membership.short(it.transit.from),
-                membership.short(it.transit.to),
-            );
+            let from = membership.short(it.transit.from);
+            let to = membership.short(it.transit.to);
             Bar {
                 title: format!("{} {from} → {to}", t(kind.title)),
                 from: it.transit.sent,
