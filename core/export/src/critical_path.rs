@@ -164,7 +164,9 @@ impl<'a> Paths<'a> {
     /// The path of a request; `None` if it has no response, or its events are not in the log.
     #[must_use]
     pub fn of(&self, record: &RequestRecord) -> Option<CriticalPath> {
-        let (op, from, (to, _)) = (record.op, record.at, record.response?);
+        let op = record.op;
+        let from = record.at;
+        let (to, _) = record.response?;
         let at_client = |at| (during(self.events, at, at).iter()).filter(|it| it.node == op.client);
         let issued =
             at_client(from).find(|it| it.kind == EventKind::Requested { number: op.number })?;

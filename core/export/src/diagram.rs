@@ -109,9 +109,10 @@ impl<'a> Diagram<'a> {
     /// The author's title and description; either may be empty.
     pub(crate) fn heading(&self) -> (String, String) {
         let scenario = self.world.scenario();
-        match self.is_exercise {
-            true => Default::default(),
-            false => (scenario.title(), scenario.description()),
+        if self.is_exercise {
+            Default::default()
+        } else {
+            (scenario.title(), scenario.description())
         }
     }
 
@@ -143,9 +144,10 @@ impl Bar {
                 (_, enters) => enters == Some(is_start),
             })?;
             if mark.bounds_stay.take().is_some() {
-                mark.says = match is_start {
-                    true => t!("enters the critical section").into(),
-                    false => t!("leaves the critical section").into(),
+                mark.says = if is_start {
+                    t!("enters the critical section").into()
+                } else {
+                    t!("leaves the critical section").into()
                 };
             }
             Some(mark.event)
@@ -159,17 +161,19 @@ impl Bar {
 
     /// What a format without colours must add to the marks at its ends.
     pub(crate) fn remark(&self) -> Option<&'static str> {
-        match self.overlaps {
-            true => Some(t!("this stay in the critical section overlaps another")),
-            false => self.ends[0].1.is_none().then(|| self.says()),
+        if self.overlaps {
+            Some(t!("this stay in the critical section overlaps another"))
+        } else {
+            self.ends[0].1.is_none().then(|| self.says())
         }
     }
 
     /// What it stands for.
     pub(crate) fn says(&self) -> &'static str {
-        match self.overlaps {
-            false => t!("in the critical section"),
-            true => t!("in the critical section with another node"),
+        if self.overlaps {
+            t!("in the critical section with another node")
+        } else {
+            t!("in the critical section")
         }
     }
 }

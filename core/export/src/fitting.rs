@@ -107,7 +107,8 @@ pub(crate) fn refuse(
     let mut ends = Vec::from_iter(instants.iter().map(rounded));
     ends.dedup();
     ends.retain(|to| stretch.from < *to && *to < stretch.to);
-    let (mut rest, mut fitting) = (&ends[..], None);
+    let mut rest = &ends[..];
+    let mut fitting = None;
     while let Some(&to) = rest.get(rest.len() / 2) {
         let shorter = Stretch { to, ..stretch };
         if fits(shorter) {

@@ -173,7 +173,8 @@ impl Stretch {
         if self.from <= self.to {
             return Ok(());
         }
-        let (from, to) = (self.from, self.to);
+        let from = self.from;
+        let to = self.to;
         let message = format!("must not end ({to}) before it begins ({from})");
         Err(Problem::new("span", message))
     }

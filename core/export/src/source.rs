@@ -183,9 +183,10 @@ pub fn link_in(text: &str) -> Result<Option<String>, Problem> {
             && detect::syntax(&text).is_none()
             && detect::parse(&text).is_err_and(|error| error.position.is_none())
     };
-    match text.len() <= MAX_TEXT && !is_image && (is_markdown_link(&text) || is_prose()) {
-        true => link::repair(&text),
-        false => Ok(None),
+    if text.len() <= MAX_TEXT && !is_image && (is_markdown_link(&text) || is_prose()) {
+        link::repair(&text)
+    } else {
+        Ok(None)
     }
 }
 
@@ -201,9 +202,10 @@ fn is_markdown_link(text: &str) -> bool {
 /// The text without a byte order mark, and with LF for every line end.
 pub fn with_line_feeds(text: &str) -> Cow<'_, str> {
     let text = text.trim_start_matches('\u{feff}');
-    match text.contains('\r') {
-        true => text.replace("\r\n", "\n").replace('\r', "\n").into(),
-        false => text.into(),
+    if text.contains('\r') {
+        text.replace("\r\n", "\n").replace('\r', "\n").into()
+    } else {
+        text.into()
     }
 }
 

@@ -75,7 +75,9 @@ fn divide(
 
 /// The quorum in a consensus protocol, where every server may vote.
 fn of_votes(request: &Request<'_>, hop: Hop<'_>, previous: Option<&Hop<'_>>) -> Option<Quorum> {
-    let (run, vote, about) = (request.run, hop.transit, request.about(hop.transit.kind));
+    let run = request.run;
+    let vote = hop.transit;
+    let about = request.about(hop.transit.kind);
     let to_client = run.world.scenario().membership.is_client(vote.to);
     let may_count = match about {
         About::Request => run.input(request.response) == Some(hop.delivery),

@@ -92,7 +92,8 @@ fn of_client(requests: &[RequestRecord], has_ended: bool) -> Measured {
 
 /// The first node that leads, and whether another one does later.
 pub async fn first_leader(scenario: &Scenario) -> (Option<NodeId>, bool) {
-    let (mut world, mut first) = (open(scenario), None);
+    let mut world = open(scenario);
+    let mut first = None;
     // A change of leader takes at least a step for each server.
     let stride = u64::from(scenario.servers());
     world.run_until(Time::ZERO, STEPS);

@@ -66,7 +66,8 @@ impl<'a> Walk<'a> {
 
     /// Accounts for the time before an event, and returns the event to go on from.
     fn step(&mut self, event: &'a Event) -> &'a Event {
-        let (request, here) = (self.request, [event.node; 2]);
+        let request = self.request;
+        let here = [event.node; 2];
         let mut cause = request.run.cause(event);
         // A deadline that yields to a message of the same instant is set again, for no time.
         while let Some(set) = cause.filter(
@@ -111,7 +112,8 @@ impl<'a> Walk<'a> {
 
     /// Splits the time from the sending of a message to its delivery.
     fn hop(&mut self, delivery: &Event, transit: Transit) {
-        let (subject, Transit { from, to, .. }) = (Subject::Message(transit, delivery.id), transit);
+        let subject = Subject::Message(transit, delivery.id);
+        let Transit { from, to, .. } = transit;
         let waits = self.request.run.world.event_log().waits(delivery.id);
         let taken = Time(delivery.at.0.saturating_sub(waits.processing.0));
         let arrived = Time(taken.0.saturating_sub(waits.receiver_queue.0));

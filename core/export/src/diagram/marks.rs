@@ -79,7 +79,8 @@ impl Mark {
     }
 
     fn of(world: &dyn World, event: &Event) -> Option<Self> {
-        let (sign, scenario) = (signs::sign(world, event)?, world.scenario());
+        let sign = signs::sign(world, event)?;
+        let scenario = world.scenario();
         let name = sign.kind.name();
         let mut mark = Self::of_sign(event.id, sign);
         if let EventKind::Claimed(Claim::Reached { stage, .. }) = event.kind {
@@ -137,10 +138,8 @@ pub(super) fn add_timestamps(
     marks: &mut Vec<Mark>,
 ) -> Result<(), Problem> {
     let from = Time::ZERO;
-    let (events, nodes) = (
-        arrows::events(world, Stretch { from, ..stretch }),
-        world.nodes(),
-    );
+    let events = arrows::events(world, Stretch { from, ..stretch });
+    let nodes = world.nodes();
     let mut stamps = LogicalTime::default();
     stamps.update(events, nodes);
     if !stamps.is_complete() {

@@ -49,14 +49,16 @@ impl Message {
         } else {
             format!("{} {label}", self.kind)
         };
-        match self.is_duplicate {
-            true => format!("{text} ({})", t!("duplicate")),
-            false => text,
+        if self.is_duplicate {
+            format!("{text} ({})", t!("duplicate"))
+        } else {
+            text
         }
     }
 
     fn set_label(&mut self, MessageLabel { text, faint, .. }: &MessageLabel) {
-        let (full, short) = (one_line(&text.full), one_line(&text.short));
+        let full = one_line(&text.full);
+        let short = one_line(&text.short);
         self.is_routine = *faint;
         if !full.eq_ignore_ascii_case(self.kind) {
             let short = if short.is_empty() {
@@ -91,7 +93,8 @@ impl Replay {
         world.load(&self.start);
         let mut waiting = Vec::from_iter(messages);
         waiting.sort_by_key(|it| (it.arrow.transit.sent, it.arrow.transit.message));
-        let (mut waiting, mut newest) = (waiting.into_iter().peekable(), None);
+        let mut waiting = waiting.into_iter().peekable();
+        let mut newest = None;
         loop {
             let due = world.due().filter(|due| *due <= to);
             let is_sent = |message: &&mut Message| {
@@ -165,7 +168,8 @@ pub(super) fn of(
     let ended = |event| Some(message(Arrow::of(event)?, Some(event.id)));
     let mut all = Vec::from_iter(events.iter().filter_map(ended));
     replay.label(&mut all, stretch.to);
-    let (ended, visuals) = (all.len(), replay.world.visuals());
+    let ended = all.len();
+    let visuals = replay.world.visuals();
     replay.world.in_flight(&mut |flight| {
         let arrow = Arrow {
             transit: flight.transit,

@@ -18,7 +18,8 @@ fn beginning(scenario: &Scenario) -> (Box<dyn World>, Stretch) {
         events.filter_map(Arrow::of).count()
     };
     while ended(&*world) < 40 && world.events() < 3_000 && !world.run_until(Time::NEVER, 10) {}
-    let (from, to) = (Time::ZERO, world.now());
+    let from = Time::ZERO;
+    let to = world.now();
     world.run_until(to, u64::MAX);
     (world, Stretch { from, to })
 }
@@ -106,7 +107,8 @@ fn a_message_has_the_label_that_the_stage_shows_after_it_was_sent() {
         for message in messages {
             while Some(stage.events()) <= message.start && stage.step() {}
             let label = stage.visuals().label(&message.arrow.transit).text.full;
-            let (says, label) = (message.says().to_lowercase(), label.to_lowercase());
+            let says = message.says().to_lowercase();
+            let label = label.to_lowercase();
             assert!(says.contains(&label), "{}: {says}, {label}", preset.name);
         }
     }
@@ -151,7 +153,9 @@ fn assert_readable(svg: &str, size: Size, place: &str) {
 #[test]
 #[ignore = "slow tier"]
 fn every_figure_is_readable_at_each_size_or_names_a_time_range_that_is() {
-    let (mut fitted, mut advised, mut refused) = (0, 0, 0);
+    let mut fitted = 0;
+    let mut advised = 0;
+    let mut refused = 0;
     for preset in sample::presets() {
         let (world, stretch) = beginning(&preset.scenario());
         for name in ["svg", "solution-svg"] {

@@ -43,9 +43,10 @@ pub fn text_cell(text: &str) -> String {
         return text.into();
     }
     let text = inert(text);
-    match text.contains([',', ';', '"', '\n']) {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text,
+    if text.contains([',', ';', '"', '\n']) {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text
     }
 }
 

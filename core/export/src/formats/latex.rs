@@ -46,7 +46,8 @@ pub(crate) const fn anchor(anchor: Anchor) -> &'static str {
 
 /// Escapes TeX's special characters, and translates symbols and simple formulas such as `$P_1$`.
 pub(crate) fn escape(text: &str) -> String {
-    let (mut tex, mut letters) = (String::with_capacity(text.len()), text.chars());
+    let mut tex = String::with_capacity(text.len());
+    let mut letters = text.chars();
     while let Some(letter) = letters.next() {
         if letter == '$'
             && let Some((source, rest)) = letters.as_str().split_once('$')
@@ -88,7 +89,8 @@ fn formula(source: &str) -> Option<String> {
     if !is_variable && !source.contains(['_', '^', '\\']) || source.trim() != source {
         return None;
     }
-    let (mut tex, mut rest) = (String::new(), source);
+    let mut tex = String::new();
+    let mut rest = source;
     while !rest.is_empty() {
         let Some(script) = rest.strip_prefix(['_', '^']) else {
             rest = token(rest, &mut tex)?;

@@ -89,7 +89,8 @@ pub(crate) fn words(world: &dyn World, event: &NodeEvent) -> String {
 /// What an event does: `sends m1 to n1`.
 pub(crate) fn action(event: &NodeEvent, name: &dyn Fn(NodeId) -> String) -> String {
     let peers = event.peers().iter().map(|node| name(*node));
-    let (message, peers) = (&event.message, Vec::from_iter(peers).join(", "));
+    let message = &event.message;
+    let peers = Vec::from_iter(peers).join(", ");
     match event.action {
         Action::Local => "local event".into(),
         Action::Send(_) => format!("sends {message} to {peers}"),

@@ -39,7 +39,8 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     let mut ends = ends.map(|arrow| arrow.ended);
     let to = ends.nth(MOST).unwrap_or(stretch.to);
     let diagram = Diagram::of(world, Stretch { to, ..stretch })?.concealed_if(is_exercise);
-    let (mut text, mut lines) = (head(&diagram), lines(&diagram, true));
+    let mut text = head(&diagram);
+    let mut lines = lines(&diagram, true);
     if fitting(&text, &lines) < lines.len() {
         lines = self::lines(&diagram, false);
     }
@@ -65,7 +66,8 @@ fn fitting(head: &str, lines: &[(Time, String)]) -> usize {
 
 /// The statements of a diagram with their times, with or without its minor marks.
 fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
-    let (world, stretch) = (diagram.world, diagram.stretch);
+    let world = diagram.world;
+    let stretch = diagram.stretch;
     let mut all: Vec<(Time, EventId, String)> = Vec::new();
     for message in &diagram.messages {
         let at = message.arrow.ended;
@@ -80,8 +82,10 @@ fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
         }
     }
     for bar in &diagram.bars {
-        let ([(start, entry), (end, exit)], node) = (bar.ends, names::short(world, bar.node));
-        let (start, end) = (start.max(stretch.from), end.min(stretch.to));
+        let [(start, entry), (end, exit)] = bar.ends;
+        let node = names::short(world, bar.node);
+        let start = start.max(stretch.from);
+        let end = end.min(stretch.to);
         let entry = entry.unwrap_or(0);
         all.push((start, entry, format!("activate {node}")));
         if let Some(remark) = bar.remark() {
@@ -104,13 +108,15 @@ fn lines(diagram: &Diagram<'_>, with_minor: bool) -> Vec<(Time, String)> {
 
 /// The title, the participants and the description.
 fn head(diagram: &Diagram<'_>) -> String {
-    let (world, (title, description)) = (diagram.world, diagram.heading());
+    let world = diagram.world;
+    let (title, description) = diagram.heading();
     let mut head = String::from("sequenceDiagram\n");
     if !title.is_empty() {
         let _ = writeln!(head, "  title {}", escape(&title));
     }
     for node in names::order(world) {
-        let (short, long) = (names::short(world, node), names::long(world, node));
+        let short = names::short(world, node);
+        let long = names::long(world, node);
         let _ = writeln!(head, "  participant {short} as {}", escape(&long));
     }
     if !description.is_empty() {
@@ -141,7 +147,8 @@ fn arrow(world: &dyn World, message: &Message) -> String {
 fn note(world: &dyn World, mark: &Mark) -> String {
     let over = (mark.node).map_or_else(|| everyone(world), |node| names::short(world, node));
     let stamps = mark.timestamps.as_ref().map(|it| format!("{it} "));
-    let (stamps, says) = (stamps.unwrap_or_default(), escape(&mark.says));
+    let stamps = stamps.unwrap_or_default();
+    let says = escape(&mark.says);
     format!("Note over {over}: {stamps}{says}")
 }
 

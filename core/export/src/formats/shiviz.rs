@@ -57,7 +57,8 @@ fn write(world: &dyn World, stretch: Stretch, is_exercise: bool) -> Result<Strin
     let instants = Vec::from_iter(events.filter(is_told).map(|event| event.at));
     at_most(MOST / world.nodes().max(1), "entries", &instants, stretch)?;
     let diagram = Diagram::of(world, stretch)?.concealed_if(is_exercise);
-    let (mut told, mut remarks) = (BTreeMap::new(), Vec::new());
+    let mut told = BTreeMap::new();
+    let mut remarks = Vec::new();
     for mark in &diagram.marks {
         let ms = mark.at.ms();
         let says = format!("{} at {ms} ms", mark.says);
@@ -97,7 +98,8 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
         let transit = &message.arrow.transit;
         sent.entry(transit.message).or_insert(message);
         if let Some(end) = message.end.filter(|_| message.arrow.lost.is_none()) {
-            let (from, ms) = (names::brief(world, transit.from), message.arrow.ended.ms());
+            let from = names::brief(world, transit.from);
+            let ms = message.arrow.ended.ms();
             let says = format!("receives {} from {from} at {ms} ms", message.says());
             told.insert(end, says);
         }
@@ -113,7 +115,8 @@ fn entries(diagram: &Diagram<'_>, mut told: BTreeMap<EventId, String>) -> Vec<En
     for event in arrows::events(world, diagram.stretch) {
         let says = match &event.kind {
             EventKind::Sent { message, to, .. } => sent.get(message).map(|it| {
-                let (to, ms) = (recipients(world, event.node, to), event.at.ms());
+                let to = recipients(world, event.node, to);
+                let ms = event.at.ms();
                 format!("sends {} to {to} at {ms} ms", it.says())
             }),
             _ => told.remove(&event.id),
@@ -197,7 +200,8 @@ fn log(diagram: &Diagram<'_>, entries: &[Entry], remarks: &[(Time, String)]) -> 
     for (index, (at, node, clock, says)) in entries.iter().enumerate() {
         let entry = |(node, count): (&NodeId, &u64)| format!("{}:{count}", keys[node.index()]);
         let clock = Vec::from_iter(clock.iter().map(entry)).join(",");
-        let (host, says) = (&hosts[node.index()], text::one_line(says));
+        let host = &hosts[node.index()];
+        let says = text::one_line(says);
         let _ = write!(log, "{host} {{{clock}}}\n{says}");
         while let Some(remark) = remarks.next_if(|it| it.0 <= *at || index + 1 == entries.len()) {
             let _ = write!(log, " ({})", text::one_line(&remark.1));

@@ -183,12 +183,15 @@ impl Style {
         let mut ends = events.iter().filter(|event| Arrow::of(event).is_some());
         let too_late = ends.nth(MAX_SIZED).map_or(Time::NEVER, |end| end.at);
         let mut replay = Replay::new(world, stretch.from);
-        let mut draw = |stretch: Stretch| match stretch.to < too_late {
-            true => self.draw(
-                Diagram::from_replay(world, stretch, &mut replay)?.concealed_if(is_exercise),
-                Some(size),
-            ),
-            false => Ok(None),
+        let mut draw = |stretch: Stretch| {
+            if stretch.to < too_late {
+                self.draw(
+                    Diagram::from_replay(world, stretch, &mut replay)?.concealed_if(is_exercise),
+                    Some(size),
+                )
+            } else {
+                Ok(None)
+            }
         };
         match draw(stretch) {
             Ok(Some(picture)) => return Ok(picture),

@@ -34,9 +34,10 @@ pub fn is_link(text: &str) -> bool {
 #[must_use]
 pub fn student_in(address: &str) -> Option<&str> {
     let fragment = address.split('#').nth(1)?;
-    match fragment.starts_with("student") {
-        true => Some(fragment),
-        false => Some(&fragment[fragment.find("&student")? + 1..]),
+    if fragment.starts_with("student") {
+        Some(fragment)
+    } else {
+        Some(&fragment[fragment.find("&student")? + 1..])
     }
 }
 

@@ -10,7 +10,9 @@ use serde_json::Value;
 /// It leaves out the script, derived defaults, and values that no parameter can express.
 #[must_use]
 pub fn differences(from: &Scenario, to: &Scenario) -> Vec<(String, String)> {
-    let (spec, old, new) = (to.spec, from.canonical(), to.canonical());
+    let spec = to.spec;
+    let old = from.canonical();
+    let new = to.canonical();
     let mut words = Vec::new();
     let mut add =
         |word: &str, value: Value| words.extend(typed(&value).map(|it| (word.into(), it)));

@@ -270,7 +270,8 @@ pub(crate) fn overruled(
         .and(given("f"))
         .filter(|_| given("behaviour").is_none());
     if let Some(at) = given(ATTACK).or(own_attack).and(given("clients")) {
-        let (asked, count) = (pairs[at].1.parse::<u16>().ok()?, clients());
+        let asked = pairs[at].1.parse::<u16>().ok()?;
+        let count = clients();
         return (asked != count).then(|| {
             (
                 at,

@@ -38,7 +38,8 @@ pub(super) fn after_gap(mut text: &str) -> &str {
 /// The ranges of base64url characters from `start` on that only gaps separate.
 #[must_use]
 pub fn pieces(text: &str, mut start: usize) -> Vec<Range<usize>> {
-    let (mut pieces, mut total) = (Vec::new(), 0);
+    let mut pieces = Vec::new();
+    let mut total = 0;
     while total <= MAX_CODE {
         let rest = after_gap(&text[start..]);
         let length = rest.len() - rest.trim_start_matches(is_code_character).len();
@@ -84,7 +85,9 @@ impl Stream {
         let flags = inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF
             | inflate_flags::TINFL_FLAG_HAS_MORE_INPUT;
         let mut state = DecompressorOxide::new();
-        let (mut text, mut read, mut written) = (vec![0; 4096], 0, 0);
+        let mut text = vec![0; 4096];
+        let mut read = 0;
+        let mut written = 0;
         loop {
             let (status, more_read, more_written) =
                 decompress(&mut state, &packed[read..], &mut text, written, flags);

@@ -575,12 +575,11 @@ pub(super) fn required_systems(pairs: &[(String, String)]) -> Vec<Absent> {
         && of_preset != Some(name)
     {
         // Only the default system's attacks are there from the start.
-        required.push(
-            match last(ATTACK).is_some() && name != systems::first().name {
-                true => Absent::Whole(name),
-                false => Absent::System(name),
-            },
-        );
+        required.push(if last(ATTACK).is_some() && name != systems::first().name {
+            Absent::Whole(name)
+        } else {
+            Absent::System(name)
+        });
     }
     required.extend(last(audit::SETTING.name).map(|_| Absent::System(AUDITOR)));
     required

@@ -148,12 +148,13 @@ fn only(links: &[String]) -> Result<Option<String>, Problem> {
     let is_same = |link: &String| {
         longest.is_some_and(|it| it == link || it.contains('#') && run(it).starts_with(&run(link)))
     };
-    match links.iter().all(is_same) {
-        true => Ok(longest.cloned()),
-        false => Err(Problem::new(
+    if links.iter().all(is_same) {
+        Ok(longest.cloned())
+    } else {
+        Err(Problem::new(
             "link",
             t!("the text holds several links: keep one"),
-        )),
+        ))
     }
 }
 
@@ -223,9 +224,10 @@ fn mark<'a>(sign: &str, text: &'a str) -> Option<(char, &'a str)> {
 
 /// The query in the last word of a text.
 fn query_before(text: &str) -> &str {
-    let word = match text.contains(char::is_whitespace) || text.contains(['<', '"', '[']) {
-        true => text.rsplit(is_end).next().unwrap_or_default(),
-        false => text,
+    let word = if text.contains(char::is_whitespace) || text.contains(['<', '"', '[']) {
+        text.rsplit(is_end).next().unwrap_or_default()
+    } else {
+        text
     };
     // The link may itself be a parameter of a mail filter's link.
     let wrapped = word.split_once("?url=http").or(word.split_once("?q=http"));
@@ -296,7 +298,8 @@ fn readable_links(text: &str) -> Result<Vec<String>, Problem> {
 /// server's log is never a link.
 fn is_run(before: &str, query: &str) -> bool {
     let mut words = before.rsplit(is_end);
-    let (address, pairs) = (words.next().unwrap_or_default(), query_of(query));
+    let address = words.next().unwrap_or_default();
+    let pairs = query_of(query);
     let has = |test: fn(&str) -> bool| pairs.iter().any(|(name, _)| test(name));
     let address = address.to_ascii_lowercase();
     let file = match address.split_once("://") {
@@ -316,13 +319,15 @@ fn is_run(before: &str, query: &str) -> bool {
 /// Repairs a query that is all of its text, such as that of the page's address.
 fn alone(query: &str) -> String {
     let has_pair = |part: &str| part.contains('=');
-    let query = match has_pair(query) {
-        true => query.to_owned(),
-        false => decoded(query),
+    let query = if has_pair(query) {
+        query.to_owned()
+    } else {
+        decoded(query)
     };
-    match ends_in_free_text(&query) {
-        true => query,
-        false => (query.trim_end_matches(PUNCTUATION).trim_end_matches("%3E")).into(),
+    if ends_in_free_text(&query) {
+        query
+    } else {
+        (query.trim_end_matches(PUNCTUATION).trim_end_matches("%3E")).into()
     }
 }
 

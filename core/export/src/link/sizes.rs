@@ -62,8 +62,10 @@ pub(crate) fn apply(
     text: &str,
     resize: Resize,
 ) -> Result<(), String> {
-    let (before, count) = (read(document)?, number(text, "")?);
-    let (spec, role) = (before.spec, &before.spec.roles[index]);
+    let before = read(document)?;
+    let count = number(text, "")?;
+    let spec = before.spec;
+    let role = &before.spec.roles[index];
     let count = Field::new(&count, "").whole(role.bounds.0.into(), role.bounds.1.into());
     let count = count.map_err(|it| it.message.clone())? as u16;
     let path = match top_level::find(word) {
@@ -95,7 +97,7 @@ fn resized(before: &Scenario, role: usize, count: u16) -> Scenario {
     let attacks = loaded_attacks(system).unwrap_or(Attacks::NONE);
     let weights = Vec::from_iter(named(system, Meaning::Weights));
     let after = attacks
-        .with_count(before, (role, count), &weights)
+        .with_count(before, role, count, &weights)
         .with_timeouts_following(before);
     fitted(
         after.clone(),

@@ -109,7 +109,8 @@ pub(super) fn syntax(text: &str) -> Option<Syntax> {
 ///
 /// A scenario field scores 2, a common, misspelt or misplaced one 1; the mean must reach 1.
 fn resembles<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
-    let (mut score, mut count) = (0, 0);
+    let mut score = 0;
+    let mut count = 0;
     for (key, value) in fields.take(MAX_EXAMINED) {
         let is_misplaced = || {
             let mut systems = registry::known().into_iter();
@@ -152,7 +153,8 @@ fn fence(line: &str) -> Option<&str> {
 
 /// The contents of Markdown's fenced code blocks, each with the line of its opening fence.
 fn code_blocks(text: &str) -> Vec<(usize, &str)> {
-    let (mut blocks, mut offset) = (Vec::new(), 0);
+    let mut blocks = Vec::new();
+    let mut offset = 0;
     let mut open: Option<(usize, usize, &str)> = None;
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
         let end = offset + line.len();

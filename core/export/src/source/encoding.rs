@@ -82,9 +82,10 @@ fn utf8(bytes: &[u8]) -> Result<String, &str> {
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, (&'static str, String)> {
     let characters = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
     let text: String = characters.map_while(Result::ok).collect();
-    match 2 * text.encode_utf16().count() == bytes.len() {
-        true => Ok(text),
-        false => Err(("UTF-16", text)),
+    if 2 * text.encode_utf16().count() == bytes.len() {
+        Ok(text)
+    } else {
+        Err(("UTF-16", text))
     }
 }
 

@@ -22,18 +22,20 @@ impl Fragment {
             return Ok(Self(Node::of(&Value::Object(serde_json::Map::new()), at)));
         }
         let in_place = "\n".repeat(line - 1) + text;
-        let root = match jsonc::after_comments(text).starts_with('{') {
-            true => jsonc::parse(&in_place).or_else(|_| yaml::parse(&in_place))?,
-            false => yaml::parse(&in_place)?,
+        let root = if jsonc::after_comments(text).starts_with('{') {
+            jsonc::parse(&in_place).or_else(|_| yaml::parse(&in_place))?
+        } else {
+            yaml::parse(&in_place)?
         };
         Self(root).object()
     }
 
     /// Returns `self` if it is an object, and an error otherwise.
     pub fn object(self) -> Result<Self, SourceError> {
-        match self.0.is_object() {
-            true => Ok(self),
-            false => Err(self.refuse(t!("expected fields such as \"name: value\""))),
+        if self.0.is_object() {
+            Ok(self)
+        } else {
+            Err(self.refuse(t!("expected fields such as \"name: value\"")))
         }
     }
 

@@ -111,9 +111,10 @@ fn meant(spec: &Spec, path: &str, key: &str, expected: &[&'static str]) -> Vec<S
         return vec![(*name).into()];
     }
     // A stray field of an action or a note is not a misplaced setting.
-    let mut paths = match path.contains('[') {
-        true => Vec::new(),
-        false => paths_of(key, spec),
+    let mut paths = if path.contains('[') {
+        Vec::new()
+    } else {
+        paths_of(key, spec)
     };
     if path.starts_with("settings.") && paths.is_empty() && same(key, "n") {
         paths.push("nodes".into());

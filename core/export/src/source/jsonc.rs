@@ -83,9 +83,10 @@ fn explained(text: &str, error: &ParseError) -> (usize, String) {
     let offset = error.range().start;
     let (before, rest) = text.split_at(offset);
     if let Some((start, curly)) = unclosed_string(text, offset) {
-        let cause = match curly {
-            true => curly_quotes(),
-            false => t!("the closing quote of this text is missing"),
+        let cause = if curly {
+            curly_quotes()
+        } else {
+            t!("the closing quote of this text is missing")
         };
         return (start, cause.into());
     }
@@ -136,7 +137,8 @@ fn unclosed_string(text: &str, end: usize) -> Option<(usize, bool)> {
             matches!(token, Token::String(_)).then(|| scanner.token_start()..scanner.token_end());
     }
     let range = last?;
-    let (string, after) = (&text[range.clone()], &text[range.end..]);
+    let string = &text[range.clone()];
+    let after = &text[range.end..];
     let overran = string.contains(['\n', ',', ':']) && after.starts_with(char::is_alphanumeric);
     overran.then(|| (range.start, string.contains(CURLY_DOUBLE)))
 }

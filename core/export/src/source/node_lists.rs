@@ -18,7 +18,8 @@ pub(super) fn expand(root: &mut Node, spec: &'static Spec) -> Result<Vec<usize>,
     let Some(Content::List(script)) = root.get_mut("script").map(|it| &mut it.content) else {
         return Ok(Vec::new());
     };
-    let (mut origins, mut budget) = (Vec::new(), MAX_TEXT);
+    let mut origins = Vec::new();
+    let mut budget = MAX_TEXT;
     for (index, action) in std::mem::take(script).into_iter().enumerate() {
         script.extend(copies(action, spec, &groups, &mut budget)?);
         origins.resize(script.len(), index);
@@ -45,7 +46,8 @@ fn copies(
     budget: &mut usize,
 ) -> Result<Vec<Node>, SourceError> {
     let lists = take_lists(&mut action, spec, groups);
-    let (at, mut copies) = (action.at, vec![action]);
+    let at = action.at;
+    let mut copies = vec![action];
     for (field, nodes) in &lists {
         for original in std::mem::take(&mut copies) {
             for node in nodes {

@@ -200,7 +200,8 @@ fn amounts(
     refuse: &dyn Fn(String) -> SourceError,
 ) -> Result<(), SourceError> {
     let field = field_of(path);
-    let (mut texts, mut read) = (Vec::new(), Vec::new());
+    let mut texts = Vec::new();
+    let mut read = Vec::new();
     for item in &*items {
         if let Content::Scalar(text, style) = &item.content {
             let number = numbers::read(text, *style, shares::unit_field(field, is_weights));
@@ -289,8 +290,9 @@ fn check_nothing_follows(text: &str) -> Result<(), String> {
             t!("a no-break space precedes the comment: replace it with an ordinary space");
         return Err(message.into());
     }
-    match text.contains(" //") || text.contains(" /*") {
-        true => Err(t!("a comment in YAML begins with #").into()),
-        false => Ok(()),
+    if text.contains(" //") || text.contains(" /*") {
+        Err(t!("a comment in YAML begins with #").into())
+    } else {
+        Ok(())
     }
 }

@@ -37,7 +37,8 @@ pub(super) fn resolve(root: &mut Node, is_retry: bool) -> Result<(), SourceError
         let message = t!("its title is missing: add one, or write the name of a built-in preset");
         return Err(preset.at.with(Problem::new("preset", message)));
     }
-    let (mut document, name) = (Value::Null, preset.value.text().unwrap_or_default());
+    let mut document = Value::Null;
+    let name = preset.value.text().unwrap_or_default();
     query::apply(&mut document, "preset", name).map_err(|it| preset.at.with(it))?;
     let system = document["protocol"]
         .as_str()
@@ -170,7 +171,8 @@ fn append_faults(root: &mut Node) -> Result<(), SourceError> {
         let message = t!("must be a list of actions; for a number of Byzantine nodes, write f");
         return Err(faults.at.with(Problem::new(APPENDED, message)));
     }
-    let (at, mut script) = (faults.value.at, Vec::new());
+    let at = faults.value.at;
+    let mut script = Vec::new();
     for Entry { value, .. } in root.take("script").into_iter().chain([faults]) {
         match value.content {
             Content::List(actions) => script.extend(actions),

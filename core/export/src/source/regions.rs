@@ -42,7 +42,8 @@ pub(super) fn complete(table: &mut Node) -> Option<()> {
         let is_empty = cell.is_null() || matches!(cell.text(), Some("" | "-" | "–" | "—"));
         (!is_empty).then(|| cell.clone())
     };
-    let (at, mut square) = (table.at, Vec::new());
+    let at = table.at;
+    let mut square = Vec::new();
     for row in 0..size {
         let zero = |column| (row == column).then(|| Node::of(&0.into(), at));
         let cells = (0..size).map(|it| cell(row, it).or(cell(it, row)).or(zero(it)));

@@ -36,7 +36,8 @@ const FIELDS: [(&str, &str); 8] = [
 
 /// The fields of a section, which is added if it is missing.
 pub(super) fn section<'a>(root: &'a mut Node, name: &str) -> Option<&'a mut Vec<Entry>> {
-    let (at, fields) = (root.at, root.entries_mut()?);
+    let at = root.at;
+    let fields = root.entries_mut()?;
     if !fields.iter().any(|field| same(&field.key, name)) {
         let content = Content::Object(Vec::new());
         fields.push(Entry::new(name.into(), at, Node { at, content }));
@@ -74,7 +75,8 @@ pub(super) fn node_count(root: &mut Node, spec: &Spec) -> Option<()> {
         return None;
     }
     let settings = &field("settings")?.value;
-    let (at, settings) = (settings.at, settings.to_value());
+    let at = settings.at;
+    let settings = settings.to_value();
     let count = values::node_count(spec, &|name| settings[name].as_array().map(Vec::len))?;
     if let Content::Object(fields) = &mut root.content {
         let content = Content::Typed(count.into());
@@ -93,7 +95,8 @@ pub(super) fn time(entry: &Entry, names: &[&'static str]) -> Option<&'static str
 
 /// Completes a latency such as `{ min: 10, max: 100 }` with its unit and its model.
 pub(super) fn latency(latency: &mut Node) -> Option<()> {
-    let (at, entries) = (latency.at, latency.entries_mut()?);
+    let at = latency.at;
+    let entries = latency.entries_mut()?;
     rename(entries, "stddev", "sd");
     for entry in entries.iter_mut() {
         if let Some((name, _)) = fields::latency()

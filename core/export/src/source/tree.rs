@@ -138,9 +138,12 @@ impl Node {
             Content::Scalar(text, _) => {
                 let flag = text.parse().ok().map(Value::Bool);
                 // A report's metrics must equal those of its replay to the last digit.
-                let exact = |number: Value| match number.is_f64() {
-                    true => text.parse::<f64>().map_or(number, Value::from),
-                    false => number,
+                let exact = |number: Value| {
+                    if number.is_f64() {
+                        text.parse::<f64>().map_or(number, Value::from)
+                    } else {
+                        number
+                    }
                 };
                 let typed = flag.or_else(|| numbers::numeral(text).map(exact));
                 typed.unwrap_or_else(|| text.as_str().into())
@@ -157,7 +160,9 @@ impl Node {
     ///
     /// Returns the position reached, and the field if the whole path leads to one.
     pub(super) fn locate(&self, path: &str) -> (Position, Option<&Entry>) {
-        let (mut node, mut at, mut rest) = (self, self.at, path);
+        let mut node = self;
+        let mut at = self.at;
+        let mut rest = path;
         loop {
             if let Some((item, after)) = node.item(rest) {
                 (node, at, rest) = (item, item.at, after);
@@ -194,9 +199,10 @@ impl Node {
 
 /// Rejects a value whose nesting depth exceeds `MAX_DEPTH`.
 pub(super) fn check_depth(depth: usize, at: Position) -> Result<(), SourceError> {
-    match depth > MAX_DEPTH {
-        true => Err(at.refuse(too_deep())),
-        false => Ok(()),
+    if depth > MAX_DEPTH {
+        Err(at.refuse(too_deep()))
+    } else {
+        Ok(())
     }
 }
 

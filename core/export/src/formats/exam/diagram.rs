@@ -282,9 +282,11 @@ impl Diagram {
 
     /// Its shapes, with or without timestamps.
     pub(super) fn shapes(&self, solved: bool) -> Vec<Shape> {
-        let (placed, mut shapes) = (self.place(&self.xs), Vec::new());
+        let placed = self.place(&self.xs);
+        let mut shapes = Vec::new();
         for (name, y) in &self.processes {
-            let (start, at) = ((self.left, *y), (self.left - 10.0, y + 4.0));
+            let start = (self.left, *y);
+            let at = (self.left - 10.0, y + 4.0);
             shapes.push(Shape::Line(start, (placed.right, *y), Stroke::Process));
             shapes.push(Shape::Text(at, name.clone(), Face::Bold, Anchor::End));
         }
@@ -302,7 +304,8 @@ impl Diagram {
                 line(
                     &mut shapes,
                     name,
-                    (area, area.top),
+                    area,
+                    area.top,
                     Face::Plain,
                     Anchor::Middle,
                 );
@@ -318,7 +321,7 @@ impl Diagram {
             for (row, (words, face)) in (0..if solved { 3 } else { 1 }).zip(lines) {
                 let row = if area.top > stop.y { row } else { 2 - row };
                 let top = area.top + LINE * f64::from(row);
-                line(&mut shapes, words, (area, top), face, anchor);
+                line(&mut shapes, words, area, top, face, anchor);
             }
         }
         shapes
@@ -331,13 +334,7 @@ fn message_name(send: &NodeEvent) -> Option<String> {
 }
 
 /// Adds one line of a label, from a y coordinate within the label's area.
-fn line(
-    shapes: &mut Vec<Shape>,
-    words: &str,
-    (area, top): (Area, f64),
-    face: Face,
-    anchor: Anchor,
-) {
+fn line(shapes: &mut Vec<Shape>, words: &str, area: Area, top: f64, face: Face, anchor: Anchor) {
     let width = text::width(words, SIZE);
     let (x, left) = match anchor {
         Anchor::Start => (area.left, area.left),

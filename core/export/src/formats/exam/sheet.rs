@@ -89,9 +89,10 @@ fn key(world: &dyn World, losses: bool) -> String {
         "Time runs to the right. The entries of a vector clock are in this order: {nodes}.",
         nodes
     );
-    match losses {
-        true => format!("{key}\n{}", t!("A cross marks a lost message.")),
-        false => key,
+    if losses {
+        format!("{key}\n{}", t!("A cross marks a lost message."))
+    } else {
+        key
     }
 }
 
@@ -130,9 +131,10 @@ impl Page {
             t!("Event"),
             t!("Process"),
             t!("Action"),
-            match self.is_narrow {
-                true => "Lamport",
-                false => t!("Lamport timestamp"),
+            if self.is_narrow {
+                "Lamport"
+            } else {
+                t!("Lamport timestamp")
             },
             t!("Vector clock"),
         ];
@@ -153,7 +155,8 @@ impl Page {
         }
         let right = edges[head.len()].max(self.left + self.measure);
         edges[head.len()] = right;
-        let (top, bottom) = (self.y, self.y + ROW * rows.len() as f64);
+        let top = self.y;
+        let bottom = self.y + ROW * rows.len() as f64;
         let rule = |from, to| Shape::Line(from, to, Stroke::Rule);
         let mut shapes = Vec::from_iter(edges.iter().map(|x| rule((*x, top), (*x, bottom))));
         shapes.push(rule((self.left, top), (right, top)));

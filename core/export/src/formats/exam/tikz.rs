@@ -64,7 +64,8 @@ fn command(shape: &Shape) -> String {
                 Face::Bold => "bold,",
                 Face::Italic => "italic,",
             };
-            let (anchor, text) = (latex::anchor(*anchor), escape(text));
+            let anchor = latex::anchor(*anchor);
+            let text = escape(text);
             format!("\\node[{face}anchor={anchor}] at ({x:.1},{y:.1}) {{{text}}}")
         }
     }

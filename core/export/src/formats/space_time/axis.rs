@@ -58,7 +58,8 @@ impl Axis {
         width: f64,
         may_fail: bool,
     ) -> Option<Self> {
-        let (from, to) = (diagram.stretch.from, diagram.stretch.to);
+        let from = diagram.stretch.from;
+        let to = diagram.stretch.to;
         let room = width - 2.0 * MARGIN;
         let is_tight = typical * room < COMFORTABLE * to.since(from).0 as f64;
         let arrows = diagram.messages.iter().map(|message| &message.arrow);
@@ -67,12 +68,15 @@ impl Axis {
         busy.extend(diagram.marks.iter().map(|mark| (mark.at, mark.at)));
         busy.push((to, to));
         busy.sort_unstable();
-        let (mut axis, mut end, mut saved) = (Self::default(), from, 0.0);
+        let mut axis = Self::default();
+        let mut end = from;
+        let mut saved = 0.0;
         axis.stops.push((from, 0.0));
         for (start, until) in busy {
             let pause = start.since(end.min(start)).0 as f64;
             if is_tight && pause > IDLE * typical {
-                let (x, left) = (end.since(from).0 as f64 - saved, IDLE_LEFT * typical);
+                let x = end.since(from).0 as f64 - saved;
+                let left = IDLE_LEFT * typical;
                 axis.stops.extend([(end, x), (start, x + left)]);
                 axis.idle.push((x + 0.3 * left, x + 0.7 * left));
                 saved += pause - left;
@@ -100,10 +104,12 @@ impl Axis {
         rows: usize,
         width: f64,
     ) -> Self {
-        let (mut axis, mut x) = (Self::default(), MARGIN);
+        let mut axis = Self::default();
+        let mut x = MARGIN;
         let mut free: BTreeMap<Option<NodeId>, [f64; 2]> = BTreeMap::new();
         let mut symbols: BTreeMap<NodeId, f64> = BTreeMap::new();
-        let (mut right, mut owners) = (0.0_f64, Vec::new());
+        let mut right = 0.0_f64;
+        let mut owners = Vec::new();
         for (event, stop) in stops(diagram, labels) {
             if axis.stops.last().is_some_and(|last| last.0 < stop.at) {
                 x += STEP;
@@ -117,7 +123,8 @@ impl Axis {
             }
             for (order, index) in stop.labels.into_iter().enumerate() {
                 let label = &labels[index];
-                let (free, half) = (free.entry(label.node).or_default(), label.size.0 / 2.0);
+                let free = free.entry(label.node).or_default();
+                let half = label.size.0 / 2.0;
                 let wanted = usize::from(label.prefers_below);
                 let row = match rows == 2 && label.node.is_some() {
                     false => 0,
@@ -178,7 +185,9 @@ impl Axis {
         }
         let mut ticks = Vec::new();
         for busy in self.stops.as_chunks::<2>().0 {
-            let ((from, left), (to, right), count) = (busy[0], busy[1], ticks.len());
+            let (from, left) = busy[0];
+            let (to, right) = busy[1];
+            let count = ticks.len();
             let grid = Grid {
                 from: from.0 as f64,
                 span: to.since(from).0 as f64,

@@ -33,9 +33,10 @@ pub(super) const fn highlight(crossing: Crossing) -> Pen {
 
 /// A bar that overlaps another is also broader, for print without colour.
 pub(super) const fn bar(bar: &Bar) -> Pen {
-    match bar.overlaps {
-        false => Pen::new(0x00_7a4d, 7.0).faded(0.45),
-        true => Pen::new(RED, 11.0).faded(0.45),
+    if bar.overlaps {
+        Pen::new(RED, 11.0).faded(0.45)
+    } else {
+        Pen::new(0x00_7a4d, 7.0).faded(0.45)
     }
 }
 
@@ -50,7 +51,8 @@ pub(super) enum Key {
 
 /// The system, its size, the seed and the time range.
 pub(super) fn subtitle(diagram: &Diagram<'_>) -> String {
-    let (from, to) = (diagram.stretch.from, diagram.stretch.to);
+    let from = diagram.stretch.from;
+    let to = diagram.stretch.to;
     format!("{}, from {from} to {to}", names::title(diagram.world))
 }
 
@@ -58,7 +60,8 @@ pub(super) fn subtitle(diagram: &Diagram<'_>) -> String {
 /// description is left to the text around the figure.
 pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
     let world = subject.diagram.world;
-    let (mut shapes, mut y) = (Vec::new(), MARGIN - 4.0);
+    let mut shapes = Vec::new();
+    let mut y = MARGIN - 4.0;
     let mut paragraph = |words: &str, font: Font| {
         let size = font.size * if font.face == Face::Bold { 1.08 } else { 1.0 };
         for line in text::wrap(words, size, MEASURE.min(width - 2.0 * MARGIN)) {
@@ -73,14 +76,16 @@ pub(super) fn heading(subject: &Subject<'_>, width: f64) -> (Vec<Shape>, f64) {
     if subject.size.is_none() {
         paragraph(&description, Font::PLAIN.sized(NORMAL));
     }
-    let font = match title.is_empty() {
-        true => bold.sized(NORMAL + 1.0),
-        false => muted,
+    let font = if title.is_empty() {
+        bold.sized(NORMAL + 1.0)
+    } else {
+        muted
     };
     paragraph(&subtitle(subject.diagram), font);
-    let trace = match world.ended() {
-        true => trace_hash(world),
-        false => "not known to its end".into(),
+    let trace = if world.ended() {
+        trace_hash(world)
+    } else {
+        "not known to its end".into()
     };
     let engine = crate::link::ENGINE;
     paragraph(&format!("Quorumscope {engine}, trace {trace}"), muted);
@@ -98,7 +103,8 @@ pub(super) fn keys(subject: &Subject<'_>) -> Vec<(Key, String)> {
         symbols.push((Symbol::Lost, "lost".into()));
     }
     for kind in BTreeSet::from_iter(diagram.marks.iter().map(|mark| mark.kind)) {
-        let (symbol, name) = (Symbol::of(kind), symbols::name(kind));
+        let symbol = Symbol::of(kind);
+        let name = symbols::name(kind);
         match symbols.last_mut().filter(|last| last.0 == symbol) {
             Some(last) => last.1.extend([", ", &name]),
             None => symbols.push((symbol, name)),
@@ -145,7 +151,9 @@ pub(super) fn foot(
     top: f64,
     width: f64,
 ) -> (Vec<Shape>, f64) {
-    let (mut shapes, mut x, mut y) = (Vec::new(), MARGIN, top + ROW / 2.0);
+    let mut shapes = Vec::new();
+    let mut x = MARGIN;
+    let mut y = top + ROW / 2.0;
     for (key, name) in keys {
         let indent = if matches!(key, Key::None) { 0.0 } else { 17.0 };
         let needed = indent + text::width(name, SMALL);

@@ -128,7 +128,8 @@ pub(super) fn of_marks(diagram: &Diagram<'_>, with_timestamps: bool) -> Vec<Labe
 
 /// The labels of all messages that are not routine: one for all copies of a multicast.
 pub(super) fn of_messages(diagram: &Diagram<'_>, detail: Detail) -> Vec<Label> {
-    let (mut labels, mut known) = (Vec::<Label>::new(), BTreeMap::new());
+    let mut labels = Vec::<Label>::new();
+    let mut known = BTreeMap::new();
     for (index, message) in diagram.messages.iter().enumerate() {
         let text = &message.label[usize::from(detail != Detail::Full)];
         if text.is_empty() || message.is_routine {
@@ -172,7 +173,8 @@ impl Space {
 
     /// Whether an area is within the bounds, and meets no other.
     pub(super) fn is_free(&self, area: Area) -> bool {
-        let ([left, top, right, bottom], all) = (area, self.bounds);
+        let [left, top, right, bottom] = area;
+        let all = self.bounds;
         let meets =
             |area: &Area| left < area[2] && area[0] < right && top < area[3] && area[1] < bottom;
         let mut near = self.strips.range(strips(area)).flat_map(|it| it.1);

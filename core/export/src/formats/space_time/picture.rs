@@ -80,7 +80,8 @@ impl<'a> Subject<'a> {
     /// The width and the greatest height of the target, in the units of the picture.
     fn room(&self) -> Option<(f64, f64)> {
         let size = self.size?;
-        let (zoom, (width, height)) = (size.least_type() / SMALL, size.pixels());
+        let zoom = size.least_type() / SMALL;
+        let (width, height) = size.pixels();
         Some((width / zoom, height / zoom))
     }
 
@@ -128,7 +129,8 @@ pub(super) fn draw(subject: &Subject<'_>, layout: Layout) -> Option<Picture> {
     let mut labels = labels::of_marks(diagram, subject.has_timestamps);
     let marks = labels.len();
     labels.extend(labels::of_messages(diagram, layout.detail));
-    let (left, room) = (subject.left(), subject.room());
+    let left = subject.left();
+    let room = subject.room();
     let width = room.map_or(layout.width, |it| it.0 - left - MARGIN);
     let mut keys = frame::keys(subject);
     let mut axis = Axis::default();
@@ -186,11 +188,13 @@ fn lanes<'a>(
     let top = rows[1] + row(diagram.timeline.is_none());
     let top = top + row(labels.iter().any(|label| label.node.is_none()));
     let label = CLEAR + labels.iter().map(|label| label.size.1).fold(LINE, f64::max);
-    let (least, roomy) = (label + CLEAR, 2.0 * label + 34.0);
+    let least = label + CLEAR;
+    let roomy = 2.0 * label + 34.0;
     let count = subject.lanes.len().max(2) as f64;
-    let mut gap = match label > CLEAR + LINE {
-        true => roomy,
-        false => (900.0 / count).clamp(least, roomy),
+    let mut gap = if label > CLEAR + LINE {
+        roomy
+    } else {
+        (900.0 / count).clamp(least, roomy)
     };
     if let Some(end) = end {
         let widest = match subject.size {
@@ -219,11 +223,13 @@ fn summary(diagram: &Diagram<'_>) -> (String, String) {
         .messages
         .iter()
         .filter(|message| message.arrow.lost.is_some());
-    let losses = match diagram.is_exercise {
-        true => String::new(),
-        false => format!(" of which {} were lost", lost.count()),
+    let losses = if diagram.is_exercise {
+        String::new()
+    } else {
+        format!(" of which {} were lost", lost.count())
     };
-    let (nodes, messages) = (diagram.world.nodes(), diagram.messages.len());
+    let nodes = diagram.world.nodes();
+    let messages = diagram.messages.len();
     let description = format!("{description} {nodes} nodes, {messages} messages{losses}.");
     let title = Some(title).filter(|it| !it.is_empty());
     let title = title.unwrap_or_else(|| frame::subtitle(diagram));

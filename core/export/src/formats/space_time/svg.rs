@@ -12,7 +12,8 @@ use std::fmt::Write;
 /// The image, enlarged by `zoom`.
 pub(super) fn write(picture: &Picture, zoom: f64) -> String {
     let (width, height) = picture.size;
-    let (mut symbols, mut heads) = (BTreeSet::new(), BTreeSet::new());
+    let mut symbols = BTreeSet::new();
+    let mut heads = BTreeSet::new();
     for shape in &picture.shapes {
         match shape {
             Shape::Symbol(_, symbol, _) => symbols.insert(*symbol),
@@ -79,7 +80,8 @@ fn points(points: &[Point]) -> String {
 fn paint(fill: Option<Colour>, pen: Option<Pen>) -> String {
     let mut paint = fill.map_or("fill=\"none\"".into(), |it| format!("fill=\"#{it:06x}\""));
     if let Some(pen) = pen {
-        let (colour, width) = (pen.colour, pen.width);
+        let colour = pen.colour;
+        let width = pen.width;
         let _ = write!(
             paint,
             " stroke=\"#{colour:06x}\" stroke-width=\"{width:.1}\""
@@ -126,11 +128,13 @@ fn titled(tag: &str, attributes: &str, title: &str) -> String {
 fn element(shape: &Shape) -> String {
     match shape {
         Shape::Line(all, pen, role) => {
-            let (all, paint) = (points(all), paint(None, Some(*pen)));
+            let all = points(all);
+            let paint = paint(None, Some(*pen));
             format!("<polyline class=\"{role}\" points=\"{all}\" {paint}/>")
         }
         Shape::Arrow(ends, pen, has_head, title) => {
-            let (ends, paint) = (points(ends), paint(None, Some(*pen)));
+            let ends = points(ends);
+            let paint = paint(None, Some(*pen));
             let mut attributes = format!("class=\"message\" points=\"{ends}\" {paint}");
             if *has_head {
                 let _ = write!(attributes, " marker-end=\"url(#head-{:06x})\"", pen.colour);

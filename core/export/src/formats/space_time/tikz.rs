@@ -59,10 +59,12 @@ impl Writer {
 
     /// The options that draw with a pen.
     fn pen(&mut self, pen: Pen) -> String {
-        let (colour, unit) = (self.colour(pen.colour), self.unit);
+        let colour = self.colour(pen.colour);
+        let unit = self.unit;
         let mut options = format!("draw={colour},line width={:.2}bp", pen.width * unit);
         if pen.is_dashed {
-            let (on, off) = (4.0 * unit, 3.0 * unit);
+            let on = 4.0 * unit;
+            let off = 3.0 * unit;
             let _ = write!(options, ",dash pattern=on {on:.1}bp off {off:.1}bp");
         }
         if pen.opacity < 1.0 {
@@ -73,7 +75,8 @@ impl Writer {
 
     fn line(&mut self, points: &[Point], pen: Pen, role: &'static str, head: &str) {
         self.roles.insert(role);
-        let (pen, path) = (self.pen(pen), path(points, (0.0, 0.0)));
+        let pen = self.pen(pen);
+        let path = path(points, (0.0, 0.0));
         let _ = writeln!(self.body, "  \\path[{pen}{head},{role}] {path};");
     }
 
@@ -117,7 +120,8 @@ impl Writer {
             Face::Title | Face::Bold => ",node font=\\bfseries",
             Face::Italic => ",node font=\\slshape",
         };
-        let (colour, anchor) = (self.colour(font.colour), latex::anchor(font.anchor));
+        let colour = self.colour(font.colour);
+        let anchor = latex::anchor(font.anchor);
         let _ = writeln!(
             self.body,
             "  \\node[{colour},scale={:.3},anchor={anchor}{face}] at ({x:.1},{y:.1}) {{{}}};",

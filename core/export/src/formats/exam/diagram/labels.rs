@@ -48,7 +48,9 @@ impl Area {
             || x1.min(*x2) > self.right
             || y1.max(*y2) < self.top
             || y1.min(*y2) > self.bottom;
-        let ((x, y), dx, dy) = (self.centre(), x2 - x1, y2 - y1);
+        let (x, y) = self.centre();
+        let dx = x2 - x1;
+        let dy = y2 - y1;
         let reach = (self.right - x) * dy.abs() + (self.bottom - y) * dx.abs();
         !outside && ((x - x1) * dy - (y - y1) * dx).abs() <= reach
     }
@@ -85,7 +87,8 @@ impl Labels {
 
     /// Places the label of an event above or below its dot: centred if possible, else to one side.
     pub(super) fn event(&mut self, (x, y): Point, width: f64) -> (Area, Anchor) {
-        let (aside, away) = (width / 2.0 + DOT, CLEAR + HEIGHT / 2.0);
+        let aside = width / 2.0 + DOT;
+        let away = CLEAR + HEIGHT / 2.0;
         let spots = [
             (0.0, -away, Anchor::Middle),
             (0.0, away, Anchor::Middle),

@@ -19,7 +19,8 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     axis(plot, shapes);
     phases(plot, shapes);
     for node in plot.subject.lanes.keys() {
-        let (y, pen) = (plot.y(Some(*node)), Pen::new(0x9a_9a9a, 1.0));
+        let y = plot.y(Some(*node));
+        let pen = Pen::new(0x9a_9a9a, 1.0);
         shapes.push(Shape::Line(
             vec![(plot.left, y), (plot.right(), y)],
             pen,
@@ -42,7 +43,8 @@ pub(super) fn draw(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
         shapes.push(frame::note_number((x, plot.rows[1] - 2.0), number));
     }
     for mark in diagram.marks.iter().filter(|mark| mark.node.is_none()) {
-        let (x, pen) = (plot.x(Some(mark.event), mark.at), Pen::new(RED, 1.0));
+        let x = plot.x(Some(mark.event), mark.at);
+        let pen = Pen::new(RED, 1.0);
         shapes.push(upright(plot, x, plot.top, pen.dashed(), "action"));
     }
     for bar in &diagram.bars {
@@ -65,7 +67,8 @@ fn upright(plot: &Plot<'_>, x: f64, top: f64, pen: Pen, role: &'static str) -> S
 /// Draws the bands of idle time, and as many ticks as have room.
 fn axis(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     for (left, right) in &plot.axis.idle {
-        let (x, width) = (plot.left + f64::midpoint(*left, *right), right - left);
+        let x = plot.left + f64::midpoint(*left, *right);
+        let width = right - left;
         let pen = Pen {
             width,
             ..frame::IDLE
@@ -74,7 +77,8 @@ fn axis(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     }
     let mut free = 0.0;
     for (at, x) in plot.axis.ticks(plot.subject.diagram) {
-        let (x, time) = (plot.left + x, at.to_string());
+        let x = plot.left + x;
+        let time = at.to_string();
         let half = text::width(&time, SMALL) / 2.0;
         if x - half >= free && x + half <= plot.right() + MARGIN {
             free = x + half + 10.0;
@@ -92,7 +96,8 @@ fn phases(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     let mut all =
         Vec::from_iter(all.filter(|message| message.start.is_some() && !message.kind.is_empty()));
     all.sort_by_key(|it| it.start);
-    let (mut begun, mut free) = (BTreeSet::new(), 0.0);
+    let mut begun = BTreeSet::new();
+    let mut free = 0.0;
     for message in all.into_iter().filter(|it| !it.is_routine) {
         let transit = &message.arrow.transit;
         let x = plot.x(message.start, transit.sent);
@@ -100,7 +105,8 @@ fn phases(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
         let is_new = begun.insert((transit.kind, transit.label.view, transit.label.sequence));
         if is_new && x >= free && end <= plot.right() + MARGIN {
             free = (end + 3.0).max(x + APART);
-            let (top, font) = (plot.rows[1], Font::PLAIN.coloured(MUTED));
+            let top = plot.rows[1];
+            let font = Font::PLAIN.coloured(MUTED);
             shapes.push(upright(plot, x, top, Pen::new(0xe0_e0e0, 1.0), "phase"));
             shapes.push(Shape::Text((x + 2.0, top + 8.0), message.kind.into(), font));
         }
@@ -113,7 +119,8 @@ fn cuts(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
     let diagram = plot.subject.diagram;
     for message in &diagram.messages {
         if let Some(crossing) = diagram.cuts.crossing(message.arrow.transit.message) {
-            let (points, pen) = (ends(plot, message).into(), frame::highlight(crossing));
+            let points = ends(plot, message).into();
+            let pen = frame::highlight(crossing);
             shapes.push(Shape::Line(points, pen, "crossing"));
         }
     }
@@ -133,8 +140,10 @@ fn cuts(plot: &Plot<'_>, shapes: &mut Vec<Shape>) {
 
 /// The visible ends of a message. One that leaves the time range is cut off between the lines.
 pub(super) fn ends(plot: &Plot<'_>, message: &Message) -> [Point; 2] {
-    let (transit, stretch) = (&message.arrow.transit, plot.subject.diagram.stretch);
-    let (from, to) = (plot.y(Some(transit.from)), plot.y(Some(transit.to)));
+    let transit = &message.arrow.transit;
+    let stretch = plot.subject.diagram.stretch;
+    let from = plot.y(Some(transit.from));
+    let to = plot.y(Some(transit.to));
     let duration = message.arrow.ended.since(transit.sent).0.max(1) as f64;
     let cut_off = |at: Time| {
         let share = at.since(transit.sent).0 as f64 / duration;

@@ -40,13 +40,15 @@ pub(super) fn draw(
         shapes.push(Shape::Symbol(at, Symbol::of(mark.kind), says));
     }
     let kept = |index: usize| {
-        let ((left, is_below), label) = (plot.axis.kept.get(&index)?, &labels[index]);
+        let (left, is_below) = plot.axis.kept.get(&index)?;
+        let label = &labels[index];
         Some(label.beside(plot.left + left, plot.y(label.node), *is_below))
     };
     (0..labels.len())
         .filter_map(kept)
         .for_each(|it| space.take(it));
-    let (mut glyphs, mut unlabelled) = (vec![None; diagram.messages.len()], 0);
+    let mut glyphs = vec![None; diagram.messages.len()];
+    let mut unlabelled = 0;
     let mut texts = Vec::new();
     for (index, label) in labels.iter().enumerate() {
         let area = on_arrow(plot, label, &mut space, &mut glyphs)
@@ -118,7 +120,9 @@ fn on_arrow(
 fn at_event(plot: &Plot<'_>, label: &Label, space: &Space) -> Option<Area> {
     let event: EventId = label.event?;
     let at = plot.subject.diagram.world.event_log().event(event)?.at;
-    let (x, y, width) = (plot.x(Some(event), at), plot.y(label.node), label.size.0);
+    let x = plot.x(Some(event), at);
+    let y = plot.y(label.node);
+    let width = label.size.0;
     let sides = match label.node {
         Some(_) => [label.prefers_below, !label.prefers_below],
         None => [false; 2],
