@@ -97,7 +97,8 @@ fn the_picture_is_xml_that_needs_nothing_else() {
         assert_eq!(tree.root_element().tag_name().name(), "svg");
         for node in tree.descendants() {
             for attribute in node.attributes() {
-                let (name, value) = (attribute.name(), attribute.value());
+                let name = attribute.name();
+                let value = attribute.value();
                 assert!(name != "href" || value.starts_with('#'), "{value}");
                 assert!(!value.contains("NaN") && !value.contains("inf"), "{value}");
             }
@@ -268,7 +269,8 @@ fn a_stretch_holds_what_ends_in_it() {
 #[test]
 fn the_end_that_a_refusal_advises_is_accepted() {
     let preset = quorumscope_systems::presets::find("one-cache-less").unwrap();
-    let (world, svg) = (document(preset.document), find("svg").unwrap());
+    let world = document(preset.document);
+    let svg = find("svg").unwrap();
     let problem = export(svg, world.as_ref(), Stretch::ALL).unwrap_err();
     let (_, advice) = problem.message.split_once("end it before ").unwrap();
     let end: f64 = advice.trim_end_matches(" ms").parse().unwrap();

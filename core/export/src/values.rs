@@ -64,7 +64,8 @@ fn amount(text: &str, field: &str) -> Result<Value, String> {
 /// Reads `true`, `yes` or `on`, and their opposites.
 pub(crate) fn flag(text: &str) -> Option<bool> {
     let is_among = |words: [&str; 3]| spelling::find(text, &words).is_some();
-    let (yes, no) = (["true", "yes", "on"], ["false", "no", "off"]);
+    let yes = ["true", "yes", "on"];
+    let no = ["false", "no", "off"];
     is_among(yes)
         .then_some(true)
         .or(is_among(no).then_some(false))
@@ -90,17 +91,19 @@ pub(crate) fn list(
         texts.retain(|item| !(is_nested && is_numeric && item.is_empty()));
         let mut items = Vec::new();
         for item in &texts {
-            items.push(match is_numeric {
-                true => amount(item, shares::unit_field(field, is_weights))?,
-                false => Value::from(*item),
+            items.push(if is_numeric {
+                amount(item, shares::unit_field(field, is_weights))?
+            } else {
+                Value::from(*item)
             });
         }
         shares::all(&texts, &mut items, field, is_weights)?;
         lists.push(Value::Array(items));
     }
-    Ok(match is_nested {
-        true => Value::Array(lists),
-        false => lists.pop().unwrap_or_default(),
+    Ok(if is_nested {
+        Value::Array(lists)
+    } else {
+        lists.pop().unwrap_or_default()
     })
 }
 
@@ -112,16 +115,17 @@ pub(crate) fn latency(text: &str) -> Result<Value, String> {
     let Some((min, max)) = range.filter(|_| constant.is_err()) else {
         return Ok(object!({ "model": "constant", "ms": constant? }));
     };
-    let (min, max) = (min.trim(), max.trim());
-    let unit = match min.ends_with(|sign: char| sign.is_ascii_digit()) {
-        true => {
-            &max[max
-                .trim_end_matches(|sign: char| sign.is_ascii_alphabetic())
-                .len()..]
-        }
-        false => "",
+    let min = min.trim();
+    let max = max.trim();
+    let unit = if min.ends_with(|sign: char| sign.is_ascii_digit()) {
+        &max[max
+            .trim_end_matches(|sign: char| sign.is_ascii_alphabetic())
+            .len()..]
+    } else {
+        ""
     };
-    let (min, max) = (number(&[min, unit].concat(), "ms")?, number(max, "ms")?);
+    let min = number(&[min, unit].concat(), "ms")?;
+    let max = number(max, "ms")?;
     Ok(object!({ "model": "uniform", "min_ms": min, "max_ms": max }))
 }
 

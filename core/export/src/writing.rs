@@ -84,15 +84,17 @@ impl Writing {
     pub fn go_on(&mut self, steps: u64) -> Result<Piece, Problem> {
         let over = self.world.run_until(self.stretch.to, steps.min(MAX_STEPS));
         let Way::Lines(head, _) = self.format.write else {
-            return Ok(match over && self.ends(steps) {
-                true => Piece::Last(self.whole()?, String::new()),
-                false => Piece::More(String::new()),
+            return Ok(if over && self.ends(steps) {
+                Piece::Last(self.whole()?, String::new())
+            } else {
+                Piece::More(String::new())
             });
         };
         let lines = self.lines.more(self.world.as_ref(), self.stretch);
-        Ok(match over {
-            true => Piece::Last(lines, head(self.world.as_ref())),
-            false => Piece::More(lines),
+        Ok(if over {
+            Piece::Last(lines, head(self.world.as_ref()))
+        } else {
+            Piece::More(lines)
         })
     }
 

@@ -48,7 +48,8 @@ pub fn write(scenario: &Scenario) -> String {
 #[must_use]
 pub fn update(previous: &str, scenario: &Scenario) -> String {
     if let Ok(before) = source::scenario(previous) {
-        let (before, after) = (before.canonical(), scenario.canonical());
+        let before = before.canonical();
+        let after = scenario.canonical();
         let mut text = previous.to_owned();
         for &TopLevelField { name, purpose, .. } in top_level::ALL {
             if purpose == Purpose::Annotation && before.get(name) != after.get(name) {
@@ -60,9 +61,10 @@ pub fn update(previous: &str, scenario: &Scenario) -> String {
         }
     }
     let text = write(scenario);
-    match may_have_comments(previous) {
-        true => format!("{text}\n{}", commented(previous)),
-        false => text,
+    if may_have_comments(previous) {
+        format!("{text}\n{}", commented(previous))
+    } else {
+        text
     }
 }
 
@@ -119,7 +121,8 @@ fn lines_of(lines: &[&str], name: &str) -> Option<(usize, usize)> {
 
 /// The comment that ends a line: from a `#` that follows a space and is not in double quotes.
 fn comment(line: &str) -> Option<&str> {
-    let (mut quoted, mut before) = (false, ' ');
+    let mut quoted = false;
+    let mut before = ' ';
     for (at, sign) in line.char_indices() {
         match sign {
             '"' if before != '\\' => quoted = !quoted,
@@ -166,15 +169,17 @@ fn field(name: &str, value: &Value) -> String {
         Value::String(text) if is_plain(text, " ,?!()'") => return format!("{name}: {text}\n"),
         _ => Vec::new(),
     };
-    match parts.is_empty() {
-        true => format!("{}\n", pair((name, value))),
-        false => format!("{name}:\n  {}\n", parts.join("\n  ")),
+    if parts.is_empty() {
+        format!("{}\n", pair(name, value))
+    } else {
+        format!("{name}:\n  {}\n", parts.join("\n  "))
     }
 }
 
 /// A program, with each file as a literal block if that keeps its text exactly.
 fn code(name: &str, value: &Value, indent: &str) -> String {
-    let (key, inner) = (scalar(name), format!("{indent}  "));
+    let key = scalar(name);
+    let inner = format!("{indent}  ");
     if let Value::Object(fields) = value {
         let fields = ordered(fields, &["main"]).into_iter();
         let fields: String = fields
@@ -197,7 +202,7 @@ fn code(name: &str, value: &Value, indent: &str) -> String {
     format!("{indent}{key}: {style}\n{}", lines.collect::<String>())
 }
 
-fn pair((name, value): (&str, &Value)) -> String {
+fn pair(name: &str, value: &Value) -> String {
     format!("{}: {}", scalar(name), inline(value))
 }
 

@@ -15,9 +15,11 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
     let range = values.clone().reduce(f64::min).zip(values.reduce(f64::max));
     figure.heading(canvas);
     legend(figure, canvas, range);
-    let (first, names) = (&figure.sweep.varied()[0], labels(second));
+    let first = &figure.sweep.varied()[0];
+    let names = labels(second);
     let left = names.iter().map(|name| width_of(name)).fold(0.0, f64::max) + 10.0;
-    let (top, bottom) = (canvas.top() + 4.0, figure.size.1 - 42.0);
+    let top = canvas.top() + 4.0;
+    let bottom = figure.size.1 - 42.0;
     let width = (figure.size.0 - left) / first.values.len() as f64;
     let height = (bottom - top) / names.len() as f64;
     let x = |column: usize| left + (column as f64 + 0.5) * width;
@@ -68,7 +70,8 @@ pub(super) fn draw(figure: &Figure<'_>, second: &Varied, canvas: &mut Canvas) ->
 /// Fills a cell centred on `(x, y)`; `part`, from 0 to 1, selects the opacity.
 fn shade(canvas: &mut Canvas, (x, y): (f64, f64), (width, height): (f64, f64), part: f64) {
     let (width, height) = (width.max(0.5), height.max(0.5));
-    let (left, top) = (x - width / 2.0, y - height / 2.0);
+    let left = x - width / 2.0;
+    let top = y - height / 2.0;
     let path = format!("M{left:.1} {top:.1}h{width:.1}v{height:.1}h-{width:.1}z");
     canvas.fill(&path, ACCENT, OPACITY.0 + part * (OPACITY.1 - OPACITY.0));
 }
@@ -84,7 +87,8 @@ fn annotate(
     if let Some(text) = text {
         canvas.text((x, y + 4.0), r#"text-anchor="middle""#, INK, text);
     }
-    let (across, up) = ((size.0 / 2.0 - 6.0).max(0.0), (size.1 / 2.0 - 6.0).max(0.0));
+    let across = (size.0 / 2.0 - 6.0).max(0.0);
+    let up = (size.1 / 2.0 - 6.0).max(0.0);
     for (mark, at) in [
         (Mark::Missing, (x, y)),
         (Mark::Rejected, (x, y)),
@@ -110,9 +114,10 @@ fn legend(figure: &Figure<'_>, canvas: &mut Canvas, range: Option<(f64, f64)>) {
         }
     }
     let seeds = figure.sweep.seeds();
-    canvas.caption(&match figure.metric.name == VIOLATIONS.name {
-        true => t!("of {seeds:# seed|# seeds}", seeds),
-        false => t!("median of {seeds:# seed|# seeds}", seeds),
+    canvas.caption(&if figure.metric.name == VIOLATIONS.name {
+        t!("of {seeds:# seed|# seeds}", seeds)
+    } else {
+        t!("median of {seeds:# seed|# seeds}", seeds)
     });
     figure.mark_keys(canvas);
 }

@@ -60,12 +60,14 @@ impl Frame {
 
     /// A line through the values, with a gap where one is missing.
     fn path(&self, values: impl Iterator<Item = Option<f64>>) -> String {
-        let (mut path, mut is_joined) = (String::new(), false);
+        let mut path = String::new();
+        let mut is_joined = false;
         for (x, value) in self.xs.iter().zip(values) {
             if let Some(y) = value.map(|value| self.y(value)) {
-                path += &match is_joined {
-                    true => format!("L{x:.1} {y:.1}"),
-                    false => format!("M{x:.1} {y:.1}"),
+                path += &if is_joined {
+                    format!("L{x:.1} {y:.1}")
+                } else {
+                    format!("M{x:.1} {y:.1}")
                 };
             }
             is_joined = value.is_some();
@@ -101,10 +103,12 @@ pub(super) fn draw(figure: &Figure<'_>, canvas: &mut Canvas) -> Vec<(f64, f64)> 
 }
 
 fn legend(figure: &Figure<'_>, canvas: &mut Canvas) {
-    let (seeds, is_share) = (figure.sweep.seeds(), figure.metric.name == VIOLATIONS.name);
-    let what = match is_share {
-        true => t!("of {seeds:# seed|# seeds}", seeds),
-        false => t!("median of {seeds:# seed|# seeds}", seeds),
+    let seeds = figure.sweep.seeds();
+    let is_share = figure.metric.name == VIOLATIONS.name;
+    let what = if is_share {
+        t!("of {seeds:# seed|# seeds}", seeds)
+    } else {
+        t!("median of {seeds:# seed|# seeds}", seeds)
     };
     let names = match figure.second() {
         Some(second) => {
@@ -149,7 +153,9 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
     });
     let (least, most) = values.fold((0.0, 0.0), |(a, b), it| (it.min(a), it.max(b)));
     let most = if most > 0.0 || least < 0.0 { most } else { 1.0 };
-    let (factor, top, bottom) = (figure.factor(), canvas.top(), figure.size.1 - 42.0);
+    let factor = figure.factor();
+    let top = canvas.top();
+    let bottom = figure.size.1 - 42.0;
     let count = ((bottom - top) / 40.0).clamp(2.0, 7.0);
     let ticks = ticks(least * factor, most * factor, count);
     let left = ticks
@@ -157,8 +163,10 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
         .map(|tick| width_of(&tick.1))
         .fold(0.0, f64::max)
         + 12.0;
-    let (first, right) = (&figure.sweep.varied()[0], figure.size.0 - 4.0);
-    let (positions, x) = (positions(first), |at: f64| left + at * (right - left));
+    let first = &figure.sweep.varied()[0];
+    let right = figure.size.0 - 4.0;
+    let positions = positions(first);
+    let x = |at: f64| left + at * (right - left);
     let frame = Frame {
         top,
         bottom,
@@ -167,15 +175,14 @@ fn axes(figure: &Figure<'_>, canvas: &mut Canvas) -> Frame {
         is_numeric: positions.is_numeric,
     };
     for (value, label) in &ticks {
-        let (y, ink) = (
-            frame.y(value / factor),
-            if *value == 0.0 { EDGE } else { LINE },
-        );
+        let y = frame.y(value / factor);
+        let ink = if *value == 0.0 { EDGE } else { LINE };
         canvas.stroke(&format!("M{left:.1} {y:.1}H{right:.1}"), ink, "");
         canvas.text((left - 6.0, y + 4.0), r#"text-anchor="end""#, MUTED, label);
     }
     if let Some(x) = positions.own.filter(|_| figure.target.is_none()).map(x) {
-        let (name, path) = (t!("this scenario"), format!("M{x:.1} {top:.1}V{bottom:.1}"));
+        let name = t!("this scenario");
+        let path = format!("M{x:.1} {top:.1}V{bottom:.1}");
         canvas.stroke(&path, EDGE, r#"stroke-dasharray="2 3""#);
         let half = width_of(name) / 2.0;
         let at = (x.min(right - half).max(left + half), top - 7.0);

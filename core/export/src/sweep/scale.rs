@@ -33,7 +33,8 @@ pub(super) fn positions(varied: &Varied) -> Positions {
             is_numeric: false,
         };
     }
-    let (least, most) = (numbers[0], numbers[count - 1]);
+    let least = numbers[0];
+    let most = numbers[count - 1];
     let is_uneven = most - numbers[count - 2] > 4.0 * (numbers[1] - least);
     let is_logarithmic = least > 0.0 && most >= least * WIDE && is_uneven;
     let scaled = |value: f64| {
@@ -67,7 +68,8 @@ pub(super) fn labels(varied: &Varied) -> Vec<String> {
 
 /// At most about `most` round values that span zero and the given range, each with its label.
 pub(super) fn ticks(least: f64, greatest: f64, most: f64) -> Vec<(f64, String)> {
-    let (least, greatest) = (least.min(0.0), greatest.max(0.0));
+    let least = least.min(0.0);
+    let greatest = greatest.max(0.0);
     let greatest = if greatest > least { greatest } else { 1.0 };
     let rough = (greatest - least) / most;
     let power = libm::pow(10.0, libm::floor(libm::log10(rough)));

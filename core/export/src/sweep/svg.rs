@@ -107,7 +107,8 @@ impl<'a> Figure<'a> {
         if let Some(title) = self.sweep.title() {
             return title.into();
         }
-        let (metric, some) = (self.metric.title, &self.sweep.varied()[0].field.title);
+        let metric = self.metric.title;
+        let some = &self.sweep.varied()[0].field.title;
         let subject = match self.second() {
             Some(second) => t!(
                 "{metric} against {some} and {last}",
@@ -146,10 +147,11 @@ impl<'a> Figure<'a> {
             Some(target) => ("#ffffff", target.pixels().0 / (width + 2.0 * MARGIN)),
             None => (SURFACE.1, 1.0),
         };
-        let (head, body) = match self.themed {
-            true => (String::new(), canvas.svg),
+        let (head, body) = if self.themed {
+            (String::new(), canvas.svg)
+        } else {
             // A standalone file needs its own margin, background and title.
-            false => (
+            (
                 format!(r#" font-family="{FONT}"><title>{title}</title"#),
                 format!(
                     r#"<rect x="-{MARGIN}" y="-{MARGIN}" width="{}" height="{}" fill="{ground}"/>{}"#,
@@ -157,10 +159,12 @@ impl<'a> Figure<'a> {
                     height + 2.0 * MARGIN,
                     canvas.svg
                 ),
-            ),
+            )
         };
         let margin = if self.themed { 0.0 } else { MARGIN };
-        let (from, width, height) = (0.0 - margin, width + 2.0 * margin, height + 2.0 * margin);
+        let from = 0.0 - margin;
+        let width = width + 2.0 * margin;
+        let height = height + 2.0 * margin;
         let svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{from} {from} {width} {height}\" width=\"{}\" \
              height=\"{}\" role=\"img\" aria-label=\"{title}\" font-size=\"12\"{head}>\n{body}</svg>\n",
@@ -274,14 +278,16 @@ pub(super) struct Canvas {
 
 impl Canvas {
     fn colour(&self, (name, fixed): Ink) -> String {
-        match self.themed {
-            true => format!("var(--{name})"),
-            false => fixed.into(),
+        if self.themed {
+            format!("var(--{name})")
+        } else {
+            fixed.into()
         }
     }
 
     pub(super) fn text(&mut self, (x, y): (f64, f64), more: &str, ink: Ink, text: &str) {
-        let (fill, text) = (self.colour(ink), escape(text));
+        let fill = self.colour(ink);
+        let text = escape(text);
         self.svg +=
             &format!("<text x=\"{x:.1}\" y=\"{y:.1}\" fill=\"{fill}\" {more}>{text}</text>\n");
     }

@@ -29,10 +29,8 @@ impl Confusable {
     pub(crate) fn of(text: &str, membership: &Membership) -> Option<Self> {
         let digits = text.trim();
         let number = digits.parse().ok().filter(|it| *it < membership.total())?;
-        let (meant, selected) = (
-            membership.name_with_number(digits)?,
-            membership.short(NodeId(number)),
-        );
+        let meant = membership.name_with_number(digits)?;
+        let selected = membership.short(NodeId(number));
         (meant != selected).then_some(Self {
             number,
             selected,

@@ -39,9 +39,10 @@ pub(crate) fn numeral(text: &str) -> Option<Value> {
         (true, "") => ".0",
         (true, _) => ".",
     };
-    let sign = match is_negative && !(whole.is_empty() && point.is_empty()) {
-        true => "-",
-        false => "",
+    let sign = if is_negative && !(whole.is_empty() && point.is_empty()) {
+        "-"
+    } else {
+        ""
     };
     let whole = if whole.is_empty() { "0" } else { whole };
     json::parse(&[sign, whole, point, decimals, exponent].concat()).ok()
@@ -104,9 +105,10 @@ pub(super) fn with_unit(text: &str, field: &str) -> Option<Value> {
     let text = plain(text);
     let (digits, _, factor) = parts(&text, field)?;
     let number = numeral(ungrouped(digits).as_deref().unwrap_or(digits))?;
-    match scales(factor) {
-        true => Some(scaled(number.as_f64()?, factor).into()),
-        false => Some(number),
+    if scales(factor) {
+        Some(scaled(number.as_f64()?, factor).into())
+    } else {
+        Some(number)
     }
 }
 
@@ -163,7 +165,8 @@ fn check_separator(
     let Some((whole, rest)) = digits.split_once(['.', ',']) else {
         return Ok(());
     };
-    let (comma, fraction) = (digits.contains(','), format!("{whole}.{rest}"));
+    let comma = digits.contains(',');
+    let fraction = format!("{whole}.{rest}");
     if !is_numeral(&fraction) || !comma && decimal_point {
         return Ok(());
     }

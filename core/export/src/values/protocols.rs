@@ -30,7 +30,8 @@ fn typed(text: &str) -> Value {
 
 /// The error for an unknown name that resembles an algorithm's name, but no system's.
 pub(crate) fn misspelt(name: &str) -> Option<String> {
-    let (mut near, start) = (Vec::new(), name.to_ascii_lowercase() + "-");
+    let mut near = Vec::new();
+    let start = name.to_ascii_lowercase() + "-";
     for system in declared::NAMES {
         for (aliases, _) in declared::aliases(system) {
             let resembles =

@@ -40,7 +40,8 @@ impl Lines {
         let Way::Lines(_, line) = self.way else {
             return text;
         };
-        let (events, scenario) = (&world.event_log().events, world.scenario());
+        let events = &world.event_log().events;
+        let scenario = world.scenario();
         if events.first().is_some_and(|first| first.id > self.next) {
             self.timeline = None;
         }

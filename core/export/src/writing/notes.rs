@@ -15,7 +15,8 @@ pub(crate) fn of(world: &dyn World, stretch: Stretch) -> Vec<Note> {
 
 /// The labels of notes at these ascending positions: `1`, or `2–4` for those closer than `apart`.
 pub(crate) fn markers(places: &[f64], apart: f64) -> Vec<(f64, String)> {
-    let (mut markers, mut first) = (Vec::new(), 0);
+    let mut markers = Vec::new();
+    let mut first = 0;
     while let Some(place) = places.get(first) {
         let near = |other: &&f64| (**other - place).abs() < apart;
         let last = first + places[first..].iter().take_while(near).count();
