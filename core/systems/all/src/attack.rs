@@ -22,7 +22,7 @@ pub fn with_servers(scenario: &Scenario, servers: u16) -> Scenario {
 pub fn with_count(scenario: &Scenario, role: usize, count: u16) -> Scenario {
     let system = scenario.spec.name;
     let weights = Vec::from_iter(named(system, Meaning::Weights));
-    attacks(system).with_count(scenario, (role, count), &weights)
+    attacks(system).with_count(scenario, role, count, &weights)
 }
 
 /// The few plain behaviours that lead the menu, the default first; none if the system has none.

@@ -273,7 +273,8 @@ impl BoundMap {
     /// # Errors
     /// Says why that scenario is invalid, for example because it exceeds a limit of its system.
     pub fn scenario_of(&self, attempt: Attempt) -> Result<Scenario, Problem> {
-        let (spec, Cell { n, f }) = (self.base.spec, attempt.cell);
+        let spec = self.base.spec;
+        let Cell { n, f } = attempt.cell;
         let mut scenario = with_servers(&self.base, n);
         if let Some(name) = named(spec.name, Meaning::Tolerance).next()
             && let Some(parameter::Value::Number(default)) =
@@ -335,11 +336,12 @@ fn outcome_of(execution: &Execution) -> Value {
     let world = execution.world();
     // A map has many runs, so they are replayed only if the latency alone can cause a timeout.
     let scenario = world.scenario();
-    let kind = match headroom(scenario, timeouts(scenario.spec.name))
+    let kind = if headroom(scenario, timeouts(scenario.spec.name))
         .is_some_and(|headroom| headroom < 1000)
     {
-        true => kind_of(world),
-        false => finish(kind_within(world, &Trials::with_budget(0))),
+        kind_of(world)
+    } else {
+        finish(kind_within(world, &Trials::with_budget(0)))
     };
     match kind {
         OutcomeKind::Violated => {

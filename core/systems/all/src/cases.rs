@@ -53,7 +53,8 @@ pub fn next(system: &str, number: u32) -> u32 {
 
 /// The draft of a case, and its level. Cases count from 1.
 fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
-    let (levels, index) = (declared::cases(system).levels, number.saturating_sub(1));
+    let levels = declared::cases(system).levels;
+    let index = number.saturating_sub(1);
     let of_hand = ((index / HAND) as usize).checked_rem(levels.len())?;
     let level = levels[of_hand];
     let places = Dice::new(u64::from(index / HAND + SHUFFLE) << 32).shuffled(0, HAND as u16);
@@ -61,9 +62,10 @@ fn draw(system: &str, number: u32) -> Option<(Draft, usize)> {
     // The templates take turns, so that a hand repeats none.
     let round = (index / HAND) as usize / levels.len();
     let mut dice = Dice::new(number.into());
-    let (templates, turn) = match place == 0 || place == 1 && dice.below(4) == 0 {
-        true => (level.unprovable, round + place),
-        false => (level.provable, 2 * round + place - 1),
+    let (templates, turn) = if place == 0 || place == 1 && dice.below(4) == 0 {
+        (level.unprovable, round + place)
+    } else {
+        (level.provable, 2 * round + place - 1)
     };
     let draft = templates[turn % templates.len()](&mut dice);
     let own = draft.level.unwrap_or(of_hand);

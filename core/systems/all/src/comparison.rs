@@ -92,9 +92,10 @@ pub fn carry_over_after(first: &Scenario, skipped: usize, other: &mut Scenario) 
         all.push(match mapper.map_action(action) {
             Ok(carried) => {
                 mapper.other.script.push(carried.clone());
-                match carried == *action {
-                    true => Carried::Same,
-                    false => Carried::As(carried),
+                if carried == *action {
+                    Carried::Same
+                } else {
+                    Carried::As(carried)
                 }
             }
             Err(why) => Carried::Not(why),
@@ -115,7 +116,8 @@ struct ScriptMapper<'a> {
 
 impl ScriptMapper<'_> {
     fn map_action(&mut self, order: &FaultInjection) -> Result<FaultInjection, String> {
-        let (spec, mut order) = (self.other.spec, order.unbound());
+        let spec = self.other.spec;
+        let mut order = order.unbound();
         let system = short_title(spec);
         let replaced = counterpart(self.first.spec, spec).map_or(&[][..], |it| it.actions);
         if let Some((_, theirs)) = replaced.iter().find(|(ours, _)| *ours == order.fault.name) {
@@ -189,7 +191,8 @@ impl ScriptMapper<'_> {
     /// Substitutes the other system's equivalent Byzantine behaviour. Returns `true` if that needs
     /// a leader although the original does not.
     fn map_behaviour(&self, action: &mut FaultInjection) -> Result<bool, String> {
-        let (from, to) = (self.first.spec, self.other.spec);
+        let from = self.first.spec;
+        let to = self.other.spec;
         let Some(name) = action.args.name("behaviour") else {
             return Ok(false);
         };
@@ -224,7 +227,8 @@ impl ScriptMapper<'_> {
 
     /// Replaces the nodes that an action names with their counterparts.
     fn map_nodes(&mut self, action: &mut FaultInjection, needs_leader: bool) -> Result<(), String> {
-        let (at, subject) = (action.at, action.args.node("node"));
+        let at = action.at;
+        let subject = action.args.node("node");
         let mut named: Vec<&mut NodeId> = Vec::new();
         for (_, value) in action.args.0.iter_mut() {
             match value {
@@ -240,9 +244,10 @@ impl ScriptMapper<'_> {
             |node: NodeId| !self.first.membership.is_client(node) && self.paired(node).is_none();
         let mut leaders = None;
         if named.iter().any(|node| new(**node)) {
-            let ours = match needs_leader {
-                true => subject,
-                false => leader(&self.first, at, &mut self.budget),
+            let ours = if needs_leader {
+                subject
+            } else {
+                leader(&self.first, at, &mut self.budget)
             };
             leaders = ours.and_then(|ours| Some((ours, leader(self.other, at, &mut self.budget)?)));
         }

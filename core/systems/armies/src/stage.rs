@@ -62,9 +62,10 @@ fn received(general: &General) -> usize {
 fn card(run: &Run<'_>, node: NodeId) -> Card {
     let general = run.node(node);
     let cell = |number: u16| {
-        let (fill, description) = match general.has_received(number) {
-            true => (Fill::Solid, t!("message {number}, received", number)),
-            false => (Fill::Empty, t!("message {number}, awaited", number)),
+        let (fill, description) = if general.has_received(number) {
+            (Fill::Solid, t!("message {number}, received", number))
+        } else {
+            (Fill::Empty, t!("message {number}, awaited", number))
         };
         Cell {
             key: Some(number.into()),

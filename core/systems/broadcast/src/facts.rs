@@ -8,11 +8,9 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, other, some) = (
-        violation.node(0)?,
-        violation.last_node()?,
-        name(violation, 0)?,
-    );
+    let node = violation.node(0)?;
+    let other = violation.last_node()?;
+    let some = name(violation, 0)?;
     let order = |node, some: &str, last: &str| {
         fact(node, t!("delivered {some} before {last}", some, last)).or(format!("{some}, {last}"))
     };
@@ -32,10 +30,10 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         (properties::name::INTEGRITY, _) => {
             let id = Id::in_label(violation.cause_label()?.1);
             let mut earlier = violation.reached(DELIVERED).filter(|it| it.0.node == node);
-            match earlier.any(|it| Id::in_label(it.1) == id) {
-                true => delivered(node).and(fact(node, t!("delivered it again")).or(t!("again"))),
-                false => delivered(node)
-                    .but(fact(id.origin(), t!("never broadcast it")).or(t!("not sent"))),
+            if earlier.any(|it| Id::in_label(it.1) == id) {
+                delivered(node).and(fact(node, t!("delivered it again")).or(t!("again")))
+            } else {
+                delivered(node).but(fact(id.origin(), t!("never broadcast it")).or(t!("not sent")))
             }
         }
         (properties::name::VALIDITY, _) => {

@@ -217,7 +217,8 @@ impl Node {
     }
 
     fn skips_queue(&self, id: Id) -> bool {
-        let (origin, number) = (id.origin(), id.number());
+        let origin = id.origin();
+        let number = id.number();
         skips!(
             self.context,
             flaw::NO_HOLD_BACK,
@@ -232,12 +233,10 @@ impl Node {
 
     /// Handles a broadcast received from another node or from this node itself [1, 2, 8, 9].
     fn receive(&mut self, from: NodeId, message: Rc<Broadcast>, out: &mut Out<Self>) {
-        let (
-            id,
-            Settings {
-                algorithm, relays, ..
-            },
-        ) = (message.id, self.context.settings);
+        let id = message.id;
+        let Settings {
+            algorithm, relays, ..
+        } = self.context.settings;
         if let Some(senders) = self
             .senders
             .get_mut(&id.0)
@@ -256,9 +255,10 @@ impl Node {
         }
         let is_new = self.seen[id.origin().index()].insert(id.number() - 1);
         if !is_new {
-            return match skips!(self.context, flaw::NO_DEDUP, [some = &*id.name()]) {
-                true => self.deliver(id, out),
-                false => out.because(rules::DUPLICATE, id.label(0)),
+            return if skips!(self.context, flaw::NO_DEDUP, [some = &*id.name()]) {
+                self.deliver(id, out)
+            } else {
+                out.because(rules::DUPLICATE, id.label(0))
             };
         }
         if algorithm == Algorithm::Uniform {
@@ -380,7 +380,8 @@ impl Node {
         );
         self.senders.remove(&id.0);
         if self.is_sequencer() {
-            let (vector, order) = (Box::default(), self.last_number);
+            let vector = Box::default();
+            let order = self.last_number;
             out.because(rules::SEQUENCE, id.label(order));
             out.multicast(Msg::Ordered(Rc::new(Broadcast { id, vector, order })));
         }

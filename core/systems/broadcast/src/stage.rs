@@ -73,8 +73,10 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
 
 fn headline(run: &Run<'_>) -> Headline {
     let sum = |count: fn(&Node) -> usize| run.nodes.iter().map(count).sum::<usize>();
-    let (broadcasts, held) = (sum(|it| it.sent_after.len()), sum(|it| it.held.len()));
-    let (some, all) = (sum(|it| it.delivered.len()), broadcasts * run.nodes.len());
+    let broadcasts = sum(|it| it.sent_after.len());
+    let held = sum(|it| it.held.len());
+    let some = sum(|it| it.delivered.len());
+    let all = broadcasts * run.nodes.len();
     let algorithm = run
         .world
         .scenario()
@@ -101,16 +103,15 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     card.central = node.is_sequencer();
     card.tag = match node.context.settings.algorithm {
         Algorithm::BestEffort | Algorithm::Reliable | Algorithm::Uniform => Text::default(),
         Algorithm::Fifo | Algorithm::Causal => written(&node.vector).into(),
         Algorithm::Sequencer => {
-            let (next, role) = (
-                t!("next #{number}", number = node.last_number + 1),
-                t!("sequencer"),
-            );
+            let next = t!("next #{number}", number = node.last_number + 1);
+            let role = t!("sequencer");
             if card.central {
                 Text::from(format!("{role} · {next}"))
             } else {
@@ -200,7 +201,8 @@ fn awaited(run: &Run<'_>, node: &Node, message: &Broadcast) -> Text {
         }
         (_, Some(Awaited::Number(number))) => format!("#{number}"),
         (_, Some(Awaited::Timestamp(from))) => {
-            let (from, time) = (run.membership().short(from), message.order);
+            let from = run.membership().short(from);
+            let time = message.order;
             return Text::from(t!("t ≥ {time} from {from}", time, from)).or(from);
         }
         (_, Some(Awaited::Copies(count))) => {

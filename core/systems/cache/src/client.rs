@@ -143,9 +143,10 @@ impl Client {
             op.key,
             is_eligible,
         );
-        match settings.to_origin && !is_available(own) {
-            true => ORIGIN,
-            false => own,
+        if settings.to_origin && !is_available(own) {
+            ORIGIN
+        } else {
+            own
         }
     }
 
@@ -154,12 +155,13 @@ impl Client {
         let span = self.context.settings.client_timeout(op.read);
         let due = self.deadlines.set(now, span, op.number);
         self.pending.insert(op.number, Pending { op, server, due });
-        let msg = match op.read {
-            true => Msg::Get { op },
-            false => Msg::Put {
+        let msg = if op.read {
+            Msg::Get { op }
+        } else {
+            Msg::Put {
                 op,
                 line: self.dedup.next(server),
-            },
+            }
         };
         out.send(server, msg);
     }

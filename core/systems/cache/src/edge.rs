@@ -76,9 +76,10 @@ impl Edge {
     pub(super) fn rebooted(&self) -> Self {
         let cold = Self::new(self.context.clone());
         Self {
-            entries: match self.context.flawed(flaw::WAKES_WARM) {
-                true => self.entries.clone(),
-                false => cold.entries,
+            entries: if self.context.flawed(flaw::WAKES_WARM) {
+                self.entries.clone()
+            } else {
+                cold.entries
             },
             last_fetch_number: self.last_fetch_number,
             aborted: self.coalescing.keys().copied().collect(),
@@ -192,7 +193,9 @@ impl Edge {
             "a fetch starts only if there is none to coalesce with"
         );
         self.last_fetch_number += 1;
-        let (key, number, settings) = (op.key, self.last_fetch_number, &self.context.settings);
+        let key = op.key;
+        let number = self.last_fetch_number;
+        let settings = &self.context.settings;
         let fetch = Fetch {
             key,
             sent_at: now,
@@ -244,10 +247,7 @@ impl Edge {
                 age = Span(now.abs_diff(fetch.sent_at))
             ]
         );
-        let fetched_at = match ignores_age {
-            true => now,
-            false => fetch.sent_at,
-        };
+        let fetched_at = if ignores_age { now } else { fetch.sent_at };
         let until = self.context.settings.expiry(fetched_at);
         let cached = self.entries.get(fetch.key);
         // A fetch sent after the entry expired wins even with a lower version: the origin may have
@@ -263,7 +263,7 @@ impl Edge {
             );
         let keeps = now < self.context.settings.usable_until(until) && newer && !invalidated;
         if keeps {
-            self.entries.insert(fetch.key, object, (fetched_at, until));
+            self.entries.insert(fetch.key, object, fetched_at, until);
         } else if fetch.invalidated {
             out.because(rules::OVERTAKEN, key_label(fetch.key, object));
         }

@@ -13,10 +13,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::BOUNDED | properties::name::CONVERGES => stale_copy(violation),
         properties::name::ONE_FETCH => {
-            let (node, key) = (
-                violation.node(0)?,
-                key_name(violation.witness.sequence as u32),
-            );
+            let node = violation.node(0)?;
+            let key = key_name(violation.witness.sequence as u32);
             let again = fact(node, t!("fetched it again")).or(t!("again"));
             Some(fact(node, t!("was fetching {key}", key)).and(again))
         }

@@ -66,12 +66,7 @@ impl LruCache {
     }
 
     /// Inserts or replaces an entry, evicting the least recently used one if the cache is full.
-    pub(super) fn insert(
-        &mut self,
-        key: u32,
-        object: Object,
-        (fetched_at, expires_at): (i64, i64),
-    ) {
+    pub(super) fn insert(&mut self, key: u32, object: Object, fetched_at: i64, expires_at: i64) {
         let full = self.capacity.is_some_and(|capacity| self.len() >= capacity);
         if full && self.get(key).is_none() {
             let oldest = self.by_use.first();
@@ -125,7 +120,7 @@ mod tests {
                     continue;
                 }
                 Some(_) => cache.touch(key),
-                None => cache.insert(key, Object::default(), (0, 0)),
+                None => cache.insert(key, Object::default(), 0, 0),
             }
             list.retain(|known| *known != key);
             list.push(key);

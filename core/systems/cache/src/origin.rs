@@ -90,7 +90,8 @@ impl Origin {
             }
             Input::Message { from, msg } => match *msg {
                 Msg::Get { op } => {
-                    let (object, how) = (self.serve(op, out), How::Origin);
+                    let object = self.serve(op, out);
+                    let how = How::Origin;
                     out.send(from.sender(), Msg::Object { op, object, how });
                 }
                 Msg::Fetch { op, number } => self.on_fetch(from.sender(), op, number, now, out),

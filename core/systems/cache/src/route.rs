@@ -45,7 +45,8 @@ pub(super) fn by_distance(
     delay: impl Fn(NodeId) -> Span,
 ) -> Rc<[NodeId]> {
     let edges = membership.nodes_of(EDGES);
-    let (first, count) = (edges.start, edges.len() as u64);
+    let first = edges.start;
+    let count = edges.len() as u64;
     let sort_key = |edge: u16| {
         let place = u64::from(edge - first);
         let turn = (place + count - u64::from(client) % count) % count;

@@ -110,7 +110,8 @@ fn link(run: &Run<'_>, from: NodeId, to: NodeId, labelled: bool) -> Link {
 fn arrangement(run: &Run<'_>) -> Arrangement {
     /// With more links than this between clients and hashed caches, none is drawn.
     const MAX_LINKS: usize = 256;
-    let (membership, edges) = (run.membership(), run.membership().nodes_of(EDGES));
+    let membership = run.membership();
+    let edges = run.membership().nodes_of(EDGES);
     let places = regions(run).map_or(1, |regions| regions.names.len().max(1));
     let mut client_groups = vec![Vec::new(); usize::from(membership.servers()) * places];
     let mut links = Vec::new();
@@ -165,7 +166,8 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
 
 /// Formats a key with the value of this version, such as `x = 7`, or `x = 0` if never written.
 fn versioned(run: &Run<'_>, key: u32, object: Object) -> String {
-    let (key, operations) = (key_name(key), Operations::of(run.world));
+    let key = key_name(key);
+    let operations = Operations::of(run.world);
     match object.write {
         (_, 0) => format!("{key} = {}", operations.initial_value()),
         (client, number) => format!("{key} = {}", operations.written(client, number)),

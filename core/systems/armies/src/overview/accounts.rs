@@ -49,9 +49,10 @@ const STEPS: &[WrittenStep] = &[
     .optional(),
     WrittenStep::at(Trigger::Send(kinds::ORDER.name), |Moment { world, .. }| {
         let mut script = world.scenario().script.iter();
-        let template = match script.any(is_ambush) {
-            true => text!("The enemy lies in wait for a messenger. {Who} sends the order to attack at dawn."),
-            false => text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives."),
+        let template = if script.any(is_ambush) {
+            text!("The enemy lies in wait for a messenger. {Who} sends the order to attack at dawn.")
+        } else {
+            text!("{Who} sends the order to attack at dawn. He cannot see whether it arrives.")
         };
         Some(about(world, FIRST, template))
     }),

@@ -56,14 +56,15 @@ pub(crate) const BROADCAST: Fault = ACTION
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total()) - 1;
-    match [0, 1, count].contains(&args.numbers("arrives_ms").len()) {
-        true => Ok(()),
-        false => Err(ValidationError::new(
+    if [0, 1, count].contains(&args.numbers("arrives_ms").len()) {
+        Ok(())
+    } else {
+        Err(ValidationError::new(
             "arrives_ms",
             t!(
                 "must be one time, or one for each recipient: {count}",
                 count
             ),
-        )),
+        ))
     }
 }

@@ -54,11 +54,15 @@ declare!(
              messages.",
         )
         .severity(3)
-        .guarantee(|faults| match settings::read(&faults.settings).relays {
-            true => valid(faults),
-            false => Guarantee::Never(
-                t!("Without eager relay, a sender that crashes may reach only some nodes.").into(),
-            ),
+        .guarantee(|faults| {
+            if settings::read(&faults.settings).relays {
+                valid(faults)
+            } else {
+                Guarantee::Never(
+                    t!("Without eager relay, a sender that crashes may reach only some nodes.")
+                        .into(),
+                )
+            }
         })
         .checker(|scenario| {
             checked(
@@ -177,9 +181,10 @@ pub(super) fn excuse_silence(world: &dyn World, faults: &mut FaultAssumptions) {
 }
 
 fn intact(faults: &FaultAssumptions) -> Guarantee {
-    match faults.lost {
-        true => Guarantee::NotNow(t!("A node has lost its state in a restart.").into()),
-        false => Guarantee::Promised,
+    if faults.lost {
+        Guarantee::NotNow(t!("A node has lost its state in a restart.").into())
+    } else {
+        Guarantee::Promised
     }
 }
 
@@ -238,9 +243,10 @@ fn checked<C: Checker + 'static>(
     checker: impl FnOnce() -> C,
 ) -> Box<dyn Checker> {
     let is_named = scenario.settings.name(settings::ALSO_CHECK.name) == Some(name);
-    match is_named || is_provided(settings::read(&scenario.settings)) {
-        true => Box::new(checker()),
-        false => Box::new(Unchecked),
+    if is_named || is_provided(settings::read(&scenario.settings)) {
+        Box::new(checker())
+    } else {
+        Box::new(Unchecked)
     }
 }
 

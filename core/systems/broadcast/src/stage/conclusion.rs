@@ -23,13 +23,14 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         .number("count", counts.deliveries)
         .number("all", all)
         .nodes("who", &holding);
-    let template = match counts.deliveries > all {
-        true => text!(
+    let template = if counts.deliveries > all {
+        text!(
             "{broadcasts:# broadcast|# broadcasts} led to {count} deliveries, of which at most {all} can be first ones"
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "{broadcasts:# broadcast|# broadcasts} led to {count} of {all} possible deliveries[. {Who} still {who:holds|hold} back a message]"
-        ),
+        )
     };
     Some(say(template, &fields).text)
 }

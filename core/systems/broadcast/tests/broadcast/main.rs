@@ -169,7 +169,8 @@ fn the_report_has_the_metrics_and_the_state_of_every_node() {
 fn one_broadcast_costs_what_the_formulas_say() {
     for n in [2, 3, 5, 20] {
         let others = n - 1;
-        let (direct, eager) = ([others, 0, 0, 0, 0], [others, others * others, 0, 0, 0]);
+        let direct = [others, 0, 0, 0, 0];
+        let eager = [others, others * others, 0, 0, 0];
         for (algorithm, relay, origin, messages, ms) in [
             ("best-effort", true, 1, direct, 10.0),
             ("reliable", false, 1, eager, 10.0),

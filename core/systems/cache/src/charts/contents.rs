@@ -42,7 +42,8 @@ fn plot(world: &dyn World) -> Plot {
     let settings = spec::settings(&world.scenario().settings, membership);
     // Stale-if-error and stale-while-revalidate serve expired entries, too.
     let serves_expired = settings.grace() > Span::ZERO;
-    let (mut entries, mut old) = (0, 0);
+    let mut entries = 0;
+    let mut old = 0;
     let mut rows = Vec::with_capacity(edges.len());
     for (edge, log) in edges.into_iter().zip(&logs) {
         let mut state = |slot: &u64| {

@@ -33,10 +33,8 @@ const OUTCOMES: [(How, &str, Look); 4] = [
 
 /// The completion time of each GET, and its result unless it failed.
 fn completed_gets(world: &dyn World) -> impl Iterator<Item = (Time, Option<u64>)> {
-    let (now, gets) = (
-        world.now(),
-        issued_requests(world).filter(|asked| asked.op.read),
-    );
+    let now = world.now();
+    let gets = issued_requests(world).filter(|asked| asked.op.read);
     let end = |one: &RequestRecord| match (one.response, one.failed) {
         (Some((at, result)), _) => Some((at, Some(result))),
         (None, Some((at, _))) => Some((at, None)),
@@ -155,7 +153,8 @@ fn predicted_curves(theory: Prediction, now: Time) -> impl Iterator<Item = Curve
 fn caption(world: &dyn World, stale_reads: usize, theory: bool) -> String {
     let count =
         |of: &dyn Fn(Option<u64>) -> bool| completed_gets(world).filter(|one| of(one.1)).count();
-    let (all, failed) = (count(&|it| it.is_some()), count(&|it| it.is_none()));
+    let all = count(&|it| it.is_some());
+    let failed = count(&|it| it.is_none());
     if all == 0 {
         return t!("No response yet.").into();
     }

@@ -36,7 +36,9 @@ fn plot(world: &dyn World) -> Plot {
 
 /// The mean response time of the clients in one region.
 fn latency(world: &dyn World, is_local: &dyn Fn(NodeId) -> bool) -> Option<Span> {
-    let (now, mut count, mut sum) = (world.now(), 0, 0);
+    let now = world.now();
+    let mut count = 0;
+    let mut sum = 0;
     for one in issued_requests(world).filter(|one| is_local(one.op.client)) {
         if let Some((at, _)) = one.response.filter(|(at, _)| *at <= now) {
             count += 1;
@@ -156,8 +158,9 @@ fn caption(world: &dyn World) -> String {
         .into_iter()
         .filter_map(|(how, mean)| Some(filled(how, &[("mean", &mean?)])));
     let parts: Vec<String> = parts.collect();
-    match parts.is_empty() {
-        true => t!("No response yet.").into(),
-        false => t!("Mean response time: {parts}.", parts = list(&parts)),
+    if parts.is_empty() {
+        t!("No response yet.").into()
+    } else {
+        t!("Mean response time: {parts}.", parts = list(&parts))
     }
 }

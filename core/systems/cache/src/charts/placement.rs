@@ -40,7 +40,8 @@ struct Owners<'a> {
 
 impl Owners<'_> {
     fn of(&self, key: u32, failed: &[NodeId]) -> NodeId {
-        let (settings, is_up) = (&self.settings, |edge: NodeId| !failed.contains(&edge));
+        let settings = &self.settings;
+        let is_up = |edge: NodeId| !failed.contains(&edge);
         owner(settings.routing, &settings.points, self.edges, key, is_up)
     }
 
@@ -58,7 +59,8 @@ impl Owners<'_> {
 }
 
 fn plot(world: &dyn World) -> Plot {
-    let (membership, workload) = (&world.scenario().membership, &world.scenario().workload);
+    let membership = &world.scenario().membership;
+    let workload = &world.scenario().workload;
     let edges: Vec<NodeId> = membership.nodes_of(EDGES).map(NodeId).collect();
     let down = edges
         .iter()
@@ -101,7 +103,8 @@ fn plot(world: &dyn World) -> Plot {
         map.spots.push(Spot { head, at, state });
     }
     let names = Vec::from_iter(owners.failed.iter().map(|edge| membership.short(*edge)));
-    let (names, count) = (list(&names), owners.keys);
+    let names = list(&names);
+    let count = owners.keys;
     let moved = || (0..count).filter(|key| owners.moves(*key)).count();
     Plot {
         caption: match (sharded, all_up) {

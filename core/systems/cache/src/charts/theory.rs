@@ -44,7 +44,8 @@ fn popularity(keys: i64, power: f64) -> Vec<f64> {
 
 /// The prediction for a scenario, if it meets the assumptions.
 pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
-    let (args, membership) = (&scenario.workload, &scenario.membership);
+    let args = &scenario.workload;
+    let membership = &scenario.membership;
     let settings = settings(&scenario.settings, membership);
     let near = settings.routing == Routing::Near && membership.count(EDGES) > 0;
     if args.name("arrivals") != Some("poisson") || !near || !scenario.script.is_empty() {
@@ -87,14 +88,16 @@ pub(super) fn predict(scenario: &Scenario) -> Option<Prediction> {
     match (settings.lifetime(), settings.capacity) {
         (Some(_), Some(_)) => None,
         (Some(time), None) => {
-            let (time, way) = (time.ms(), one_way_delay(scenario)?);
+            let time = time.ms();
+            let way = one_way_delay(scenario)?;
             let hit = |get: f64, _: f64| (get * (time - 2.0 * way)).max(0.0) / (1.0 + get * time);
-            let stale = |get: f64, change: f64| match change > 0.0 {
-                true => {
+            let stale = |get: f64, change: f64| {
+                if change > 0.0 {
                     let fresh = get * (1.0 - libm::exp(-change * time)) / change;
                     (get * time - fresh) / (1.0 + get * time)
+                } else {
+                    0.0
                 }
-                false => 0.0,
             };
             Some(Prediction {
                 hit: Some(mean(&hit)),
@@ -124,7 +127,8 @@ pub(crate) fn che(keys: &[f64], capacity: f64) -> f64 {
             .map(|key| 1.0 - libm::exp(-key * time))
             .sum::<f64>()
     };
-    let (mut low, mut high) = (0.0, 1.0);
+    let mut low = 0.0;
+    let mut high = 1.0;
     while occupancy(high) < capacity {
         high *= 2.0;
     }

@@ -105,7 +105,8 @@ fn three_caches(scenario: &Scenario) -> Option<Scenario> {
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
-    let (requests, struck) = (Requests::of(world), Struck::of(world));
+    let requests = Requests::of(world);
+    let struck = Struck::of(world);
     let stale = consistency::stale(&consistency::of_run(world)).len();
     if struck.has_client() {
         return None;

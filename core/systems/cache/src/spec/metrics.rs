@@ -28,7 +28,9 @@ pub(crate) const ALL: &[&Metric] = &[
 
 /// The share of successful GETs with one of these outcomes.
 fn share(world: &dyn World, outcomes: &[How]) -> Option<f64> {
-    let (now, mut all, mut matching) = (world.now(), 0u64, 0u64);
+    let now = world.now();
+    let mut all = 0u64;
+    let mut matching = 0u64;
     for asked in issued_requests(world).filter(|asked| asked.op.read) {
         if let Some((_, result)) = asked.response.filter(|(at, _)| *at <= now) {
             all += 1;

@@ -24,15 +24,16 @@ declare!(
         .guarantee(|assumptions| {
             let settings = settings::read(&assumptions.settings, &assumptions.membership);
             let no_caches = assumptions.membership.count(EDGES) == 0;
-            match no_caches || settings.coherence == Coherence::Lease {
-                true => base_guarantee(assumptions),
-                false => Guarantee::Never(
+            if no_caches || settings.coherence == Coherence::Lease {
+                base_guarantee(assumptions)
+            } else {
+                Guarantee::Never(
                     t!(
                         "Without leases, a PUT is acknowledged while edge caches may still serve \
                          older versions."
                     )
                     .into(),
-                ),
+                )
             }
         })
         .checker(|scenario| {

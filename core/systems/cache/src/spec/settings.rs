@@ -94,9 +94,10 @@ impl Settings {
 
     /// The client's timeout. A PUT may also have to wait for a whole lease.
     pub(crate) fn client_timeout(&self, reads: bool) -> Span {
-        match !reads && self.coherence == Coherence::Lease {
-            true => self.timeout + self.lease,
-            false => self.timeout,
+        if !reads && self.coherence == Coherence::Lease {
+            self.timeout + self.lease
+        } else {
+            self.timeout
         }
     }
 }

@@ -23,7 +23,8 @@ pub(super) fn is_stale(run: &Run<'_>, get: &RequestRecord, result: u64) -> bool 
     let Cache::Origin(origin) = run.node(ORIGIN) else {
         return false;
     };
-    let (read, now) = (write_of(result), run.now());
+    let read = write_of(result);
+    let now = run.now();
     let times = |write| times(run.world.event_log(), write, now);
     let acknowledged = read.map(|write| times(write).and_then(|(_, ended)| ended));
     let newer = origin.versions(get.op.key).map(|object| object.write);
@@ -46,7 +47,8 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         _ => run.world.shared_title(nodes),
     };
     let mut last: Option<(Time, &RequestRecord, Option<u64>, u32)> = None;
-    let (mut open, mut oldest) = (0, None);
+    let mut open = 0;
+    let mut oldest = None;
     for &node in nodes {
         let Cache::Client(client) = run.node(node) else {
             continue;
@@ -68,13 +70,12 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
     let mut row = Row::value("–");
     if let Some((at, asked, result, version)) = last {
         row = last_result(run, asked, at, result);
-        card.tag = match asked.op.read && result.is_some() {
-            true => {
-                let write = result.and_then(write_of).unwrap_or_default();
-                let entry = versioned(run, asked.op.key, Object { version, write });
-                Text::from(t!("got {entry}", entry)).or(entry)
-            }
-            false => name(run, asked.op).into(),
+        card.tag = if asked.op.read && result.is_some() {
+            let write = result.and_then(write_of).unwrap_or_default();
+            let entry = versioned(run, asked.op.key, Object { version, write });
+            Text::from(t!("got {entry}", entry)).or(entry)
+        } else {
+            name(run, asked.op).into()
         };
     }
     card.rows = vec![row];
@@ -101,10 +102,12 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
 fn last_result(run: &Run<'_>, asked: &RequestRecord, at: Time, result: Option<u64>) -> Row {
     let stale = asked.op.read && result.is_some_and(|result| is_stale(run, asked, result));
     let stale = Text::from(if stale { t!("stale") } else { "" });
-    let ((word, tone), time) = (verdict(asked.op, result), duration(at.since(asked.at)));
-    let value = match run.membership().count(EDGES) == 0 && result.is_some() {
-        true => Text::from(time),
-        false => Text::from(format!("{word} · {time}")),
+    let (word, tone) = verdict(asked.op, result);
+    let time = duration(at.since(asked.at));
+    let value = if run.membership().count(EDGES) == 0 && result.is_some() {
+        Text::from(time)
+    } else {
+        Text::from(format!("{word} · {time}"))
     };
     Row::Value(value.toned(tone), stale.toned(Tone::Bad).observed())
 }

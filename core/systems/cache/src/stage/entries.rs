@@ -31,9 +31,10 @@ pub(super) fn keys(run: &Run<'_>) -> u32 {
 /// name.
 fn entry(run: &Run<'_>, key: u32, object: Object) -> Cell {
     let version = object.version;
-    let text = match version == 0 && keys(run) > FIXED_KEYS {
-        true => key_name(key).into(),
-        false => Text::from(versioned(run, key, object)).or(key_name(key)),
+    let text = if version == 0 && keys(run) > FIXED_KEYS {
+        key_name(key).into()
+    } else {
+        Text::from(versioned(run, key, object)).or(key_name(key))
     };
     let description = t!("key {key}, version {version}", key = key_name(key), version);
     Cell {
@@ -67,7 +68,8 @@ pub(super) fn origin(run: &Run<'_>, origin: &Origin) -> Card {
 }
 
 pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
-    let (settings, node_status) = (settings(run), run.world.node_status(node));
+    let settings = settings(run);
+    let node_status = run.world.node_status(node);
     let now = run.now().0 as i64 + node_status.ahead;
     let mut entries = Cells {
         levels: settings.lifetime().is_some(),
@@ -92,9 +94,10 @@ pub(super) fn edge(run: &Run<'_>, node: NodeId, edge: &Edge) -> Card {
         Some(span) => t!("TTL {time}", time = duration(span)),
         None => t!("no TTL").into(),
     };
-    let status = match node_status.up {
-        true => status(run, edge),
-        false => Text::default(),
+    let status = if node_status.up {
+        status(run, edge)
+    } else {
+        Text::default()
     };
     let mut card = run.card(node);
     card.rows = vec![Row::Cells(entries), Row::Line(lifetime.into(), status)];
@@ -168,7 +171,8 @@ fn cell(run: &Run<'_>, key: u32, cached: Option<&Entry>, fetched: bool, now: i64
 
 /// A cache's status line: its occupancy or, with few keys, its coalesced GETs or fetches.
 fn status(run: &Run<'_>, edge: &Edge) -> Text {
-    let (fetches, count) = (edge.fetches.len(), edge.entries.len());
+    let fetches = edge.fetches.len();
+    let count = edge.entries.len();
     let waiting: usize = edge.fetches.values().map(|fetch| fetch.waiters.len()).sum();
     let background = edge.fetches.values().filter(|fetch| fetch.background);
     let waiting = waiting + background.count();
@@ -213,7 +217,8 @@ pub(super) fn origin_principal(run: &Run<'_>, origin: &Origin) -> Principal {
 
 /// A cache's first entry or, with many keys, its occupancy.
 pub(super) fn edge_principal(run: &Run<'_>, node: NodeId, edge: &Edge) -> Principal {
-    let (keys, count) = (keys(run), edge.entries.len());
+    let keys = keys(run);
+    let count = edge.entries.len();
     if count == 0 && edge.fetches.is_empty() {
         return Principal::default();
     } else if keys > FIXED_KEYS {
@@ -226,10 +231,8 @@ pub(super) fn edge_principal(run: &Run<'_>, node: NodeId, edge: &Edge) -> Princi
     }
     let now = run.now().0 as i64 + run.world.node_status(node).ahead;
     let first = (0..keys).find_map(|key| {
-        let (cached, fetched) = (
-            edge.entries.get(key),
-            edge.fetches.values().any(|it| it.key == key),
-        );
+        let cached = edge.entries.get(key);
+        let fetched = edge.fetches.values().any(|it| it.key == key);
         let cell = cell(run, key, cached, fetched, now);
         match cell.fill {
             Fill::Empty => None,

@@ -38,11 +38,14 @@ struct Recent {
 }
 
 fn recent(run: &Run<'_>) -> Recent {
-    let (membership, now, mut sum) = (run.membership(), run.now(), Recent::default());
+    let membership = run.membership();
+    let now = run.now();
+    let mut sum = Recent::default();
     let ended = run.world.ended();
-    let each = match ended {
-        true => usize::MAX,
-        false => WINDOW.div_ceil(membership.clients().max(1).into()),
+    let each = if ended {
+        usize::MAX
+    } else {
+        WINDOW.div_ceil(membership.clients().max(1).into())
     };
     let searched = each.saturating_mul(SEARCHED);
     for node in (membership.servers()..membership.total()).map(NodeId) {
@@ -80,17 +83,19 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Recent {
         gets, hits, stale, ..
     } = recent;
-    let labels = match recent.partial {
-        true => [t!("recent hit ratio"), t!("recent GET latency")],
-        false => [t!("hit ratio"), t!("median GET latency")],
+    let labels = if recent.partial {
+        [t!("recent hit ratio"), t!("recent GET latency")]
+    } else {
+        [t!("hit ratio"), t!("median GET latency")]
     };
     let latencies = few_ascending(recent.latencies.into_iter());
     let median = latencies.get(latencies.len().saturating_sub(1) / 2);
     let median = median.map_or_else(|| "–".into(), |median| duration(Span(*median)));
     let stale = Text::from(stale.to_string()).bad_if(stale > 0).observed();
-    let counted = match recent.partial {
-        true => t!("last {gets}", gets),
-        false => gets.to_string(),
+    let counted = if recent.partial {
+        t!("last {gets}", gets)
+    } else {
+        gets.to_string()
     };
     let mut figures = vec![
         Figure::new(labels[0], percentage(hits, gets)),
@@ -158,7 +163,8 @@ fn title(run: &Run<'_>) -> Text {
 /// The alert for a crashed or unreachable origin. Edge cache failures need none, because clients
 /// fall back to the origin.
 fn alert(run: &Run<'_>) -> Option<Text> {
-    let (membership, origin) = (run.membership(), run.world.node_status(ORIGIN));
+    let membership = run.membership();
+    let origin = run.world.node_status(ORIGIN);
     let network = Connectivity::of(run.world);
     let reached = (1..membership.total()).any(|node| network.connected(ORIGIN, NodeId(node)));
     let full = match (origin.up, membership.count(EDGES)) {
@@ -168,9 +174,10 @@ fn alert(run: &Run<'_>) -> Option<Text> {
         (true, _) => t!("The origin is unreachable: only cached keys can be read"),
         (false, _) => t!("The origin is down: only cached keys can be read"),
     };
-    let short = match origin.up {
-        true => t!("Origin unreachable"),
-        false => t!("Origin down"),
+    let short = if origin.up {
+        t!("Origin unreachable")
+    } else {
+        t!("Origin down")
     };
     Some(Text::from(full).or(short).toned(Tone::Bad))
 }

@@ -45,7 +45,8 @@ fn ttl_hit_and_stale_ratios_match_the_closed_forms() {
     // The hit ratio is LT / (1 + LT), with a TTL of T = 2 s and L = 4.5 or 9 GETs per second.
     for (rate, reads) in [(5, 900), (10, 900)] {
         let world = poisson_run(0.0, reads, 2000, rate);
-        let (get, change) = (0.9 * rate as f64, 0.1 * rate as f64);
+        let get = 0.9 * rate as f64;
+        let change = 0.1 * rate as f64;
         let hit = get * 2.0 / (1.0 + get * 2.0);
         assert!((metric(&*world, "hit") - hit).abs() < 0.005, "{rate}");
         let fresh = get * (1.0 - libm::exp(-change * 2.0)) / change;
@@ -60,7 +61,9 @@ fn ttl_hit_and_stale_ratios_match_the_closed_forms() {
 
 #[test]
 fn coalesced_share_matches_the_closed_form() {
-    let (origin_delay, time, get) = (0.1, 2.0, 20.0);
+    let origin_delay = 0.1;
+    let time = 2.0;
+    let get = 20.0;
     let world = poisson_run(100.0, 1000, 2000, 20);
     let all = 1.0 + get * time;
     for (name, share) in [

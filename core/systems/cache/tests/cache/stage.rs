@@ -35,7 +35,8 @@ fn version(world: &dyn World, node: u16, key: u64) -> Option<u64> {
 #[test]
 fn entries_match_node_details_and_are_flagged_when_stale() {
     for preset in ["hit-miss-stale", "yesterdays-news", "lost-invalidation"] {
-        let (mut world, mut flagged) = (at(preset, 0), 0);
+        let mut world = at(preset, 0);
+        let mut flagged = 0;
         for ms in (100..5000).step_by(100) {
             advance(world.as_mut(), ms);
             let world = world.as_ref();
@@ -109,7 +110,8 @@ fn figures_of_a_long_run_are_recent_until_it_ends_and_hold_nothing_of_the_future
     let recent = figure(world.as_ref(), "recent hit ratio").replace(" %", "");
     assert!(recent.parse::<f64>().unwrap() < metric(world.as_ref(), "hit") * 100.0 - 15.0);
     let shown = |world: &dyn World| (world.visuals().headline(), card(world, 0), card(world, 6));
-    let (kept, before) = (world.save(), shown(world.as_ref()));
+    let kept = world.save();
+    let before = shown(world.as_ref());
     finish(world.as_mut());
     let whole = format!("{:.0} %", metric(world.as_ref(), "hit") * 100.0);
     assert_eq!(figure(world.as_ref(), "hit ratio"), whole);
@@ -161,7 +163,8 @@ fn a_client_that_is_stuck_shows_its_request_and_not_its_last_hit() {
 fn hit_miss_stale_shows_a_miss_a_hit_and_a_stale_read_within_ten_seconds() {
     let opening = Opening::of("cache");
     let mut world = at("hit-miss-stale", 0);
-    let (mut seen, mut own) = (String::new(), String::new());
+    let mut seen = String::new();
+    let mut own = String::new();
     for ms in (0..=opening.speed.unwrap() as u64 * 10).step_by(10) {
         advance(world.as_mut(), ms);
         for node in 0..7 {

@@ -33,11 +33,9 @@ impl Checker for FifoOrder {
         let place = (id.number() as usize).checked_sub(2);
         let earlier = place.and_then(|place| self.0.sent[id.origin().index()].get(place));
         if let Some(earlier) = earlier.filter(|it| !self.0.has(context.node, **it)) {
-            let (node, some, last) = (
-                context.membership.name(context.node),
-                id.name(),
-                earlier.name(),
-            );
+            let node = context.membership.name(context.node);
+            let some = id.name();
+            let last = earlier.name();
             let says = t!(
                 "{node} delivered {some} before {last}, an earlier message of the same sender",
                 node,
@@ -97,7 +95,8 @@ impl Checker for CausalOrder {
         let Some((stage @ (BROADCAST | DELIVERED), label)) = claimed(claim) else {
             return;
         };
-        let (node, id) = (context.node, Id::in_label(label));
+        let node = context.node;
+        let id = Id::in_label(label);
         let past = &mut self.pasts[node.index()];
         if stage == BROADCAST {
             self.depends_on[node.index()].push(past.len() as u32);
@@ -108,11 +107,9 @@ impl Checker for CausalOrder {
         self.ledger.deliver(node, id);
         if let Some(earlier) = self.missing(node, id) {
             let nodes = [node, id.origin()];
-            let ([node, by], some, last) = (
-                nodes.map(|node| context.membership.name(node)),
-                id.name(),
-                earlier.name(),
-            );
+            let [node, by] = nodes.map(|node| context.membership.name(node));
+            let some = id.name();
+            let last = earlier.name();
             let says = t!(
                 "{node} delivered {some} before {last}, which {by} knew when it broadcast {some}",
                 node,
@@ -155,10 +152,8 @@ impl TotalOrder {
     /// Records a delivery. On a conflict, returns another node and a message that the two nodes
     /// ordered differently relative to `id`.
     fn deliver(&mut self, node: usize, id: Id) -> Option<(NodeId, Id)> {
-        let (places, first) = (
-            &mut self.places[id.origin().index()],
-            (id.number() as usize - 1) * self.nodes,
-        );
+        let places = &mut self.places[id.origin().index()];
+        let first = (id.number() as usize - 1) * self.nodes;
         places.pad_to(first + self.nodes, &0);
         let own = places.get_mut(first + node).filter(|place| **place == 0)?;
         self.counts[node] += 1;
@@ -170,9 +165,10 @@ impl TotalOrder {
             }
             self.last_common[node * self.nodes + other] = (self.counts[node], id);
             let last = &mut self.last_common[other * self.nodes + node];
-            match last.0 > place {
-                true => conflict = conflict.or(Some((NodeId(other as u16), last.1))),
-                false => *last = (place, id),
+            if last.0 > place {
+                conflict = conflict.or(Some((NodeId(other as u16), last.1)));
+            } else {
+                *last = (place, id);
             }
         }
         conflict
@@ -190,11 +186,9 @@ impl Checker for TotalOrder {
             && let Some((other, earlier)) = self.deliver(context.node.index(), id)
         {
             let nodes = [context.node, other];
-            let ([node, by], some, last) = (
-                nodes.map(|node| context.membership.name(node)),
-                earlier.name(),
-                id.name(),
-            );
+            let [node, by] = nodes.map(|node| context.membership.name(node));
+            let some = earlier.name();
+            let last = id.name();
             let says = t!(
                 "{node} delivered {some} before {last}, but {by} delivered {last} before {some}",
                 node,

@@ -45,14 +45,16 @@ impl Integrity {
         if self.ledger.deliver(context.node, id) && was_broadcast {
             return;
         }
-        let (node, some) = (context.membership.name(context.node), id.name());
-        let says = match was_broadcast {
-            true => t!("{node} delivered {some} a second time", node, some),
-            false => t!(
+        let node = context.membership.name(context.node);
+        let some = id.name();
+        let says = if was_broadcast {
+            t!("{node} delivered {some} a second time", node, some)
+        } else {
+            t!(
                 "{node} delivered {some}, which was never broadcast",
                 node,
                 some
-            ),
+            )
         };
         (context.breaks).push(witness(context.now, &[context.node], &[&id.plain()], says));
     }
@@ -128,7 +130,8 @@ impl Completeness {
             .iter()
             .find(|node| !self.ledger.has(**node, id))?;
         let nodes = [lacking, by];
-        let ([node, by], some) = (nodes.map(|node| present.membership.name(node)), id.name());
+        let [node, by] = nodes.map(|node| present.membership.name(node));
+        let some = id.name();
         let says = match self.due {
             Due::DeliveredByCorrect | Due::DeliveredByAny => t!(
                 "{by} delivered message {some}, but {node} never did",

@@ -105,7 +105,8 @@ impl Checker for BoundedStaleness {
             return self.changes.on_claim(claim, context.now);
         };
         self.served = true;
-        let (key, now) = (key_in(label), context.now);
+        let key = key_in(label);
+        let now = context.now;
         let replaced = self.changes.overwritten_at(key, write_in(label));
         let Some((replaced, max_staleness)) = replaced.zip(self.max_staleness) else {
             return;

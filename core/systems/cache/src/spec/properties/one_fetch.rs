@@ -19,12 +19,13 @@ pub(super) const ONE_FETCH: Property = Property::builder(text!("one-fetch"))
     .source("Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1")
     .severity(3)
     .guarantee(|assumptions| {
-        match settings::read(&assumptions.settings, &assumptions.membership).coalesce {
-            true => Guarantee::Promised,
-            false => Guarantee::Never(
+        if settings::read(&assumptions.settings, &assumptions.membership).coalesce {
+            Guarantee::Promised
+        } else {
+            Guarantee::Never(
                 t!("Request coalescing is off: every cache miss causes its own origin fetch.")
                     .into(),
-            ),
+            )
         }
     })
     .claims(&[ClaimFilter::Reached])
