@@ -43,7 +43,8 @@ impl Node {
     pub(crate) fn on_leave(
         &mut self,
         from: Peer,
-        (predecessor, successors): (Option<Peer>, &[Peer]),
+        predecessor: Option<Peer>,
+        successors: &[Peer],
         keys: &[Id],
         out: &mut Out<Self>,
     ) {

@@ -9,7 +9,8 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, checker) = (violation.node(0)?, violation.world.checker::<Connected>()?);
+    let node = violation.node(0)?;
+    let checker = violation.world.checker::<Connected>()?;
     match violation.property {
         properties::name::CORRECT_LOOKUP => {
             let key = key_in(violation.cause_label()?.1);
@@ -38,12 +39,11 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
 
 /// A member's pointers, and those of the ideal ring. They are checked on the present state.
 fn wrong_pointer(violation: &Violation<'_>, checker: &Connected) -> Option<Facts> {
-    let (node, ring, membership) = (
-        violation.node(0)?,
-        &checker.ring,
-        &violation.world.scenario().membership,
-    );
-    let (id, pointers) = (ring.settings.peer(node).id, ring.pointers(node));
+    let node = violation.node(0)?;
+    let ring = &checker.ring;
+    let membership = &violation.world.scenario().membership;
+    let id = ring.settings.peer(node).id;
+    let pointers = ring.pointers(node);
     let ideal: Peers = ring
         .live
         .successors(id)

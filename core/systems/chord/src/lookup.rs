@@ -39,9 +39,10 @@ impl Node {
             owner: None,
             stored: false,
         });
-        match self.is_member() {
-            true => self.start_lookup(key, purpose, self.me, out),
-            false => out.because(rules::LOOKUP_FAILED, label(key, None)),
+        if self.is_member() {
+            self.start_lookup(key, purpose, self.me, out)
+        } else {
+            out.because(rules::LOOKUP_FAILED, label(key, None))
         }
     }
 
@@ -228,7 +229,8 @@ impl Node {
         &mut self,
         owner: Peer,
         request: Request,
-        (successors, stored): (&[Peer], bool),
+        successors: &[Peer],
+        stored: bool,
         forwarders: &[Peer],
         out: &mut Out<Self>,
     ) {

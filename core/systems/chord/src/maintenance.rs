@@ -94,7 +94,8 @@ impl Node {
 
     fn query(&mut self, peer: Peer, out: &mut Out<Self>) {
         debug_assert!(self.stabilization.is_none(), "one query at a time");
-        let (serial, to_successor) = (self.next_serial(), peer == self.successors[0]);
+        let serial = self.next_serial();
+        let to_successor = peer == self.successors[0];
         self.stabilization = Some(Stabilization {
             serial,
             to_successor,

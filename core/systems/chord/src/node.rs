@@ -92,7 +92,8 @@ impl Protocol for Node {
     fn new(context: NodeContext<Rc<Settings>>) -> Self {
         let settings = Rc::clone(&context.settings);
         let mut node = Self::outside(context);
-        let (me, circle) = (node.me, &settings.initial);
+        let me = node.me;
+        let circle = &settings.initial;
         if circle.owner(me.id) == Some(me) {
             node.status = Status::Member;
             node.successors = circle.successors(me.id).take(settings.successors).collect();
@@ -246,9 +247,10 @@ impl Node {
 
     /// Sends a message. One to the node itself is handled at once, so call this last.
     pub(crate) fn call(&mut self, to: Peer, msg: Msg, out: &mut Out<Self>) {
-        match to == self.me {
-            true => self.receive(to, &msg, out),
-            false => out.send(to.node, msg),
+        if to == self.me {
+            self.receive(to, &msg, out)
+        } else {
+            out.send(to.node, msg)
         }
     }
 
@@ -264,7 +266,7 @@ impl Node {
                 successors,
                 stored,
                 path,
-            } => self.on_found(from, *request, (successors, *stored), path, out),
+            } => self.on_found(from, *request, successors, *stored, path, out),
             _ if !self.is_member() => {}
             Msg::Find {
                 request,
@@ -293,7 +295,7 @@ impl Node {
                 predecessor,
                 successors,
                 keys,
-            } => self.on_leave(from, (*predecessor, successors), keys, out),
+            } => self.on_leave(from, *predecessor, successors, keys, out),
         }
     }
 

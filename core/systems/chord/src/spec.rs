@@ -63,7 +63,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("chord")
     .illustration(Some(illustrate))
     .value_name(message::node_in)
     .mark(|stage, label| {
-        let (key, node) = (message::key_in(label), message::node_in(label.digest));
+        let key = message::key_in(label);
+        let node = message::node_in(label.digest);
         Some(match stage {
             ANSWERED => format!("K{key}: {}", node?),
             JOINED | NEW_SUCCESSOR => t!("successor {node}", node = node?),

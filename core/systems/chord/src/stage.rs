@@ -118,7 +118,8 @@ fn key_names<'a>(keys: impl Iterator<Item = &'a Id>, count: usize) -> String {
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     let row = |label: &str, value: String| {
         let value = if value.is_empty() {
             "–".into()

@@ -81,9 +81,10 @@ impl ClockNode {
         let round = self.request_sent.take().unwrap_or_default();
         self.last_round = std::mem::take(&mut self.round);
         for &(node, ahead) in &self.last_round {
-            let by = match self.context.flawed(flaw::SAME_FOR_ALL) {
-                true => goal,
-                false => goal - ahead,
+            let by = if self.context.flawed(flaw::SAME_FOR_ALL) {
+                goal
+            } else {
+                goal - ahead
             };
             out.send(node, Msg::Adjust { round, by });
         }

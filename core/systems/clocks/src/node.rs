@@ -261,7 +261,8 @@ impl ClockNode {
         moment: &Moment,
         out: &mut Out<Self>,
     ) {
-        let (before, slewing) = (self.reading(moment), self.slew_remaining > 0);
+        let before = self.reading(moment);
+        let slewing = self.slew_remaining > 0;
         self.estimate = Some(moment.local() + offset);
         (self.slew_remaining, self.error_bound) = (0, within);
         if offset < self.offset

@@ -116,15 +116,18 @@ impl ClockNode {
 
     /// Computes offset and delay from a reply, assuming that both directions take equally long.
     fn record_sample(&mut self, reply: Reply, moment: &Moment, out: &mut Out<Self>) {
-        let (sent, (received, transmitted), now) = (reply.sent, reply.server, moment.local());
+        let sent = reply.sent;
+        let (received, transmitted) = reply.server;
+        let now = moment.local();
         let ntp = self.context.settings.mode == Mode::Ntp;
         let (offset, delay) = if ntp {
             // NTP excludes the server's processing time from the delay [7].
             let both = (received - sent) + (transmitted - now);
             let delay = (now - sent) - (transmitted - received);
-            match self.context.flawed(flaw::TAKES_DELAY) {
-                true => (delay, delay),
-                false => (both.div_euclid(2), delay),
+            if self.context.flawed(flaw::TAKES_DELAY) {
+                (delay, delay)
+            } else {
+                (both.div_euclid(2), delay)
             }
         } else {
             (transmitted + (now - sent).div_euclid(2) - now, now - sent)
@@ -139,9 +142,10 @@ impl ClockNode {
             delay: delay.max(0),
             used: false,
         });
-        match ntp {
-            true => self.sync_to_majority(moment, out),
-            false => self.sync_to_fastest(moment, out),
+        if ntp {
+            self.sync_to_majority(moment, out)
+        } else {
+            self.sync_to_fastest(moment, out)
         }
     }
 
@@ -196,10 +200,8 @@ impl ClockNode {
                 (closed && self.last_round.is_empty()).then_some(SyncFailure::NoReply)
             }
             Mode::Ntp => {
-                let (replied, all) = (
-                    self.candidates().len(),
-                    self.context.membership.count(SERVERS).into(),
-                );
+                let replied = self.candidates().len();
+                let all = self.context.membership.count(SERVERS).into();
                 let failed = (waited || replied == all) && self.select(now).is_none();
                 failed.then_some(match replied {
                     0 => SyncFailure::NoReply,

@@ -158,9 +158,10 @@ fn headline(run: &Run<'_>) -> Headline {
         Figure::new(label, Text::from(duration(value)).bad_if(bad).observed())
     };
     let ended = run.world.ended();
-    let labels = match ended {
-        true => [t!("final skew"), t!("final offset")],
-        false => [t!("largest skew"), t!("largest offset")],
+    let labels = if ended {
+        [t!("final skew"), t!("final offset")]
+    } else {
+        [t!("largest skew"), t!("largest offset")]
     };
     let mut figures = vec![
         figure(labels[0], skew, skew_exceeded),
@@ -220,7 +221,8 @@ fn failing(run: &Run<'_>) -> Option<Text> {
 
 /// Why a correct node reaches no source of time, while one does not.
 fn unreachable(run: &Run<'_>) -> Option<Text> {
-    let (world, mode) = (run.world, settings(run).mode);
+    let world = run.world;
+    let mode = settings(run).mode;
     let live = |nodes: Range<u16>| nodes.map(NodeId).filter(|node| world.node_status(*node).up);
     let exchanges = |a, b| {
         let silent = world.node_status(a).silent || world.node_status(b).silent;

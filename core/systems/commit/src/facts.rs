@@ -9,7 +9,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let node = violation.node(0)?;
     Some(match violation.property {
         properties::name::STABILITY => {
-            let (first, second) = (t(violation.value(0)?), t(violation.value(1)?));
+            let first = t(violation.value(0)?);
+            let second = t(violation.value(1)?);
             fact(node, first).but(fact(node, t!("then {value}", value = second)).or(second))
         }
         properties::name::VALIDITY => {

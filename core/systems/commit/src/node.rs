@@ -225,9 +225,10 @@ impl Node {
     fn recover(&mut self, out: &mut Out<Self>) {
         if self.phase == Phase::Working {
             because(rules::RECOVER, out);
-            match self.is_coordinator() {
-                true => self.decide(Phase::Aborted, out),
-                false => self.enter(Phase::Aborted, out),
+            if self.is_coordinator() {
+                self.decide(Phase::Aborted, out)
+            } else {
+                self.enter(Phase::Aborted, out)
             }
         } else if self.phase.is_in_doubt() {
             out.claim(reached(self.phase.stage(), Label::default()));
@@ -245,9 +246,10 @@ impl Node {
             (Msg::Prepare, _) => self.vote(out),
             (Msg::VoteYes, Some(Timer::Votes)) if self.completes(sender) => {
                 because(rules::ALL_YES, out);
-                match self.context.settings.three_phases {
-                    true => self.precommit(PARTICIPANTS, self.participants(), out),
-                    false => self.decide(Phase::Committed, out),
+                if self.context.settings.three_phases {
+                    self.precommit(PARTICIPANTS, self.participants(), out)
+                } else {
+                    self.decide(Phase::Committed, out)
                 }
             }
             (Msg::VoteNo, Some(Timer::Votes)) => {

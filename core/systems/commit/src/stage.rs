@@ -67,16 +67,18 @@ fn participants<'a>(run: &Run<'a>) -> impl Iterator<Item = (NodeId, &'a Node)> +
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let title = match run.node(COORDINATOR).context.settings.three_phases {
-        true => Text::from(t!("Three-phase commit")).or("3PC"),
-        false => Text::from(t!("Two-phase commit")).or("2PC"),
+    let title = if run.node(COORDINATOR).context.settings.three_phases {
+        Text::from(t!("Three-phase commit")).or("3PC")
+    } else {
+        Text::from(t!("Two-phase commit")).or("2PC")
     };
     let count = |phase| {
         participants(run)
             .filter(|(_, it)| it.phase == phase)
             .count()
     };
-    let (committed, aborted) = (count(Phase::Committed), count(Phase::Aborted));
+    let committed = count(Phase::Committed);
+    let aborted = count(Phase::Aborted);
     let is_split = committed > 0 && aborted > 0;
     let waits =
         |(id, node): &(NodeId, &Node)| node.phase.is_in_doubt() && run.world.node_status(*id).up;
@@ -105,7 +107,8 @@ fn headline(run: &Run<'_>) -> Headline {
 
 /// Why the first participant in doubt cannot learn the decision, if it cannot.
 fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
-    let (first, links) = (*in_doubt.first()?, Connectivity::of(run.world));
+    let first = *in_doubt.first()?;
+    let links = Connectivity::of(run.world);
     let settings = &run.node(first).context.settings;
     let helps = |(id, peer): (NodeId, &Node)| {
         let knows = settings.cooperative && !peer.phase.is_in_doubt();
@@ -113,7 +116,8 @@ fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
     };
     let flights = run.world.in_flight_by_kind();
     let is_coming = flights[Msg::Commit.kind()] + flights[Msg::Abort.kind()] > 0;
-    let (coordinator, reaches) = (run.node(COORDINATOR), links.connected(first, COORDINATOR));
+    let coordinator = run.node(COORDINATOR);
+    let reaches = links.connected(first, COORDINATOR);
     let reaches_all = || participants(run).all(|(id, _)| links.connected(id, COORDINATOR));
     let is_stuck =
         coordinator.phase.is_in_doubt() && !coordinator.is_collecting() && !reaches_all();
@@ -123,15 +127,17 @@ fn blocked(run: &Run<'_>, in_doubt: &[NodeId]) -> Option<Text> {
         let why = t!("The coordinator is in doubt too, and cannot reach every participant");
         return Some(Text::from(why).or(t!("Blocked in doubt")));
     }
-    let why = match run.world.node_status(COORDINATOR).up {
-        true => t!("Participants are blocked, because the coordinator is unreachable"),
-        false => t!("Participants are blocked, because the coordinator is down"),
+    let why = if run.world.node_status(COORDINATOR).up {
+        t!("Participants are blocked, because the coordinator is unreachable")
+    } else {
+        t!("Participants are blocked, because the coordinator is down")
     };
     Some(Text::from(why).or(t!("Blocked in doubt")))
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     let is_backup = !node.is_coordinator() && node.is_collecting();
     card.central = node.is_coordinator() || is_backup;
     if is_backup {
@@ -195,7 +201,9 @@ fn log(node: &Node) -> Row {
 /// A row showing how many of the required replies a coordinator or its backup has received.
 fn tally(node: &Node) -> Row {
     let counted = node.tally.as_ref().map(|tally| {
-        let (kind, held, needed) = (tally.reply.kind(), tally.heard.count(), tally.needed);
+        let kind = tally.reply.kind();
+        let held = tally.heard.count();
+        let needed = tally.needed;
         let text = t!(
             "{title} {held} of {needed}",
             title = KINDS[kind].title,

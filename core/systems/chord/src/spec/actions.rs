@@ -49,15 +49,16 @@ pub(crate) const JOIN: Fault = LOOKUP
             .default_value(DefaultValue::Nothing),
     ])
     .validator(|args| {
-        match args
+        if args
             .fixed_node("via")
             .is_some_and(|via| args.fixed_node("node") == Some(via))
         {
-            true => Err(ValidationError::new(
+            Err(ValidationError::new(
                 "via",
                 t!("must not be the node that joins"),
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     });
 

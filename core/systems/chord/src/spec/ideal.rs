@@ -38,7 +38,8 @@ impl IdealRing {
     }
 
     fn wrong_pointer(&self, peer: Peer, context: &EvaluationContext<'_>) -> Option<Witness> {
-        let (live, pointers) = (&self.ring.live, self.ring.pointers(peer.node));
+        let live = &self.ring.live;
+        let pointers = self.ring.pointers(peer.node);
         let successors: Peers = live
             .successors(peer.id)
             .take(self.ring.settings.successors)
@@ -121,12 +122,13 @@ impl Checker for IdealRing {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        Some(match self.ring.settings.period == Span::ZERO {
-            true => t!("Periodic stabilization is off.").into(),
-            false => t!(
+        Some(if self.ring.settings.period == Span::ZERO {
+            t!("Periodic stabilization is off.").into()
+        } else {
+            t!(
                 "It is checked at the end of the run. Stabilization may take {span} after the last join or fault.",
                 span = self.bound.to_string()
-            ),
+            )
         })
     }
 }

@@ -31,9 +31,10 @@ pub(crate) const ALL: &[&Metric] = &[
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] =
     &[ClosedForm::new("mean_hops", mean_hops).written(|scenario| {
-        match scenario.settings.flag(settings::FINGERS.name) {
-            true => "(log₂ n)/2 + 1",
-            false => "(n + 1)/2",
+        if scenario.settings.flag(settings::FINGERS.name) {
+            "(log₂ n)/2 + 1"
+        } else {
+            "(n + 1)/2"
         }
     })];
 
@@ -41,8 +42,11 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] =
 fn mean_hops(scenario: &Scenario) -> Option<f64> {
     let settings = Settings::of(scenario);
     let members = settings.initial.members().len() as f64;
-    (scenario.script.is_empty() && settings.lookups > 0).then(|| match settings.uses_fingers {
-        true => libm::log2(members) / 2.0 + 1.0,
-        false => (members + 1.0) / 2.0,
+    (scenario.script.is_empty() && settings.lookups > 0).then(|| {
+        if settings.uses_fingers {
+            libm::log2(members) / 2.0 + 1.0
+        } else {
+            (members + 1.0) / 2.0
+        }
     })
 }

@@ -81,7 +81,8 @@ pub(crate) fn amend_assumptions(world: &dyn World, faults: &mut FaultAssumptions
 }
 
 fn ring_guarantee(faults: &FaultAssumptions) -> Guarantee {
-    let (args, nodes) = (&faults.settings, faults.membership.total());
+    let args = &faults.settings;
+    let nodes = faults.membership.total();
     let timeout = args.span(settings::TIMEOUT_MS.name).unwrap_or(Span::ZERO);
     if faults
         .max_latency

@@ -140,9 +140,11 @@ impl Ring {
 
     /// The cycles that first live successors form.
     pub(crate) fn cycles(&self) -> Vec<Vec<Peer>> {
-        let (mut cycles, mut visited) = (Vec::new(), vec![false; self.pointers.len()]);
+        let mut cycles = Vec::new();
+        let mut visited = vec![false; self.pointers.len()];
         for start in self.live.members() {
-            let (mut walk, mut next) = (Vec::new(), Some(*start));
+            let mut walk = Vec::new();
+            let mut next = Some(*start);
             while let Some(peer) = next.filter(|it| !visited[it.node.index()]) {
                 visited[peer.node.index()] = true;
                 walk.push(peer);

@@ -171,7 +171,8 @@ impl Settings {
 
     /// Forms the initial ring. Unless identifiers are given, it draws them, ascending by node number.
     pub(crate) fn place_nodes(&mut self, seed: u64) {
-        let (rng, mut draws) = (Rng::new(seed, Stream::Nodes), 0);
+        let rng = Rng::new(seed, Stream::Nodes);
+        let mut draws = 0;
         debug_assert!(
             u32::from(self.nodes) <= self.size(),
             "the circle has room for all nodes"
@@ -265,7 +266,8 @@ pub(crate) fn node_names(args: &Args, nodes: u16, seed: u64) -> Vec<String> {
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = membership.total();
-    let (bits, members) = (bits(args, count), initial_members(args, count));
+    let bits = bits(args, count);
+    let members = initial_members(args, count);
     let refuse = |name, message: &str| Err(ValidationError::new(name, message));
     if u32::from(count) > 1 << bits {
         return refuse(

@@ -36,7 +36,8 @@ pub(crate) fn illustrate(world: &dyn World, selected: Option<NodeId>) -> Illustr
     picture
         .shapes
         .push(Shape::Scale(ring.settings.size().min(MAX_TICKS)));
-    let (count, size) = (ring.live.members().len(), ring.settings.size());
+    let count = ring.live.members().len();
+    let size = ring.settings.size();
     picture.description.push(
         Text::from(t!(
             "A circle of {size} identifiers has {count:# live member|# live members}.",
@@ -160,7 +161,9 @@ impl CircleView<'_> {
     }
 
     fn finger_table(&self, state: Option<&Node>, trail: Option<&Trail>) -> Panel {
-        let (mut title, mut rows, mut highlighted) = (Text::default(), Vec::new(), None);
+        let mut title = Text::default();
+        let mut rows = Vec::new();
+        let mut highlighted = None;
         if let Some(Node { me, fingers, .. }) = state {
             title = Text::from(t!("Fingers of {node}", node = self.name(*me))).or(self.name(*me));
             for (index, finger) in (0..).zip(fingers) {
@@ -169,9 +172,12 @@ impl CircleView<'_> {
                 rows.push([sum.or(start.to_string()), self.name(*finger).into()]);
             }
             let hop = trail.and_then(|trail| trail.path.windows(2).find(|hop| hop[0] == *me));
-            highlighted = hop.and_then(|hop| match fingers[0] == hop[1] {
-                true => Some(0),
-                false => fingers.iter().rposition(|finger| *finger == hop[1]),
+            highlighted = hop.and_then(|hop| {
+                if fingers[0] == hop[1] {
+                    Some(0)
+                } else {
+                    fingers.iter().rposition(|finger| *finger == hop[1])
+                }
             });
         }
         let headings = [t(text!("finger" | "start")).into(), t!("node").into()];
@@ -184,7 +190,8 @@ impl CircleView<'_> {
     }
 
     fn draw_lookup(&self, trail: &Trail, picture: &mut Illustration) {
-        let (key, origin) = (trail.request.key, trail.request.origin.node);
+        let key = trail.request.key;
+        let origin = trail.request.origin.node;
         picture
             .shapes
             .push(Shape::Point(self.angle(key), format!("K{key}").into()));
@@ -200,16 +207,18 @@ impl CircleView<'_> {
                 .push(Shape::LabelledArrow(arrow, number.to_string()));
         }
         let disc = &mut picture.discs[origin.index()];
-        (disc.shade, disc.caption) = match trail.has_ended && trail.owner.is_none() {
-            true => (Tone::Warn, t!("lookup failed").into()),
-            false => (Tone::Active, format!("lookup({key})").into()),
+        (disc.shade, disc.caption) = if trail.has_ended && trail.owner.is_none() {
+            (Tone::Warn, t!("lookup failed").into())
+        } else {
+            (Tone::Active, format!("lookup({key})").into())
         };
         if let Some(owner) = trail.owner {
             let disc = &mut picture.discs[owner.node.index()];
             disc.shade = Tone::Active;
-            disc.caption = match trail.is_wrong {
-                true => Text::from(t!("wrong owner")).toned(Tone::Bad),
-                false => Text::from(t!("owner")).toned(Tone::Good),
+            disc.caption = if trail.is_wrong {
+                Text::from(t!("wrong owner")).toned(Tone::Bad)
+            } else {
+                Text::from(t!("owner")).toned(Tone::Good)
             };
             disc.caption.observed = trail.is_wrong;
         }

@@ -9,9 +9,11 @@ use quorumscope_testkit::sample;
 /// Joins, crashes, restarts and lookups in quick succession, and then time to stabilize.
 fn churn(seed: u64) -> Value {
     let mut rng = SimpleRng(seed);
-    let (successors, outside) = (1 + rng.below(3), rng.below(5));
+    let successors = 1 + rng.below(3);
+    let outside = rng.below(5);
     let members = successors + 1 + rng.below(5);
-    let (nodes, window) = (members + outside, rng.pick(&[100, 400, 1500]));
+    let nodes = members + outside;
+    let window = rng.pick(&[100, 400, 1500]);
     let mut script = Vec::new();
     for node in members..nodes {
         script.push(json!({ "at_ms": rng.below(window), "do": "join", "node": node, "via": rng.below(node) }));
@@ -68,7 +70,8 @@ fn guarantees_hold_in_a_soak() {
 #[test]
 fn departures_and_returns_under_churn_violate_no_guarantee() {
     for seed in 0..60 {
-        let (mut document, mut rng) = (churn(seed), SimpleRng(!seed));
+        let mut document = churn(seed);
+        let mut rng = SimpleRng(!seed);
         let nodes = document["nodes"].as_u64().expect("a count");
         let script = document["script"].as_array_mut().expect("a script");
         script.extend(

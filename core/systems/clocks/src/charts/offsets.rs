@@ -127,7 +127,9 @@ fn plot(world: &dyn World) -> Plot {
 }
 
 fn curve(world: &dyn World, node: &ClockNode, style: Look) -> Curve {
-    let (id, settings, offsets) = (node.context.id(), &node.context.settings, &node.offsets);
+    let id = node.context.id();
+    let settings = &node.context.settings;
+    let offsets = &node.offsets;
     let period = settings.period;
     let is_settled = matches!(settings.mode, Mode::Cristian | Mode::Ntp)
         && !node.is_server()

@@ -42,14 +42,15 @@ declare!(
         )
         .source(MONOTONIC_SOURCE)
         .severity(5)
-        .guarantee(
-            |assumptions| match settings::read(&assumptions.settings).slew {
-                true => Guarantee::Promised,
-                false => Guarantee::Never(
+        .guarantee(|assumptions| {
+            if settings::read(&assumptions.settings).slew {
+                Guarantee::Promised
+            } else {
+                Guarantee::Never(
                     t!("Without slewing, a clock that is ahead is stepped back.").into(),
-                ),
-            },
-        )
+                )
+            }
+        })
         .claims(&[ClaimFilter::SetClock])
         .checker(|scenario| Box::new(Monotonic(settings::read(&scenario.settings).into())))
         .violation(text!("Clock set back"));
@@ -191,7 +192,8 @@ impl Checker for BoundedSkew {
         let (Claim::SetClock { after, .. }, Some(bound)) = (claim, self.max_skew) else {
             return;
         };
-        let (now, error) = (context.now, after - context.now.0 as i64);
+        let now = context.now;
+        let error = after - context.now.0 as i64;
         self.last[context.node.index()] = Some((now, error));
         let others = (0..).map(NodeId).zip(&self.last);
         let same_round = others.filter_map(|(node, set)| {

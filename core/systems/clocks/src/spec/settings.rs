@@ -202,7 +202,8 @@ fn round_trips(text: &str) -> Option<Vec<Span>> {
 /// Reads `10:54`, `10:54:28` or `10:54:28.285`.
 fn time_of_day(text: &str) -> Option<Span> {
     let mut parts = text.trim().splitn(3, ':');
-    let (hours, minutes) = (digits(parts.next()?)?, digits(parts.next()?)?);
+    let hours = digits(parts.next()?)?;
+    let minutes = digits(parts.next()?)?;
     let ms = parts.next().map_or(Some(0), thousandths)?;
     (hours < 24 && minutes < 60 && ms < 60_000)
         .then(|| Span::from_ms((hours * 60 + minutes) * 60_000 + ms))

@@ -52,7 +52,8 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
 /// so all dials keep one scale.
 fn usual_offset(run: &Run<'_>) -> f64 {
     const LEAST: Span = Span::from_ms(60);
-    let (scenario, settings) = (run.world.scenario(), settings(run));
+    let scenario = run.world.scenario();
+    let settings = settings(run);
     let delay = scenario.max_delay().unwrap_or_default();
     let (initial, drifts_for) = match settings.mode {
         Mode::None => (settings.spread.0, scenario.until.0.min(60_000_000)),
@@ -89,14 +90,16 @@ fn last_sync(node: &ClockNode) -> Text {
 /// The clock dial, drawn relative to the node's own reading, which the hand marks. True time lies
 /// within the wedge around the hand if and only if the error bound holds.
 fn dial(run: &Run<'_>, id: NodeId) -> Row {
-    let (offset, up) = (offset(run, id), run.world.node_status(id).up);
+    let offset = offset(run, id);
+    let up = run.world.node_status(id).up;
     let note = match offset {
         0 => Text::from(t!("on time")).toned(Tone::Good),
         _ => {
             let by = duration(Span(offset.unsigned_abs()));
-            let words = match offset < 0 {
-                true => t!("{by} behind", by),
-                false => t!("{by} ahead", by),
+            let words = if offset < 0 {
+                t!("{by} behind", by)
+            } else {
+                t!("{by} ahead", by)
             };
             let text = Text::from(words).or(signed(offset));
             text.bad_if(out_of_bounds(run, id))
@@ -108,9 +111,10 @@ fn dial(run: &Run<'_>, id: NodeId) -> Row {
         hand: 0.0,
         truth: Some(angle(-offset, usual)),
         bound: bound.map(|bound| angle(bound.0 as i64, usual)),
-        reading: match up {
-            true => time_of_day(run, run.now().0 as i64 + offset),
-            false => "–".into(),
+        reading: if up {
+            time_of_day(run, run.now().0 as i64 + offset)
+        } else {
+            "–".into()
         },
         note: note.observed(),
     })
@@ -125,7 +129,8 @@ fn estimate(run: &Run<'_>, node: &ClockNode) -> Text {
 }
 
 fn status(run: &Run<'_>, id: NodeId) -> Text {
-    let (node, up) = (run.node(id), run.world.node_status(id).up);
+    let node = run.node(id);
+    let up = run.world.node_status(id).up;
     let answered = |sent| node.samples.iter().any(|sample| sample.sent == sent);
     if !up {
         Text::default()
@@ -174,10 +179,12 @@ fn samples(node: &ClockNode) -> Row {
         let best = node.best_of(server);
         for sample in own().filter(|one| !several || Some(*one) == best) {
             let delay = Span(sample.delay.unsigned_abs());
-            let (time, server) = (duration(delay), membership.short(server));
-            let (fill, description) = match Some(sample) == best {
-                true => (Fill::Solid, t!("{server}: {time}, selected", server, time)),
-                false => (Fill::Tentative, format!("{server}: {time}")),
+            let time = duration(delay);
+            let server = membership.short(server);
+            let (fill, description) = if Some(sample) == best {
+                (Fill::Solid, t!("{server}: {time}, selected", server, time))
+            } else {
+                (Fill::Tentative, format!("{server}: {time}"))
             };
             let ms = ((delay.0 + 500) / 1000).to_string();
             cells.push(Cell {
@@ -209,12 +216,11 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
             Some((_, ahead)) => {
                 let by = signed(*ahead);
                 let text = by.trim_end_matches(" ms").replace(' ', "");
-                match open || counted.contains(ahead) {
-                    true => Cell::new(text, Hue::SKY, Fill::Solid, format!("{name}: {by}")),
-                    false => {
-                        let description = t!("{name}: {by}, outlier", name, by);
-                        Cell::new(text, Hue::RED, Fill::Tentative, description)
-                    }
+                if open || counted.contains(ahead) {
+                    Cell::new(text, Hue::SKY, Fill::Solid, format!("{name}: {by}"))
+                } else {
+                    let description = t!("{name}: {by}, outlier", name, by);
+                    Cell::new(text, Hue::RED, Fill::Tentative, description)
                 }
             }
         };
@@ -239,7 +245,8 @@ fn poll(run: &Run<'_>, node: &ClockNode) -> [Row; 2] {
 
 /// The present drift rate of a clock; `None` if the scenario never makes it drift.
 fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
-    let (begun, mut total) = (run.world.begun_actions(), None);
+    let begun = run.world.begun_actions();
+    let mut total = None;
     for (index, action) in run.world.scenario().script.iter().enumerate() {
         if action.fault.name == names::DRIFT && action.args.node("node") == Some(id) {
             let active = begun
@@ -250,7 +257,8 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
         }
     }
     let ppm: i64 = total?;
-    let (sign, size) = (if ppm < 0 { "−" } else { "+" }, ppm.unsigned_abs());
+    let sign = if ppm < 0 { "−" } else { "+" };
+    let size = ppm.unsigned_abs();
     let rate = match size {
         0 => return Some(Text::default()),
         1..1000 => format!("{sign}{size} ppm"),
@@ -262,10 +270,8 @@ fn drift(run: &Run<'_>, id: NodeId) -> Option<Text> {
 
 /// A clock's offset from true time.
 pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let (mut principal, offset) = (
-        Principal::of_row(dial(run, node)),
-        signed(offset(run, node)),
-    );
+    let mut principal = Principal::of_row(dial(run, node));
+    let offset = signed(offset(run, node));
     (principal.text.short, principal.text.full) = (offset.replace(' ', ""), offset);
     principal
 }

@@ -9,7 +9,8 @@ use quorumscope_engine::t;
 /// The skew, and the largest offset.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let offsets = || (0..run.membership().total()).map(|node| offset(run, NodeId(node)));
-    let (min, max) = (offsets().min()?, offsets().max()?);
+    let min = offsets().min()?;
+    let max = offsets().max()?;
     Some(t!(
         "The clocks are {skew} apart, and at most {error} from true time",
         skew = duration(Span(max.abs_diff(min))),

@@ -13,7 +13,8 @@ fn ms(micros: i64) -> f64 {
 }
 
 pub(super) fn state(run: &Run<'_>, id: NodeId) -> Value {
-    let (node, offset) = (run.node(id), offset(run, id));
+    let node = run.node(id);
+    let offset = offset(run, id);
     let time_of_day = |reading| {
         let (minutes, seconds) = clock_face(run, reading, ".");
         minutes + &seconds

@@ -64,7 +64,8 @@ fn slewing_corrects_at_500_ppm() {
             1,
         )
     };
-    let (early, late) = (after(50_000), after(150_000));
+    let early = after(50_000);
+    let late = after(150_000);
     assert!((early - late - 50.0).abs() < 1.0, "{early} to {late}");
     assert!(after(260_000).abs() < 0.1);
 }

@@ -129,10 +129,8 @@ fn ntp_marks_the_sample_that_gives_the_error_bound() {
 
 #[test]
 fn the_berkeley_coordinator_shows_the_outlier_and_the_average_that_it_applies() {
-    let (before, after) = (
-        preset_at("one-false-clock", 499),
-        preset_at("one-false-clock", 510),
-    );
+    let before = preset_at("one-false-clock", 499);
+    let after = preset_at("one-false-clock", 510);
     let moved = offsets(&*after)[0] - offsets(&*before)[0];
     let spoken = card(&*after, 0).spoken();
     assert_eq!(spoken.matches("outlier").count(), 1);
@@ -227,7 +225,8 @@ fn the_curve_of_a_slow_clock_is_a_sawtooth_through_its_true_offsets() {
     assert_eq!(jumps.count(), 4, "{points:?}");
     for ms in (300..5500).step_by(400) {
         let next = points.partition_point(|point| point.0 < ms as f64);
-        let (from, to) = (points[next - 1], points[next]);
+        let from = points[next - 1];
+        let to = points[next];
         let drawn = from.1 + (to.1 - from.1) * (ms as f64 - from.0) / (to.0 - from.0);
         let measured = offsets(&*preset_at("drift-and-resync", ms))[3] as f64 / 1000.0;
         assert!(

@@ -41,11 +41,12 @@ fn timeouts_fit(faults: &FaultAssumptions) -> Guarantee {
         suffices(own.timeout, Span::ZERO, 2, delay)
             && suffices(own.doubt, Span::ZERO, delays, delay)
     };
-    match faults.max_latency.is_some_and(fits) {
-        true => intact_logs(faults),
-        false => Guarantee::Never(
+    if faults.max_latency.is_some_and(fits) {
+        intact_logs(faults)
+    } else {
+        Guarantee::Never(
             t!("With this latency, a timeout can expire although nothing has failed.").into(),
-        ),
+        )
     }
 }
 

@@ -27,12 +27,13 @@ declare!(
         .description("No node commits if another aborts, even if one of them has crashed since.")
         .source(GRAY)
         .severity(9)
-        .guarantee(
-            |faults| match settings::read(&faults.settings).three_phases {
-                true => synchronous(faults),
-                false => intact_logs(faults),
-            },
-        )
+        .guarantee(|faults| {
+            if settings::read(&faults.settings).three_phases {
+                synchronous(faults)
+            } else {
+                intact_logs(faults)
+            }
+        })
         .claims(&[ClaimFilter::Reached])
         .checker(|_| Box::new(Agreement::default()));
 
@@ -68,9 +69,10 @@ declare!(
 );
 
 pub(super) fn intact_logs(faults: &FaultAssumptions) -> Guarantee {
-    match faults.lost {
-        true => Guarantee::NotNow(t!("A node has lost part of its log in a restart.").into()),
-        false => Guarantee::Promised,
+    if faults.lost {
+        Guarantee::NotNow(t!("A node has lost part of its log in a restart.").into())
+    } else {
+        Guarantee::Promised
     }
 }
 
@@ -130,7 +132,8 @@ impl Checker for Agreement {
         let Some(decision) = entered(claim).filter(|phase| phase.is_final()) else {
             return;
         };
-        let (node, side) = (context.node, usize::from(decision == Phase::Aborted));
+        let node = context.node;
+        let side = usize::from(decision == Phase::Aborted);
         if self.first[side].len() < 2 && !self.first[side].contains(&node) {
             self.first[side].push(node);
         }
@@ -227,7 +230,8 @@ pub(crate) struct Termination {
 
 impl Termination {
     fn new(scenario: &Scenario) -> Self {
-        let (own, nodes) = (settings::read(&scenario.settings), scenario.total_nodes());
+        let own = settings::read(&scenario.settings);
+        let nodes = scenario.total_nodes();
         let turns = if own.three_phases { nodes.into() } else { 2 };
         Self {
             deadline: Deadline::new(scenario, own.doubt.times(turns) + own.timeout.times(2), 4),
@@ -271,7 +275,8 @@ impl Checker for Termination {
     }
 
     fn claim(&mut self, claim: &Claim, context: &mut CheckContext<'_>) {
-        let (is_final, node) = (entered(claim).is_some_and(Phase::is_final), context.node);
+        let is_final = entered(claim).is_some_and(Phase::is_final);
+        let node = context.node;
         self.decided[node.index()] = is_final;
         if !is_final {
             self.in_doubt_since[node.index()].get_or_insert(context.now);

@@ -101,11 +101,12 @@ pub(crate) fn read(args: &Args) -> Settings {
 }
 
 pub(crate) fn check(args: &Args, _: &Membership) -> Result<(), ValidationError> {
-    match args.nodes(VOTE_NO.name).contains(&crate::node::COORDINATOR) {
-        true => Err(ValidationError::new(
+    if args.nodes(VOTE_NO.name).contains(&crate::node::COORDINATOR) {
+        Err(ValidationError::new(
             VOTE_NO.name,
             t!("must list only participants: the coordinator does not vote"),
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }

@@ -16,7 +16,8 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     let in_doubt = participants(run)
         .filter(|(id, it)| it.phase.is_in_doubt() && run.world.node_status(*id).up);
     let in_doubt: Vec<NodeId> = in_doubt.map(|(id, _)| id).collect();
-    let (committed, aborted) = (count(Phase::Committed), count(Phase::Aborted));
+    let committed = count(Phase::Committed);
+    let aborted = count(Phase::Aborted);
     let template = match (committed, aborted) {
         (0, 0) => text!("No participant has decided[. {Who} {who:stays|stay} in doubt]"),
         (_, 0) => text!(

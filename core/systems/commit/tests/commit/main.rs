@@ -128,10 +128,11 @@ fn messages_and_delays_follow_the_cost_formulas() {
                 let report = report_on(&with(document.clone(), "latency.ms", 7));
                 let messages = (rounds + u32::from(acks)) * n;
                 assert_eq!(report["messages"]["total"], messages, "{document}");
-                let expected = match refuses {
+                let expected = if refuses {
                     // A participant that votes no aborts after one delay.
-                    true => json!([0, n, 0, if n == 1 { 7 } else { 21 }]),
-                    false => json!([n, 0, 0, 7 * rounds]),
+                    json!([0, n, 0, if n == 1 { 7 } else { 21 }])
+                } else {
+                    json!([n, 0, 0, 7 * rounds])
                 };
                 assert_eq!(outcome(&report), expected, "{document}");
             }

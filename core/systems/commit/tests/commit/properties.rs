@@ -110,7 +110,8 @@ fn termination_is_not_checked_while_a_decision_may_still_come() {
 
 #[test]
 fn two_phase_commit_is_blocked_only_if_nobody_can_tell_the_decision() {
-    let (crash, lost) = (act(22, "crash", 0), drop_at(20, "commit"));
+    let crash = act(22, "crash", 0);
+    let lost = drop_at(20, "commit");
     let lost_once = with(lost.clone(), "to", 2);
     for (script, cooperative, until, expected) in [
         (json!([crash]), false, 25, "not-checked"),

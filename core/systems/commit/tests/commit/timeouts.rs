@@ -62,7 +62,8 @@ fn a_default_timeout_grows_only_if_it_must_and_stays_out_of_links() {
 #[test]
 fn only_default_timeouts_follow_an_edit() {
     for settings in [json!({ "phases": 3 }), json!({ "timeout_ms": 70 })] {
-        let (before, after) = (at_latency(10, &settings), at_latency(200, &settings));
+        let before = at_latency(10, &settings);
+        let after = at_latency(200, &settings);
         let mut edited = before.clone();
         edited.latency = after.latency.clone();
         assert_eq!(edited.with_timeouts_following(&before), after);
