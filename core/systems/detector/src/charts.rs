@@ -52,15 +52,14 @@ fn matrix(world: &dyn World) -> Plot {
         .into(),
         ..Head::default()
     };
-    let (mut wrong, mut right) = (0, 0);
+    let mut wrong = 0;
+    let mut right = 0;
     let rows = nodes.iter().map(|by| {
         let log = world.details(*by).log;
         let mut state = |node: &NodeId| {
             let cell = log.iter().find(|cell| cell.slot == u64::from(node.0) + 1)?;
-            let (suspects, up) = (
-                cell.stage == Some(1),
-                Condition::of(world, *node).takes_part(),
-            );
+            let suspects = cell.stage == Some(1);
+            let up = Condition::of(world, *node).takes_part();
             wrong += u32::from(suspects && up && Condition::of(world, *by).takes_part());
             right += u32::from(suspects && !up && Condition::of(world, *by).takes_part());
             Some(match (suspects, up) {
@@ -116,7 +115,8 @@ fn timeline(world: &dyn World) -> Plot {
     let all = suspicions(world);
     let mut rows: Vec<(Head, Vec<Piece>)> = Vec::new();
     for one in &all {
-        let (by, node) = (membership.short(one.by), membership.short(one.node));
+        let by = membership.short(one.by);
+        let node = membership.short(one.node);
         let name = t!("{by} on {node}", by, node);
         let known = rows.iter().position(|(head, _)| head.name == name);
         let index = known.unwrap_or_else(|| {

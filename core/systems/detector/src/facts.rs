@@ -6,7 +6,8 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    let (first, second) = (violation.node(0)?, violation.node(1)?);
+    let first = violation.node(0)?;
+    let second = violation.node(1)?;
     if violation.property == properties::COMPLETENESS.name {
         let text = t!("does not suspect {node}", node = violation.name(first));
         return Some(fact(first, t!("crashed")).but(fact(second, text).or(t!("unaware"))));

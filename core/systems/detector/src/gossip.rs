@@ -89,9 +89,10 @@ impl Monitor {
 
     pub(super) fn on_gossip(&mut self, gossip: Gossip, out: &mut Out<Self>) {
         for update in gossip.into_iter().flatten() {
-            match update.node == self.context.id() {
-                true => self.refute(update, out),
-                false => self.apply_update(update, out),
+            if update.node == self.context.id() {
+                self.refute(update, out)
+            } else {
+                self.apply_update(update, out)
             }
         }
     }

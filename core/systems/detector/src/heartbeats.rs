@@ -71,9 +71,10 @@ impl Heartbeats {
 impl Monitor {
     /// The clock on which timeouts are measured.
     fn clock(&self, moment: &Moment) -> i64 {
-        match self.context.flawed(flaw::WALL_CLOCK) {
-            true => moment.local(),
-            false => moment.monotonic(),
+        if self.context.flawed(flaw::WALL_CLOCK) {
+            moment.local()
+        } else {
+            moment.monotonic()
         }
     }
 
@@ -91,9 +92,10 @@ impl Monitor {
                     self.context.settings.monitors(self.context.id(), peer),
                     [peer]
                 );
-                other.deadline = match is_untimed {
-                    true => i64::MAX,
-                    false => now + other.timeout.0 as i64,
+                other.deadline = if is_untimed {
+                    i64::MAX
+                } else {
+                    now + other.timeout.0 as i64
                 };
             }
         }
@@ -124,7 +126,8 @@ impl Monitor {
         moment: &Moment,
         out: &mut Out<Self>,
     ) {
-        let (now, suspected) = (self.clock(moment), self.suspects[from.index()]);
+        let now = self.clock(moment);
+        let suspected = self.suspects[from.index()];
         let (context, Algorithm::Heartbeats(heartbeats)) = (&self.context, &mut self.algorithm)
         else {
             return;
@@ -154,9 +157,10 @@ impl Monitor {
             }
             Mode::Phi if !other.gaps.is_empty() => {
                 let (mean, sigma) = mean_and_deviation(&other.gaps);
-                let min_sigma = match context.flawed(flaw::NO_DEVIATION) {
-                    true => 0.0,
-                    false => settings.min_sigma.0 as f64,
+                let min_sigma = if context.flawed(flaw::NO_DEVIATION) {
+                    0.0
+                } else {
+                    settings.min_sigma.0 as f64
                 };
                 other.timeout =
                     threshold(mean, sigma.max(min_sigma), settings.phi) + settings.pause;
@@ -192,10 +196,8 @@ impl Monitor {
         });
         let silent: Vec<NodeId> = silent.map(|(other, _)| other).collect();
         for &peer in &silent {
-            let (known, jump) = (
-                &heartbeats.peers[peer.index()],
-                Span(moment.local().abs_diff(moment.monotonic())),
-            );
+            let known = &heartbeats.peers[peer.index()];
+            let jump = Span(moment.local().abs_diff(moment.monotonic()));
             skipped!(
                 self.context,
                 flaw::WALL_CLOCK,
@@ -215,7 +217,8 @@ impl Monitor {
 
     /// Sets the one suspicion timer to the earliest deadline of a trusted peer.
     fn arm_timer(&mut self, moment: &Moment, out: &mut Out<Self>) {
-        let (now, own) = (self.clock(moment), self.context.id());
+        let now = self.clock(moment);
+        let own = self.context.id();
         let Algorithm::Heartbeats(heartbeats) = &mut self.algorithm else {
             return;
         };
@@ -261,12 +264,14 @@ pub(super) fn phi(silence: f64, arrival_stats: &ArrivalStats) -> f64 {
 #[must_use]
 pub(crate) fn threshold(mean: f64, sigma: f64, phi: u32) -> Span {
     let probability = libm::pow(10.0, -f64::from(phi));
-    let (mut low, mut high) = (0.0, 40.0);
+    let mut low = 0.0;
+    let mut high = 40.0;
     for _ in 0..60 {
         let z = (low + high) / 2.0;
-        match libm::erfc(z / std::f64::consts::SQRT_2) / 2.0 > probability {
-            true => low = z,
-            false => high = z,
+        if libm::erfc(z / std::f64::consts::SQRT_2) / 2.0 > probability {
+            low = z;
+        } else {
+            high = z;
         }
     }
     Span((mean + sigma * low).max(0.0) as u64)

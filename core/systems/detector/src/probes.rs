@@ -62,7 +62,8 @@ impl Monitor {
             (probe.target, probe.acked_by, probe.helpers) = (target, None, 0);
         }
         if let Some(target) = target {
-            let (period, news) = (self.count, self.gossip(target));
+            let period = self.count;
+            let news = self.gossip(target);
             let ping = Msg::Ping {
                 period,
                 by: None,
@@ -82,7 +83,8 @@ impl Monitor {
         if asks_nobody {
             return self.suspect(whom, out);
         }
-        let (total, own) = (self.context.membership.total(), self.context.id());
+        let total = self.context.membership.total();
+        let own = self.context.id();
         let ring = (1..total).map(|distance| NodeId((whom.0 + distance) % total));
         let helpers = ring.filter(|other| *other != own);
         let helpers: Vec<NodeId> = helpers.take(self.context.settings.k as usize).collect();
@@ -95,7 +97,8 @@ impl Monitor {
         }
         out.because(rules::SECOND_OPINION, super::period_label(self.count));
         for helper in helpers {
-            let (period, news) = (self.count, self.gossip(helper));
+            let period = self.count;
+            let news = self.gossip(helper);
             out.send(helper, Msg::PingReq { period, whom, news });
         }
     }
@@ -115,7 +118,8 @@ impl Monitor {
                 out.send(from, ack);
             }
             Msg::PingReq { period, whom, .. } => {
-                let (by, news) = (Some(from), self.gossip(whom));
+                let by = Some(from);
+                let news = self.gossip(whom);
                 out.send(whom, Msg::Ping { period, by, news });
             }
             Msg::Ack {
@@ -155,7 +159,8 @@ impl Monitor {
 
     /// The updates to piggyback on a message to this node.
     fn gossip(&mut self, to: NodeId) -> Gossip {
-        let (own, suspects) = (self.context.id(), &self.suspects);
+        let own = self.context.id();
+        let suspects = &self.suspects;
         match &mut self.algorithm {
             Algorithm::Probes(probe) => {
                 super::gossip::select_updates(&mut probe.members, suspects, own, to)

@@ -57,9 +57,10 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 
 /// The index of the first history entry that the statistics cover; 0 once the run has ended.
 fn first_counted(world: &dyn World) -> usize {
-    match world.ended() {
-        true => 0,
-        false => world.history().len().saturating_sub(WINDOW),
+    if world.ended() {
+        0
+    } else {
+        world.history().len().saturating_sub(WINDOW)
     }
 }
 
@@ -76,7 +77,9 @@ fn quality(world: &dyn World) -> (Option<Span>, u64, u64) {
         }
     }
     let mut crashed_at: Vec<Option<Time>> = vec![None; down.len()];
-    let (mut total, mut detections, mut false_positives) = (0, 0, 0);
+    let mut total = 0;
+    let mut detections = 0;
+    let mut false_positives = 0;
     let was_silent = silences(world);
     for past in recent {
         match past.annotation {
@@ -111,15 +114,17 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let (detection, detections, false_positives) = quality(run.world);
     // A caption tells how long the last of several detections took, which is another number.
-    let measured = match detections > 1 {
-        true => t!("mean detection"),
-        false => t!("detection time"),
+    let measured = if detections > 1 {
+        t!("mean detection")
+    } else {
+        t!("detection time")
     };
     let detection = Text::from(detection.map_or_else(|| "–".into(), duration));
     let count = Text::from(false_positives.to_string()).bad_if(false_positives > 0);
-    let counted = match first_counted(run.world) > 0 {
-        true => t!("recent false positives"),
-        false => t!("false positives"),
+    let counted = if first_counted(run.world) > 0 {
+        t!("recent false positives")
+    } else {
+        t!("false positives")
     };
     let mut nodes = (0..run.membership().total()).map(NodeId);
     let stalled = nodes.all(|node| !run.world.node_status(node).up);
@@ -152,9 +157,10 @@ fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
         };
     };
     let node = name(update.node);
-    let gossip = match update.suspected {
-        true => t!("suspect {node}", node),
-        false => t!("{node} alive", node),
+    let gossip = if update.suspected {
+        t!("suspect {node}", node)
+    } else {
+        t!("{node} alive", node)
     };
     MessageLabel {
         hue: update.suspected.then_some(Hue::RED),

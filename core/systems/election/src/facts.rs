@@ -8,7 +8,8 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    let (world, first) = (violation.world, violation.node(0)?);
+    let world = violation.world;
+    let first = violation.node(0)?;
     if violation.property == properties::ONE_LEADER.name {
         let second = fact(violation.node(1)?, t!("became leader too")).or(t!("leader"));
         return Some(fact(first, t!("was leader")).or(t!("leader")).and(second));

@@ -38,7 +38,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             and rule(name = ok-timeout, node = target - 1, time_ms > at_ms)",
     ),
     Experiment::inject(text!("Partition the network"), |scenario| {
-        let (half, all) = (scenario.servers() / 2, scenario.servers());
+        let half = scenario.servers() / 2;
+        let all = scenario.servers();
         let groups = [0..half, half..all].map(Value::from_iter);
         has_probes(scenario).then(|| json!({ "do": "partition", "groups": groups }))
     })

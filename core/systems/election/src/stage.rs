@@ -72,7 +72,8 @@ fn headline(run: &Run<'_>) -> Headline {
     let informed = live
         .iter()
         .filter(|it| highest.is_some() && it.leader_identifier() == highest);
-    let (some, all) = (informed.count(), live.len());
+    let some = informed.count();
+    let all = live.len();
     let leader = match leaders.len() {
         0 => "–".into(),
         count => Text::from(listed(&leaders, ", ")).bad_if(count > 1),
@@ -108,7 +109,8 @@ const fn tone(status: Status) -> Tone {
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     card.central = node.leads();
     card.tag = match node.status {
         Status::Idle if node.leads() => Text::from(t!("leader")).toned(Tone::Good),

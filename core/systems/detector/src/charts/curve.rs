@@ -65,7 +65,8 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
     );
     base.script.extend(loss.ok());
     let run = |index: u64| {
-        let (seed, step) = (index / TIMEOUTS, index % TIMEOUTS);
+        let seed = index / TIMEOUTS;
+        let step = index % TIMEOUTS;
         let timeout = Value::Span(timeout(scenario, step));
         Scenario {
             seed: scenario.seed.wrapping_add(seed),
@@ -82,10 +83,8 @@ fn runs(scenario: &Scenario) -> Vec<Scenario> {
 /// followed by as many consecutive losses as fit in the timeout.
 fn predicted_rate(run: &Scenario, per_mille: u64) -> f64 {
     let settings = spec::settings(&run.settings);
-    let (lost, beats) = (
-        per_mille as f64 / 1000.0,
-        settings.timeout.0 / settings.heartbeat_interval.0,
-    );
+    let lost = per_mille as f64 / 1000.0;
+    let beats = settings.timeout.0 / settings.heartbeat_interval.0;
     let hour = 3_600_000.0 / settings.heartbeat_interval.ms();
     hour * (1.0 - lost) * libm::pow(lost, beats as f64)
 }
@@ -136,14 +135,19 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
         points,
     };
     Plot {
-        caption: match results.len() == runs.len() {
-            true => t!(
+        caption: if results.len() == runs.len() {
+            t!(
                 "With 10 % message loss, each heartbeat interval added to the timeout delays detection by \
                     that interval and makes false positives ten times rarer. A fraction of an interval helps \
                     little."
             )
-            .into(),
-            false => t!("Testing timeouts: {tried} of {all} runs.", tried = results.len(), all = runs.len()),
+            .into()
+        } else {
+            t!(
+                "Testing timeouts: {tried} of {all} runs.",
+                tried = results.len(),
+                all = runs.len()
+            )
         },
         shape: Shape::Curves(Curves {
             logarithmic: true,
@@ -156,12 +160,20 @@ fn plot(scenario: &Scenario, runs: &[Scenario], results: &[f64]) -> Plot {
                 unit: Unit::Count,
             },
             curves: vec![
-                curve(text!("measured"), Look::Main, Stroke::Joined, counted.collect()),
+                curve(
+                    text!("measured"),
+                    Look::Main,
+                    Stroke::Joined,
+                    counted.collect(),
+                ),
                 curve(
                     "in theory",
                     Look::Second,
                     Stroke::Theory,
-                    first.iter().map(|run| (detection_time(run), predicted_rate(run, LOSS_PER_MILLE))).collect(),
+                    first
+                        .iter()
+                        .map(|run| (detection_time(run), predicted_rate(run, LOSS_PER_MILLE)))
+                        .collect(),
                 ),
             ],
             marks: vec![((own.timeout + max_delay).ms(), t!("this run").into())],

@@ -46,11 +46,12 @@ const SILENCE: &[WrittenStep] = &[
         |Moment { world, at, .. }| {
             let stays_down = only_fault(world, &[names::CRASH])?.until.is_none();
             let accuracy = FaultAssumptions::of(world).guarantee(ACCURACY);
-            let template = match stays_down && accuracy.is_guaranteed() {
-                true => text!(
+            let template = if stays_down && accuracy.is_guaranteed() {
+                text!(
                     "{Node} crashes and stays down. No heartbeat can be late here, so silence proves the crash: a fail-stop failure."
-                ),
-                false => text!("{Node} crashes. It cannot say so: its heartbeats just stop."),
+                )
+            } else {
+                text!("{Node} crashes. It cannot say so: its heartbeats just stop.")
             };
             of_peer(world, at, template)
         },
@@ -205,13 +206,14 @@ fn partition(world: &dyn World) -> Option<Step> {
     let fields = Fields::new(&world.scenario().membership)
         .nodes("who", one)
         .nodes("others", other);
-    let template = match is_mutual {
-        true => text!(
+    let template = if is_mutual {
+        text!(
             "All nodes are alive, but {who} {who:suspects|suspect} {others}, and the other way round."
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "The partition is brief: some timeouts expire, and live nodes are suspected for a moment."
-        ),
+        )
     };
     (is_mutual || is_brief).then(|| Step::naming(last.at, say(template, &fields)))
 }

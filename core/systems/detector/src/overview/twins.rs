@@ -89,9 +89,10 @@ fn crash_or_delay([crashed, slow]: [&dyn World; 2]) -> Option<Twins> {
 
 /// `time` is how long the crash went unnoticed.
 fn sides(time: &str, is_mistaken: bool) -> [Side; 2] {
-    let verdict = match is_mistaken {
-        true => t!("Wrongly suspected"),
-        false => t!("Never suspected"),
+    let verdict = if is_mistaken {
+        t!("Wrongly suspected")
+    } else {
+        t!("Never suspected")
     };
     let detection = t!("Rightly suspected after {time}", time);
     [

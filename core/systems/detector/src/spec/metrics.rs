@@ -37,7 +37,8 @@ pub(crate) struct Suspicion {
 
 /// All suspicions so far, in the order in which they began.
 pub(crate) fn suspicions(world: &dyn World) -> Vec<Suspicion> {
-    let (total, was_silent) = (world.nodes(), silences(world));
+    let total = world.nodes();
+    let was_silent = silences(world);
     let mut down: Vec<Option<Time>> = vec![None; total];
     let mut open: Vec<Option<usize>> = vec![None; total * total];
     let mut all: Vec<Suspicion> = Vec::new();

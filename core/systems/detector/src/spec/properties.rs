@@ -31,18 +31,19 @@ declare!(
         )
         .source(SOURCE)
         .severity(7)
-        .guarantee(
-            |assumptions| match assumptions.disturbed || assumptions.byzantine > 0 {
-                false => Guarantee::Promised,
-                true => Guarantee::NotNow(
+        .guarantee(|assumptions| {
+            if assumptions.disturbed || assumptions.byzantine > 0 {
+                Guarantee::NotNow(
                     t!(
                         "Detection may take longer after a restart or irregular messages, or with \
                          slow clocks."
                     )
                     .into(),
-                ),
-            },
-        )
+                )
+            } else {
+                Guarantee::Promised
+            }
+        })
         .claims(&[ClaimFilter::Suspects])
         .checker(|scenario| Box::new(Completeness(Tracker::new(scenario))))
         .violation(text!("Undetected crash"));
@@ -76,10 +77,8 @@ declare!(
 /// It is at least zero, since the first heartbeat takes its whole delay. Eventual accuracy does
 /// not depend on that one, so a timeout that covers all later gaps is recorded separately.
 pub(crate) fn allow_for_minimum_delay(world: &dyn World, assumptions: &mut FaultAssumptions) {
-    let (settings, latency) = (
-        settings::read(&assumptions.settings),
-        &world.scenario().latency,
-    );
+    let settings = settings::read(&assumptions.settings);
+    let latency = &world.scenario().latency;
     let (Mode::Fixed | Mode::Adaptive, Some(max), Some(slowest)) = (
         settings.mode,
         latency.upper_bound(),
@@ -296,7 +295,8 @@ impl Tracker {
 
     /// How long a false positive may last once faults have ended, if delay is bounded.
     fn max_false_positive_duration(&self) -> Option<Span> {
-        let (beat, max_delay) = (self.settings.heartbeat_interval, self.max_delay?);
+        let beat = self.settings.heartbeat_interval;
+        let max_delay = self.max_delay?;
         Some(match self.settings.mode {
             // A node learns that it is suspected at the latest when all peers have probed it.
             Mode::Swim => beat.times(2 * self.suspected_by.len() as u64 + 4) + max_delay.times(4),
@@ -361,7 +361,8 @@ impl Checker for Completeness {
         let tracker = &self.0;
         let bound = tracker.max_detection_time();
         let long = |since: Time| bound.is_some_and(|bound| present.now > since + bound);
-        let (mut violations, mut detected) = (Vec::new(), true);
+        let mut violations = Vec::new();
+        let mut detected = true;
         for (index, since) in tracker.down.iter().enumerate() {
             let Some(since) = *since else {
                 continue;
@@ -376,7 +377,8 @@ impl Checker for Completeness {
             let Some(unaware) = unaware else {
                 continue;
             };
-            let (node, who) = (NodeId(index as u16), NodeId(unaware as u16));
+            let node = NodeId(index as u16);
+            let who = NodeId(unaware as u16);
             let fields = Fields::new(&present.membership)
                 .node("node", node)
                 .node("who", who)
@@ -463,7 +465,8 @@ impl Checker for EventualAccuracy {
             let Some(who) = wrong.next() else {
                 continue;
             };
-            let (node, who) = (NodeId(index as u16), NodeId(who as u16));
+            let node = NodeId(index as u16);
+            let who = NodeId(who as u16);
             let fields = Fields::new(&present.membership)
                 .node("node", node)
                 .node("who", who);

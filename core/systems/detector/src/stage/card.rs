@@ -137,9 +137,10 @@ impl<'a> View<'a> {
     /// The silence of a peer as a fraction of its timeout, which is where phi reaches its threshold.
     fn level(&self, beats: &Heartbeats, peer: NodeId) -> Option<f32> {
         let silence = beats.silence(peer, self.now?).0 as f32;
-        Some(match self.suspects(peer) {
-            true => 1.0,
-            false => (silence / beats.timeout(peer).0.max(1) as f32).min(1.0),
+        Some(if self.suspects(peer) {
+            1.0
+        } else {
+            (silence / beats.timeout(peer).0.max(1) as f32).min(1.0)
         })
     }
 
@@ -179,7 +180,8 @@ impl<'a> View<'a> {
     }
 
     fn cell(&self, peer: NodeId) -> Cell {
-        let (membership, suspected) = (self.run.membership(), self.suspects(peer));
+        let membership = self.run.membership();
+        let suspected = self.suspects(peer);
         let (hue, state) = match (suspected, self.now) {
             (true, _) => (Hue::RED, t!("suspected")),
             (false, Some(_)) => (Hue::GREEN, t!("trusted")),
@@ -194,9 +196,10 @@ impl<'a> View<'a> {
             Some(_) if probed && !suspected => Fill::Tentative,
             Some(_) => Fill::Solid,
         };
-        let text = match self.peers.len() <= MAX_METERS {
-            true => membership.short(peer),
-            false => peer.0.to_string(),
+        let text = if self.peers.len() <= MAX_METERS {
+            membership.short(peer)
+        } else {
+            peer.0.to_string()
         };
         Cell {
             key: Some(peer.0.into()),
@@ -236,7 +239,8 @@ impl<'a> View<'a> {
         let Some((now, target)) = self.now.zip(probes.target) else {
             return Row::meter("", None);
         };
-        let (membership, settings) = (self.run.membership(), &self.node.context.settings);
+        let membership = self.run.membership();
+        let settings = &self.node.context.settings;
         let waited = (now - self.node.period_start).max(0).unsigned_abs();
         let (note, tone) = match (probes.acked_by, probes.helpers) {
             (Some(node), _) if node == target => (t!("ack").into(), Tone::Good),

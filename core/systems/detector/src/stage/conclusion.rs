@@ -15,13 +15,14 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         .collect();
     let is_suspected = |peer: &NodeId| live.iter().any(|it| run.node(*it).suspects[peer.index()]);
     let suspected: Vec<NodeId> = nodes().filter(is_suspected).collect();
-    let template = match suspected.is_empty() {
-        true => text!(
+    let template = if suspected.is_empty() {
+        text!(
             "No node is suspected at the end. There {count:was # false positive|were # false positives}"
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "{Who} {who:is|are} suspected at the end. There {count:was # false positive|were # false positives}"
-        ),
+        )
     };
     let fields = Fields::new(run.membership())
         .nodes("who", &suspected)

@@ -54,7 +54,8 @@ fn cards_and_figures_match_node_details_and_metrics() {
                 status.up && !status.silent
             };
             for node in (0..world.nodes() as u16).filter(|node| up((*node).into())) {
-                let (card, log) = (card(&*world, node), world.details(NodeId(node)).log);
+                let card = card(&*world, node);
+                let log = world.details(NodeId(node)).log;
                 let suspects: Vec<bool> = log.iter().map(|cell| cell.stage == Some(1)).collect();
                 assert_eq!(shown(&card), suspects, "{}", preset.name);
                 let mut peers = log.iter().zip(&suspects);
@@ -102,7 +103,8 @@ fn a_concealed_card_does_not_tell_a_crash_from_a_cut_off() {
 #[test]
 fn swim_shows_its_indirect_probes_and_its_gossip() {
     let seen = |preset| {
-        let (mut world, mut all) = (preset_at(preset, 0), String::new());
+        let mut world = preset_at(preset, 0);
+        let mut all = String::new();
         for ms in (2000..6000).step_by(10) {
             world.run_until(Time(ms * 1000), u64::MAX);
             let cards = [0, 1].map(|node| card(&*world, node).spoken());

@@ -86,14 +86,16 @@ impl Setup {
     }
 
     fn chang_roberts(&self) -> Option<Prediction> {
-        let (n, ids) = (self.size(), &self.settings.ids);
+        let n = self.size();
+        let ids = &self.settings.ids;
         let (k, messages, formula) = match self.starters[..] {
             _ if self.live.len() < ids.len() => return None,
             [starter] => {
                 let k = (u64::from(self.winner()?.0) + n - u64::from(starter.0)) % n;
-                match k == n - 1 {
-                    true => (k, (3 * n - 1, "3n − 1"), "(3n − 2)d"),
-                    false => (k, (k + 2 * n, "k + 2n"), "(k + 2n − 1)d"),
+                if k == n - 1 {
+                    (k, (3 * n - 1, "3n − 1"), "(3n − 2)d")
+                } else {
+                    (k, (k + 2 * n, "k + 2n"), "(k + 2n − 1)d")
                 }
             }
             _ if self.starters.len() < ids.len() => return None,
@@ -111,11 +113,9 @@ impl Setup {
     }
 
     fn ring_list(&self) -> Option<Prediction> {
-        let (n, live, starters) = (
-            self.size(),
-            self.live.len() as u64,
-            self.starters.len() as u64,
-        );
+        let n = self.size();
+        let live = self.live.len() as u64;
+        let starters = self.starters.len() as u64;
         let lap = self.delay.times(live) + self.settings.timeout.times(n - live);
         (live > 1).then(|| Prediction {
             messages: (2 * n * starters, if starters == 1 { "2n" } else { "2ns" }),
@@ -126,7 +126,9 @@ impl Setup {
     }
 
     fn bully(&self) -> Option<Prediction> {
-        let (settings, n, winner) = (&self.settings, self.size(), self.winner()?);
+        let settings = &self.settings;
+        let n = self.size();
+        let winner = self.winner()?;
         let lowest = self
             .starters
             .iter()

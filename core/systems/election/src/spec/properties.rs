@@ -185,7 +185,8 @@ impl Agreement {
 
     /// Whether the run is over, and the nodes have had enough time since the last fault.
     fn is_due(&self, context: &EvaluationContext<'_>) -> bool {
-        let (settings, status) = (&self.settings, &self.status);
+        let settings = &self.settings;
+        let status = &self.status;
         let two_laps = settings.timeout.times(2 * self.nodes.len() as u64);
         let bound = settings.probe.unwrap_or_default() + settings.wait + two_laps;
         // No timeout bounds the duration of Chang-Roberts.

@@ -160,7 +160,8 @@ impl Settings {
 }
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let (ids, count) = (args.numbers(IDS.name), usize::from(membership.total()));
+    let ids = args.numbers(IDS.name);
+    let count = usize::from(membership.total());
     if !ids.is_empty() && ids.len() != count {
         let message = t!("must have one identifier for each node: {count}", count);
         return Err(ValidationError::new(IDS.name, message));
@@ -186,8 +187,9 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 /// Names the nodes after their identifiers, unless those are their numbers.
 pub(crate) fn node_names(args: &Args, nodes: u16, _seed: u64) -> Vec<String> {
     let ids = args.numbers(IDS.name);
-    match ids.iter().copied().eq(0..nodes.into()) {
-        true => Vec::new(),
-        false => ids.iter().map(|id| format!("N{id}")).collect(),
+    if ids.iter().copied().eq(0..nodes.into()) {
+        Vec::new()
+    } else {
+        ids.iter().map(|id| format!("N{id}")).collect()
     }
 }

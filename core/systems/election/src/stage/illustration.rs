@@ -17,7 +17,8 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
     let Some(nodes @ [first, ..]) = world.node_states::<Node>() else {
         return Illustration::new(Placement::Ring(Vec::new()));
     };
-    let (run, settings) = (&Run { world, nodes }, &first.context.settings);
+    let run = &Run { world, nodes };
+    let settings = &first.context.settings;
     let is_bully = settings.algorithm == Algorithm::Bully;
     let mut order: Vec<NodeId> = settings.nodes().collect();
     if is_bully {

@@ -5,10 +5,8 @@ use serde_json::json;
 
 #[test]
 fn a_partition_is_named_before_an_unsuitable_timeout() {
-    let (settings, script) = (
-        json!({"timeout_ms": 600}),
-        json!([{"do": "isolate", "node": 1}]),
-    );
+    let settings = json!({"timeout_ms": 600});
+    let script = json!([{"do": "isolate", "node": 1}]);
     let report =
         report_on(&json!({"protocol": "election", "settings": settings, "script": script}));
     let why = report["properties"][0]["why_not_guaranteed"].to_string();
