@@ -50,30 +50,28 @@ fn read(message: &dyn Any, out: &mut Statements<'_>) {
     let Some(signatures) = &msg.signatures else {
         return out.add(statement(
             out.sender(),
-            (ORDER, msg.round),
+            ORDER,
+            msg.round,
             msg.path,
             msg.order,
         ));
     };
     for signature in signatures.iter() {
         // A signature does not cover the round; the k-th belongs to round k.
-        let (order, path) = (signature.body().order, signature.body().path);
+        let order = signature.body().order;
+        let path = signature.body().path;
         let kind = if path.len() == 1 { ORDER } else { RELAY };
         out.add(statement(
             signature.by(),
-            (kind, path.len() as u32),
+            kind,
+            path.len() as u32,
             path,
             order,
         ));
     }
 }
 
-const fn statement(
-    signer: NodeId,
-    (kind, round): (u8, u32),
-    path: Path,
-    order: Order,
-) -> Statement {
+const fn statement(signer: NodeId, kind: u8, round: u32, path: Path, order: Order) -> Statement {
     Statement {
         signer,
         kind,
@@ -93,7 +91,8 @@ pub(crate) const fn path_of(statement: &Statement) -> Path {
 }
 
 fn describe(_: &Audit<'_>, statement: &Statement) -> String {
-    let (order, round) = (t(order_of(statement).name()), statement.view);
+    let order = t(order_of(statement).name());
+    let round = statement.view;
     match path_of(statement) {
         path if path.len() == 1 => t!("{order} in round {round}", order, round),
         path => t!(
@@ -110,21 +109,23 @@ fn two_orders(audit: &Audit<'_>, statements: &[&Statement]) -> String {
         return String::new();
     };
     let who = audit.scenario().membership.name(one.signer);
-    let (first, second) = (t(order_of(one).name()), t(order_of(other).name()));
-    match audit.is_signed() {
-        true => t!(
+    let first = t(order_of(one).name());
+    let second = t(order_of(other).name());
+    if audit.is_signed() {
+        t!(
             "{Who} signed two orders as commander: {first} and {second}.",
             who,
             first,
             second
-        ),
-        false => t!(
+        )
+    } else {
+        t!(
             "{Who} sent two orders on the path {path} in round {round}: {first} and {second}.",
             who,
             path = path_of(one).to_string(),
             round = one.view,
             first,
             second
-        ),
+        )
     }
 }

@@ -67,7 +67,8 @@ fn two_orders(dice: &mut Dice, nodes: u16, m: u16, traitors: usize) -> Draft {
 /// One lieutenant reports RETREAT: either he lies, or the commander has told him so.
 fn who_lied(dice: &mut Dice, nodes: u16) -> Draft {
     let lieutenants = dice.shuffled(1, nodes);
-    let (outvoted, others) = (lieutenants[0], &lieutenants[1..]);
+    let outvoted = lieutenants[0];
+    let others = &lieutenants[1..];
     let scripts = [
         vec![corrupt(outvoted, "flip", json!({}))],
         vec![corrupt(0, "split", json!({ "attack": others }))],
@@ -76,7 +77,8 @@ fn who_lied(dice: &mut Dice, nodes: u16) -> Draft {
 }
 
 fn silent(dice: &mut Dice, nodes: u16, m: u16) -> Draft {
-    let (generals, setup) = (dice.shuffled(0, nodes), signed(dice, nodes, m));
+    let generals = dice.shuffled(0, nodes);
+    let setup = signed(dice, nodes, m);
     let scripts = [
         vec![corrupt(generals[0], "silent", json!({}))],
         vec![dice.silence(generals[0], 0)],
@@ -85,8 +87,10 @@ fn silent(dice: &mut Dice, nodes: u16, m: u16) -> Draft {
 }
 
 fn missing_order(dice: &mut Dice) -> Draft {
-    let (generals, setup) = (dice.shuffled(0, 6), signed(dice, 6, 0));
-    let (from, to) = (generals[0], generals[1]);
+    let generals = dice.shuffled(0, 6);
+    let setup = signed(dice, 6, 0);
+    let from = generals[0];
+    let to = generals[1];
     let scripts = [
         vec![corrupt(from, "withhold", json!({ "to": [to] }))],
         vec![json!({ "do": "cut", "from": from, "to": to })],

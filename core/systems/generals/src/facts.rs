@@ -10,7 +10,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         properties::name::UNANIMITY => common::not_unanimous(violation),
         // The stage has the facts of two generals already; here the commander disobeys himself.
         properties::name::IC2 => {
-            let (given, obeyed) = (t(violation.value(0)?), t(violation.value(1)?));
+            let given = t(violation.value(0)?);
+            let obeyed = t(violation.value(1)?);
             let orders = fact(violation.node(0)?, t!("orders {order}", order = given));
             let decides = fact(violation.node(1)?, t!("decides {order}", order = obeyed));
             Some(orders.or(given).but(decides.or(obeyed)))

@@ -180,9 +180,10 @@ impl General {
     /// The number of rounds needed to agree on one order.
     pub(crate) fn rounds(&self) -> u32 {
         let settings = &self.context.settings;
-        match self.context.flawed(flaw::KING_TOO_FEW) {
-            true => settings.rounds - settings.algorithm.rounds_per_phase(),
-            false => settings.rounds,
+        if self.context.flawed(flaw::KING_TOO_FEW) {
+            settings.rounds - settings.algorithm.rounds_per_phase()
+        } else {
+            settings.rounds
         }
     }
 

@@ -70,9 +70,10 @@ impl General {
         let order = self.context.settings.order_of(self.context.id());
         NodeDetails {
             summary: self.summary(),
-            log: match cells.is_empty() {
-                true => self.decisions.iter().map(decision_cell).collect(),
-                false => cells,
+            log: if cells.is_empty() {
+                self.decisions.iter().map(decision_cell).collect()
+            } else {
+                cells
             },
             waiting: Vec::new(),
             facts: vec![

@@ -238,7 +238,8 @@ fn decisions(world: &dyn World, shown: &[&Count]) -> String {
     let mut fields = fields(world);
     let names = [["first", "order", "why"], ["second", "other", "because"]];
     for (count, [who, order, why]) in shown.iter().zip(names) {
-        let (votes, all) = (count.voters_for(count.decision).len(), count.votes.len());
+        let votes = count.voters_for(count.decision).len();
+        let all = count.votes.len();
         let ground = match (is_signed, count.is_tied) {
             (true, _) => t!("{all:# signed order|# signed orders}", all),
             (_, true) => t!("no majority among {all:# vote|# votes}", all),
@@ -263,9 +264,10 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
             node = world.scenario().membership.short(count.general)
         ),
         votes: Vec::from_iter(count.votes.iter().map(|(by, order)| (*by, order.index()))),
-        result: match count.is_tied {
-            true => t!("no majority: {order}", order = count.decision.name()),
-            false => t!("obeys {order}", order = count.decision.name()),
+        result: if count.is_tied {
+            t!("no majority: {order}", order = count.decision.name())
+        } else {
+            t!("obeys {order}", order = count.decision.name())
         },
     };
     let values = Order::ALL.map(|order| t(order.name()).to_owned());
@@ -277,7 +279,8 @@ fn table(world: &dyn World, shown: &[&Count]) -> VoteTable {
         .retain(|node| is_faulty(world, *node) && world.node_status(*node).honest);
     table.marking(t!("two different orders"), |rows, voter| match rows {
         [first, second] => {
-            let (one, other) = (first.votes_of(voter).next(), second.votes_of(voter).next());
+            let one = first.votes_of(voter).next();
+            let other = second.votes_of(voter).next();
             one.is_some() && other.is_some() && one != other
         }
         _ => false,

@@ -23,7 +23,7 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
     Experiment::edit(text!("Try three generals"), |scenario| {
         let mut changed = ATTACKS.with_only_traitors(scenario, 1, "flip");
         changed.settings = changed.spec.with(&changed.settings, settings::M.name, None);
-        Some(ATTACKS.with_count(&changed, (0, 3), &[]))
+        Some(ATTACKS.with_count(&changed, 0, 3, &[]))
     }).promises("servers == 3 and holds == (scenario(\"settings.algorithm\") == \"sm\")"),
     Experiment::edit(text!("Sign the messages"), |scenario| {
         let mut signed = scenario.clone();
@@ -54,11 +54,10 @@ pub(crate) fn bound(scenario: &Scenario) -> Bound {
     let most = settings.algorithm.most_traitors(scenario.total_nodes());
     let reachable = most_configurable(scenario, most);
     bound.threshold = Some(reachable);
-    let (n, m) = (
-        scenario.total_nodes().into(),
-        tolerated_by_rounds(&settings),
-    );
-    let (f, traitors) = (settings.m.min(m), byzantine_count(scenario));
+    let n = scenario.total_nodes().into();
+    let m = tolerated_by_rounds(&settings);
+    let f = settings.m.min(m);
+    let traitors = byzantine_count(scenario);
     let too_few = match settings.algorithm {
         Algorithm::Om => too_few_generals(n, m, traitors),
         Algorithm::Sm => None,

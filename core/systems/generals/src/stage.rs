@@ -81,9 +81,10 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
     // A witness of validity names the commander first.
     let mut validity =
         (world.properties().iter()).filter(|status| status.promise.name == properties::IC2.name);
-    let text = match index == 0 && validity.any(|it| it.witnesses.contains(witness)) {
-        true => t!("orders {order}", order),
-        false => t!("decides {order}", order),
+    let text = if index == 0 && validity.any(|it| it.witnesses.contains(witness)) {
+        t!("orders {order}", order)
+    } else {
+        t!("decides {order}", order)
     };
     Some(NodeDecision {
         value: value as u64,
@@ -108,15 +109,15 @@ fn headline(run: &Run<'_>) -> Headline {
         _ => (t!("Byzantine generals: phase king"), t!("Phase king")),
     };
     let rounds = run.nodes.iter().map(|general| general.round);
-    let (some, all) = (rounds.max().unwrap_or(0), run.node(NodeId(0)).rounds());
+    let some = rounds.max().unwrap_or(0);
+    let all = run.node(NodeId(0)).rounds();
     let round = Figure::new(t!("round"), t!("{some} of {all}", some, all));
-    let outcome = match settings.interactive_consistency {
-        true => {
-            let commanders = run.nodes.iter().map(|general| general.commander);
-            let commander = commanders.max().unwrap_or_default();
-            Figure::new(t!("commander"), run.membership().short(commander))
-        }
-        false => Figure::new(t!("loyal decision"), loyal_decision(run).observed()),
+    let outcome = if settings.interactive_consistency {
+        let commanders = run.nodes.iter().map(|general| general.commander);
+        let commander = commanders.max().unwrap_or_default();
+        Figure::new(t!("commander"), run.membership().short(commander))
+    } else {
+        Figure::new(t!("loyal decision"), loyal_decision(run).observed())
     };
     Headline {
         title: Text::from(title).or(short),
@@ -151,7 +152,9 @@ fn disobeys(run: &Run<'_>, commander: NodeId, order: Order) -> bool {
 }
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
-    let (settings, order, path) = (settings(run), t(msg.order.name()), msg.path);
+    let settings = settings(run);
+    let order = t(msg.order.name());
+    let path = msg.path;
     let full = match (settings.algorithm, path.len()) {
         (Algorithm::Om, 2) => {
             let commander = run.membership().short(path.first().unwrap_or_default());

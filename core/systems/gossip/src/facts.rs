@@ -15,7 +15,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
         }
         properties::name::EVENTUAL_DELIVERY => {
             // It is checked on the present state.
-            let (world, nodes) = (violation.world, violation.world.node_states::<Node>()?);
+            let world = violation.world;
+            let nodes = violation.world.node_states::<Node>()?;
             let live = nodes
                 .iter()
                 .filter(|node| world.node_status(node.context.id()).up);

@@ -35,7 +35,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
         "sum(report(\"nodes.*.state.seen\")) > before.sum(report(\"nodes.*.state.seen\")) + 1",
     ),
     Experiment::inject(text!("Partition the network"), |scenario| {
-        let (half, all) = (scenario.servers() / 2, scenario.servers());
+        let half = scenario.servers() / 2;
+        let all = scenario.servers();
         let groups = [0..half, half..all].map(Value::from_iter);
         (has_rounds(scenario) && scenario.script.is_empty())
             .then(|| json!({ "do": "partition", "groups": groups }))

@@ -51,22 +51,24 @@ fn headline(run: &Run<'_>) -> Headline {
     let Some(delivery) = run.world.checker::<Delivery>() else {
         return Headline::default();
     };
-    let (settings, all) = (delivery.settings, run.nodes.len());
-    let title = match all <= MAX_CARDS {
-        true => match settings.data_type {
+    let settings = delivery.settings;
+    let all = run.nodes.len();
+    let title = if all <= MAX_CARDS {
+        match settings.data_type {
             DataType::GCounter => t!("Grow-only counter"),
             DataType::PnCounter => t!("Counter with decrements"),
             DataType::LwwRegister => t!("Last-writer-wins register"),
             DataType::MvRegister => t!("Multi-value register"),
             DataType::OrSet => t!("Observed-remove set"),
             DataType::NaiveSet => t!("Naive set"),
-        },
-        false => match settings.spread {
+        }
+    } else {
+        match settings.spread {
             Spread::Push => t!("Push gossip"),
             Spread::Pull => t!("Pull gossip"),
             Spread::PushPull => t!("Push-pull gossip"),
             Spread::Rumour => t!("Rumour mongering"),
-        },
+        }
     };
     let informed = match delivery.updates {
         0 => "–".into(),
@@ -93,7 +95,8 @@ fn headline(run: &Run<'_>) -> Headline {
 
 /// Whether an update cannot spread: only failed nodes have it, and none of their calls is under way.
 fn is_stalled(run: &Run<'_>, delivery: &Delivery) -> bool {
-    let (world, mut is_stalled) = (run.world, delivery.has_stranded_update());
+    let world = run.world;
+    let mut is_stalled = delivery.has_stranded_update();
     if is_stalled {
         world.in_flight(&mut |it| is_stalled &= world.node_status(it.transit.from).up);
     }

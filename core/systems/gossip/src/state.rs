@@ -185,13 +185,16 @@ impl State {
         }
         let payload = match (&self.payload, &other.payload) {
             (Payload::Counter(up, down), Payload::Counter(other_up, other_down)) => {
-                let combine = |own: i64, received: i64| match skips!(
-                    context,
-                    flaw::SUM_MERGE,
-                    [own = own as u64, received = received as u64]
-                ) {
-                    true => add(own, received),
-                    false => own.max(received),
+                let combine = |own: i64, received: i64| {
+                    if skips!(
+                        context,
+                        flaw::SUM_MERGE,
+                        [own = own as u64, received = received as u64]
+                    ) {
+                        add(own, received)
+                    } else {
+                        own.max(received)
+                    }
                 };
                 Payload::Counter(
                     merge_maps(up, other_up, combine),
@@ -302,9 +305,10 @@ fn later(own: Assignment, received: Assignment, context: &Context) -> Assignment
                 counter = own.counter
             ]
         );
-    match received.counter > own.counter || wins_tie {
-        true => received,
-        false => own,
+    if received.counter > own.counter || wins_tie {
+        received
+    } else {
+        own
     }
 }
 

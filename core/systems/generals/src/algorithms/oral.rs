@@ -65,7 +65,8 @@ impl Tree {
         let mut paths = vec![Path::of(self.commander)];
         for _ in 1..length {
             let longer = |path: &Path| {
-                let (path, me) = (*path, self.me);
+                let path = *path;
+                let me = self.me;
                 let others = (0..self.generals).map(NodeId);
                 let others = others.filter(move |next| *next != me && !path.has(*next));
                 others.map(move |next| path.then(next))
@@ -100,9 +101,10 @@ impl Tree {
         let Some(level) = self.received.get_mut(path.len().wrapping_sub(1)) else {
             return;
         };
-        let place = match context.flawed(flaw::MIXED_PATHS) {
-            true => place % usize::from(self.generals).saturating_sub(path.len()).max(1),
-            false => place,
+        let place = if context.flawed(flaw::MIXED_PATHS) {
+            place % usize::from(self.generals).saturating_sub(path.len()).max(1)
+        } else {
+            place
         };
         if let Some(slot) = level.get_mut(place) {
             slot.get_or_insert(order);

@@ -124,7 +124,8 @@ impl PhaseKing {
     /// Updates his value from the messages of this round.
     pub(crate) fn end_round(&mut self, round: u32, context: &NodeContext, out: &mut Out<General>) {
         let (step, king) = step(&context.settings, round);
-        let (n, f) = (u32::from(context.membership.total()), context.settings.m);
+        let n = u32::from(context.membership.total());
+        let f = context.settings.m;
         debug_assert!(
             self.received.iter().map(Voters::count).sum::<u32>() <= n,
             "each general counts at most once per round"

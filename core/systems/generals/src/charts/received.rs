@@ -145,7 +145,8 @@ fn summary(world: &dyn World) -> String {
 /// lieutenant 2. Lieutenant 1 should not be able to tell the two runs apart.
 fn indistinguishable_run(world: &dyn World) -> Option<Box<dyn World>> {
     let scenario = world.scenario();
-    let (commander, second) = (NodeId(0), NodeId(2));
+    let commander = NodeId(0);
+    let second = NodeId(2);
     let liar = |node: NodeId| !world.node_status(node).honest;
     if scenario.membership.total() != 3 || !world.node_status(NodeId(1)).honest {
         return None;

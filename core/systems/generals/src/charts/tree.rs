@@ -150,7 +150,8 @@ fn oral_rows(world: &dyn World, log: &[Cell], reveal: bool) -> Vec<Vec<Branch>> 
             let mut orders = Order::ALL.into_iter();
             let resolved = orders.find(|order| cell.stage == Some(order.initial_stage()));
             let resolved = resolved.map(Order::name);
-            let (votes, of) = (cell.digest.unwrap_or(0), u64::from(cell.round));
+            let votes = cell.digest.unwrap_or(0);
+            let of = u64::from(cell.round);
             let tied = resolved.is_some() && 2 * votes <= of;
             let is = resolved.or(received);
             let last = path
@@ -235,7 +236,8 @@ fn signed_rows(world: &dyn World, log: &[Cell]) -> Vec<Vec<Branch>> {
 fn phase_rows(log: &[Cell], membership: &Membership) -> Vec<Vec<Branch>> {
     let phase = |cell: &Cell| {
         let order = cell.value.clone().unwrap_or_default();
-        let (king, count) = (NodeId(cell.slot as u16 - 1), cell.digest.unwrap_or(0));
+        let king = NodeId(cell.slot as u16 - 1);
+        let count = cell.digest.unwrap_or(0);
         let firm = if cell.age.is_some() {
             "keeps his value"
         } else {

@@ -88,7 +88,8 @@ pub(super) async fn read(world: &dyn World, commander: NodeId) -> Counts {
             }
         }
         for event in events.iter().filter(|event| is_bound(world, event.node)) {
-            let (general, index) = (&generals[event.node.index()], event.node.index());
+            let general = &generals[event.node.index()];
+            let index = event.node.index();
             if matches!(event.kind, EventKind::RuleApplied(rule, _) if rule.name == rules::LATE.name) {
                 late += 1;
             }

@@ -20,7 +20,8 @@ fn who_lies([relayed, split]: [&dyn World; 2]) -> Option<Twins> {
     let loyal = lieutenants().find(|node| *node != liar)?;
     let heard = orders(relayed, loyal);
     let of = |sender| Some(heard.iter().find(|(from, _)| *from == sender)?.1);
-    let (order, second) = (of(COMMANDER)?, of(liar)?);
+    let order = of(COMMANDER)?;
+    let second = of(liar)?;
     // Among four generals, the odd order may reach him through another lieutenant.
     let misled = only_other(split, loyal, order).filter(|node| *node != COMMANDER)?;
     only_other(relayed, loyal, order)

@@ -78,9 +78,12 @@ fn misled(world: &dyn World) -> usize {
     let scenario = world.scenario();
     let settings = settings::read(&scenario.settings, &scenario.membership);
     let loyal = vector::loyal(world);
-    let decision = |general: &General, commander| match settings.interactive_consistency {
-        true => general.decision_under(commander),
-        false => general.decisions.last().map(|(_, order, _)| *order),
+    let decision = |general: &General, commander| {
+        if settings.interactive_consistency {
+            general.decision_under(commander)
+        } else {
+            general.decisions.last().map(|(_, order, _)| *order)
+        }
     };
     let commanders = if settings.interactive_consistency {
         world.nodes()
@@ -92,9 +95,10 @@ fn misled(world: &dyn World) -> usize {
         let decisions = Vec::from_iter(loyal.iter().map(|general| decision(general, commander)));
         let support = |order: &Order| decisions.iter().filter(|own| **own == Some(*order)).count();
         let commands = settings.interactive_consistency || settings.initial_attackers.is_none();
-        let right = match commands && is_bound(world, commander) {
-            true => Some(settings.order_of(commander)),
-            false => Order::ALL.into_iter().max_by_key(support),
+        let right = if commands && is_bound(world, commander) {
+            Some(settings.order_of(commander))
+        } else {
+            Order::ALL.into_iter().max_by_key(support)
         };
         for (is_misled, own) in is_misled.iter_mut().zip(&decisions) {
             *is_misled |= own.is_some() && *own != right;

@@ -116,7 +116,8 @@ fn too_few_phases(traitors: u32, m: u32) -> Option<Guarantee> {
 
 /// Withdraws the guarantee if phase king has too few generals or too many traitors.
 pub(crate) fn phase_king_bound(settings: &Setup, n: u32, traitors: u32) -> Option<Guarantee> {
-    let (f, of) = (settings.m, settings.algorithm.generals_per_traitor());
+    let f = settings.m;
+    let of = settings.algorithm.generals_per_traitor();
     if n <= of * f {
         return Some(Guarantee::Never(t!(
             "This phase king algorithm needs more than {n} generals to tolerate {f:# traitor|# traitors}.",

@@ -383,12 +383,13 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
 fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), String> {
     let sender = path.iter().rev().nth(1).copied();
     if settings.algorithm.rounds_per_phase() > 1 {
-        return match path.len() == 2 && sender == Some(traitor) {
-            true => Ok(()),
-            false => Err(t!(
+        return if path.len() == 2 && sender == Some(traitor) {
+            Ok(())
+        } else {
+            Err(t!(
                 "must be the traitor, general {traitor}, and one recipient: phase king relays nothing",
                 traitor
-            )),
+            ))
         };
     }
     if !settings.interactive_consistency && path.first() != Some(&NodeId(0)) {
@@ -408,14 +409,15 @@ fn check_path(settings: &Setup, traitor: NodeId, path: &[NodeId]) -> Result<(), 
         Algorithm::Sm => settings.rounds.min(settings.m + 1),
         _ => settings.rounds,
     };
-    match path.len() > rounds as usize + 1 {
-        true => Err(t!(
+    if path.len() > rounds as usize + 1 {
+        Err(t!(
             "has {length} generals, but an order travels for {rounds:# round|# rounds}, so a path has at \
                 most {most}",
             length = path.len(),
             rounds,
             most = rounds + 1
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }

@@ -17,9 +17,10 @@ impl General {
 
     /// His entry for a commander. His own is his initial value.
     pub(crate) fn entry(&self, commander: NodeId) -> Option<Order> {
-        match commander == self.context.id() {
-            true => Some(self.context.settings.order_of(commander)),
-            false => self.decision_under(commander),
+        if commander == self.context.id() {
+            Some(self.context.settings.order_of(commander))
+        } else {
+            self.decision_under(commander)
         }
     }
 }

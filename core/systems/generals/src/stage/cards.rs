@@ -9,7 +9,8 @@ use quorumscope_engine::model::stage::{Card, Cell, Cells, Row, Text};
 use quorumscope_engine::t;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
-    let (general, mut card) = (run.node(node), run.card(node));
+    let general = run.node(node);
+    let mut card = run.card(node);
     let each = general.context.settings.interactive_consistency;
     let kings = matches!(general.state, AlgorithmState::King(_));
     let commands = general.is_commander() && !kings;
@@ -28,7 +29,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     card.rows = match received {
         Some(received) => lieutenant_rows(general, received),
         None => {
-            let (order, what) = (general.context.settings.order_of(node), t!("own value"));
+            let order = general.context.settings.order_of(node);
+            let what = t!("own value");
             let own = Cell {
                 heading: what.into(),
                 ..order_cell(Some(order), true, what)
@@ -48,7 +50,8 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
 }
 
 fn tag(run: &Run<'_>, general: &General, leads: bool) -> Text {
-    let (settings, commander) = (&general.context.settings, general.commander);
+    let settings = &general.context.settings;
+    let commander = general.commander;
     let wrong = general
         .decision_under(commander)
         .is_some_and(|order| disobeys(run, commander, order));

@@ -50,9 +50,10 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
     };
     let outcome = say(template, &fields).text;
     Some(
-        match is_excused_commander(run, commander.unwrap_or(NodeId(0))) {
-            true => format!("{outcome}. {}", t!("The commander counts as faulty")),
-            false => outcome,
+        if is_excused_commander(run, commander.unwrap_or(NodeId(0))) {
+            format!("{outcome}. {}", t!("The commander counts as faulty"))
+        } else {
+            outcome
         },
     )
 }

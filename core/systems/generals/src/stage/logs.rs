@@ -26,17 +26,19 @@ fn earlier(statement: &Statement) -> Vec<NodeId> {
 }
 
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
-    let (membership, round) = (&audit.scenario().membership, statement.view);
+    let membership = &audit.scenario().membership;
+    let round = statement.view;
     let names: Vec<_> = earlier(statement)
         .iter()
         .map(|it| membership.short(*it))
         .collect();
-    match names.is_empty() {
-        true => t!("Round {round}: orders", round),
-        false => t!(
+    if names.is_empty() {
+        t!("Round {round}: orders", round)
+    } else {
+        t!(
             "Round {round}: the order from {path}, relayed",
             round,
             path = names.join(" → ")
-        ),
+        )
     }
 }

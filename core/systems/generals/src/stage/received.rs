@@ -93,9 +93,10 @@ fn cell_from(run: &Run<'_>, sender: NodeId, order: Option<Order>, spelled_out: b
     let short = run.membership().short(sender);
     Cell {
         key: Some(sender.0.into()),
-        heading: match spelled_out {
-            true => Text::from(t!("from {sender}", sender = short)).or(short),
-            false => short.into(),
+        heading: if spelled_out {
+            Text::from(t!("from {sender}", sender = short)).or(short)
+        } else {
+            short.into()
         },
         ..order_cell(order, spelled_out, &what)
     }
@@ -213,9 +214,12 @@ fn counted(cells: Vec<Cell>, votes: [u32; Order::ALL.len()]) -> Received {
     let all: u32 = votes.iter().sum();
     let majority = majority(votes);
     let tie = majority.is_none();
-    let undecided = || match votes.contains(&0) {
-        true => Text::from(t!("tie")),
-        false => Text::from(t!("no majority")).or(t!("tie")),
+    let undecided = || {
+        if votes.contains(&0) {
+            Text::from(t!("tie"))
+        } else {
+            Text::from(t!("no majority")).or(t!("tie"))
+        }
     };
     Received {
         cells: with_headings(cells),
@@ -279,7 +283,8 @@ pub(super) fn king(run: &Run<'_>, general: &General, phase_king: &PhaseKing) -> 
     let alone = senders.len() == 1;
     let mut cells = Vec::new();
     for sender in senders.map(NodeId) {
-        let (reported, other) = (phase_king.received_from(sender), run.node(sender));
+        let reported = phase_king.received_from(sender);
+        let other = run.node(sender);
         let expected = match &other.state {
             AlgorithmState::King(own) if other.round == general.round => own.received_from(sender),
             _ => None,
@@ -317,8 +322,9 @@ pub(super) fn king(run: &Run<'_>, general: &General, phase_king: &PhaseKing) -> 
 /// A general's value in phase king, once he has one.
 pub(super) fn king_value(general: &General, phase_king: &PhaseKing) -> Option<Order> {
     let (step, king) = phase_king::step(&general.context.settings, general.round.max(1));
-    match step == Step::Order && king != general.context.id() {
-        true => phase_king.received_from(king),
-        false => Some(phase_king.value),
+    if step == Step::Order && king != general.context.id() {
+        phase_king.received_from(king)
+    } else {
+        Some(phase_king.value)
     }
 }

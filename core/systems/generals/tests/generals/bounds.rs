@@ -32,7 +32,8 @@ fn count_violations(n: u16, m: usize, traitors: &[u16]) -> (usize, usize, usize)
         .map(|traitor| (*traitor, paths(n, *traitor, m + 1)))
         .collect();
     let bits: usize = each.iter().map(|(_, paths)| paths.len()).sum();
-    let (mut ic1, mut ic2) = (0, 0);
+    let mut ic1 = 0;
+    let mut ic2 = 0;
     for strategy in 0u32..1 << bits {
         let mut place = 0;
         let mut script = Vec::new();

@@ -25,7 +25,8 @@ fn table(node: u16, list: &str, paths: &Value) -> Value {
 
 #[test]
 fn a_path_that_no_message_can_take_is_refused() {
-    let (om, kings) = (json!({ "m": 1 }), json!({ "algorithm": "king3" }));
+    let om = json!({ "m": 1 });
+    let kings = json!({ "algorithm": "king3" });
     let sm = json!({ "algorithm": "sm", "m": 1, "rounds": 3 });
     let each = json!({ "commanders": "each" });
     for (settings, path, says) in [

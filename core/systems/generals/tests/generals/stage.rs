@@ -69,7 +69,8 @@ fn decisions_and_figures_agree_with_the_verdicts_of_every_preset() {
             (_, 0.0) => "ATTACK",
             _ => "disagree",
         };
-        let (decision, violated) = (figure(&*world, 1), !broken(&*world).is_empty());
+        let decision = figure(&*world, 1);
+        let violated = !broken(&*world).is_empty();
         assert_eq!(decision.full, expected, "{name}");
         assert_eq!(decision.tone == Tone::Bad, violated, "{name}");
     }

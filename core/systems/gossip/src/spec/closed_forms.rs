@@ -61,7 +61,8 @@ fn mean_rounds(spread: Spread, nodes: usize) -> f64 {
 
 /// The distribution of the number of nodes that one round of push or pull infects.
 fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f64> {
-    let (is_push, peers) = (spread == Spread::Push, (infected + susceptible - 1) as f64);
+    let is_push = spread == Spread::Push;
+    let peers = (infected + susceptible - 1) as f64;
     let mut gains = vec![0.0; susceptible + 1];
     gains[0] = 1.0;
     for call in 1..=if is_push { infected } else { susceptible } {
@@ -83,7 +84,9 @@ fn new_infections(spread: Spread, infected: usize, susceptible: usize) -> Vec<f6
 /// the number stops growing.
 pub(crate) fn predicted_curve(settings: Settings) -> Vec<f32> {
     let n = f64::from(settings.nodes);
-    let (mut susceptible, mut infective, mut curve) = (n - 1.0, 1.0, vec![1.0]);
+    let mut susceptible = n - 1.0;
+    let mut infective = 1.0;
+    let mut curve = vec![1.0];
     loop {
         let calls = infective / (n - 1.0);
         let not_pushed = libm::pow(1.0 - 1.0 / (n - 1.0), infective);

@@ -21,7 +21,8 @@ pub(crate) const COUNTERPARTS: &[Counterpart] =
 /// The equivalent Raft scenario: a server and a client for each node, a write for each update, and
 /// a heartbeat for each round.
 fn raft(scenario: &Scenario) -> Value {
-    let (nodes, settings) = (i64::from(scenario.servers()), &scenario.settings);
+    let nodes = i64::from(scenario.servers());
+    let settings = &scenario.settings;
     let writes: Value = (0..settings
         .number(settings::UPDATES.name)
         .unwrap_or(0)

@@ -11,7 +11,8 @@ const SETTING: &str = "data_type";
 /// Adapts the rest of a scenario to the field `edited`. Removing a rule selects its data type;
 /// selecting another data type restores the rule.
 pub(crate) fn reconcile(scenario: &mut Scenario, edited: &str) {
-    let (spec, settings) = (scenario.spec, &mut scenario.settings);
+    let spec = scenario.spec;
+    let settings = &mut scenario.settings;
     if ![SETTING, removable::SETTING].contains(&edited) {
         return;
     }

@@ -47,10 +47,8 @@ pub(crate) struct Delivery {
 impl Delivery {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let settings = Settings::read(&scenario.settings, &scenario.membership);
-        let (period, rounds) = (
-            settings.period.unwrap_or(Span::ZERO),
-            settings.rounds_to_deliver(),
-        );
+        let period = settings.period.unwrap_or(Span::ZERO);
+        let rounds = settings.rounds_to_deliver();
         let is_slow = scenario.max_delay().is_none_or(|it| it.times(2) > period);
         let initial = Rc::new(State::initial(settings.data_type));
         Self {

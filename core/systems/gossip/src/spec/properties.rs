@@ -63,11 +63,12 @@ declare!(
 );
 
 fn with_intact_disks(faults: &FaultAssumptions) -> Guarantee {
-    match faults.lost {
-        true => Guarantee::NotNow(
+    if faults.lost {
+        Guarantee::NotNow(
             t!("A node has lost state, so it may reuse a count or a timestamp.").into(),
-        ),
-        false => Guarantee::Promised,
+        )
+    } else {
+        Guarantee::Promised
     }
 }
 

@@ -187,7 +187,8 @@ impl RegisterOrSet {
 
     /// The meaning of a new update, whose node has seen `seen`.
     fn interpret(&self, operation: Operation, seen: &[UpdateId]) -> Update {
-        let (mut counter, mut cancelled) = (0, Vec::new());
+        let mut counter = 0;
+        let mut cancelled = Vec::new();
         let element = match operation {
             Operation::Assign(element, given) if self.data_type == DataType::LwwRegister => {
                 counter = given.unwrap_or(1 + self.last_write(seen).map_or(0, |it| it.counter));

@@ -13,7 +13,8 @@ const MAX_CELLS: usize = 12;
 const MAX_CHARACTERS: usize = 6;
 
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     if node.spreads_rumours() {
         card.tag = t(node.status.name()).into();
     }
@@ -44,15 +45,15 @@ pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
         })],
         Payload::MvRegister(versions) => vec![row(t!("tags"), versions, |(id, element)| {
             let has_tombstone = false;
-            tag((
+            tag(
                 id,
                 Tagged {
                     has_tombstone,
                     element,
                 },
-            ))
+            )
         })],
-        Payload::OrSet(tags) => vec![row(t!("tags"), tags, tag)],
+        Payload::OrSet(tags) => vec![row(t!("tags"), tags, |(id, tagged)| tag(id, tagged))],
         Payload::NaiveSet(applied) => vec![row(t!("applied"), applied, operation)],
     };
     card.rows.extend(rows.into_iter().map(Row::Cells));
@@ -135,19 +136,21 @@ fn timestamp(run: &Run<'_>, Assignment { counter, node, .. }: Assignment) -> Cel
 
 /// An element's name in a cell; the cell's description has all of it.
 fn shortened(name: &str) -> String {
-    match name.chars().count() > MAX_CHARACTERS {
-        true => name.chars().take(MAX_CHARACTERS - 1).chain(['…']).collect(),
-        false => name.into(),
+    if name.chars().count() > MAX_CHARACTERS {
+        name.chars().take(MAX_CHARACTERS - 1).chain(['…']).collect()
+    } else {
+        name.into()
     }
 }
 
-fn tag((id, tagged): (UpdateId, Tagged)) -> Cell {
+fn tag(id: UpdateId, tagged: Tagged) -> Cell {
     let value = tagged.element.name();
     let text = format!("{} {id}", shortened(value));
     let cell = |description| cell(id.key(), id.node, text, description);
-    match tagged.has_tombstone {
-        true => cell(t!("tombstone of {value} with tag {id}", value, id)).struck_out(),
-        false => cell(t!("{value} with tag {id}", value, id)),
+    if tagged.has_tombstone {
+        cell(t!("tombstone of {value} with tag {id}", value, id)).struck_out()
+    } else {
+        cell(t!("{value} with tag {id}", value, id))
     }
 }
 

@@ -26,7 +26,8 @@ pub(crate) fn illustrate(world: &dyn World, _selected: Option<NodeId>) -> Illust
         return picture;
     };
     picture.discs = nodes.iter().map(|node| disc(node, delivery)).collect();
-    let (count, all) = (delivery.infections.iter().flatten().count(), nodes.len());
+    let count = delivery.infections.iter().flatten().count();
+    let all = nodes.len();
     picture.description.push(match delivery.newest {
         Some((id, _)) => t!(
             "The newest update, {id}, has reached {count} of {all} nodes.",
@@ -85,19 +86,21 @@ fn key(discs: &[Disc], has_rumours: bool) -> Shape {
         (fill, format!("{name} {count}").into())
     };
     let susceptible = entry(None, t!("susceptible"));
-    Shape::Key(match has_rumours {
-        true => vec![
+    Shape::Key(if has_rumours {
+        vec![
             susceptible,
             entry(Some(INFECTED), t!("infective")),
             entry(Some(REMOVED), t!("removed")),
-        ],
-        false => vec![susceptible, entry(Some(INFECTED), t!("infected"))],
+        ]
+    } else {
+        vec![susceptible, entry(Some(INFECTED), t!("infected"))]
     })
 }
 
 /// The infected nodes by round, from the newest update until all have it. `None` without rounds.
 fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
-    let (settings, current) = (delivery.settings, delivery.round_at(world.now())?);
+    let settings = delivery.settings;
+    let current = delivery.round_at(world.now())?;
     let mut plot = Plot::default();
     plot.title = Text::from(t!("Nodes with the update")).or(t!("Nodes"));
     plot.x_label = t!("round").into();
@@ -111,10 +114,11 @@ fn plot(world: &dyn World, delivery: &Delivery) -> Option<Plot> {
         .newest
         .map_or(Some(current), |it| delivery.round_at(it.1))?;
     let latest = rounds.clone().max().unwrap_or(origin);
-    let last = match rounds.clone().count() == delivery.infections.len() {
-        true => latest,
+    let last = if rounds.clone().count() == delivery.infections.len() {
+        latest
+    } else {
         // A round whose calls are still in flight has no point yet.
-        false => latest.max(current.saturating_sub(1)),
+        latest.max(current.saturating_sub(1))
     };
     let first = origin.max(last.saturating_sub(MAX_PLOTTED_ROUNDS));
     plot.first_x = first as u32;

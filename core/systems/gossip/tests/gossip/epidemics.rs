@@ -34,10 +34,8 @@ fn assert_means(document: &Value, seeds: u64, tolerances: &[(&str, f64)]) {
             .iter()
             .map(|row| row.values[index].expect("a value"))
             .sum();
-        let (mean, theory) = (
-            sum / seeds as f64,
-            predicted(document, name).expect("a closed form"),
-        );
+        let mean = sum / seeds as f64;
+        let theory = predicted(document, name).expect("a closed form");
         println!("{name}: {mean} against {theory} in {document}");
         assert!((mean - theory).abs() < *tolerance);
     }

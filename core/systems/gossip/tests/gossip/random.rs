@@ -21,13 +21,15 @@ const DATA_TYPES: [(&str, &[&str]); 6] = [
 /// Concurrent updates and faults, all in the first few rounds.
 fn dense(seed: u64) -> Scenario {
     let mut rng = SimpleRng(seed);
-    let (n, spread, (data_type, operations)) =
-        (2 + rng.below(5), rng.pick(&SPREADS), rng.pick(&DATA_TYPES));
+    let n = 2 + rng.below(5);
+    let spread = rng.pick(&SPREADS);
+    let (data_type, operations) = rng.pick(&DATA_TYPES);
     let mut script = rng.faults(n, &[spread, "reply", "known"], ANY, 3);
     for _ in 0..rng.below(12) {
-        let (name, value) = match data_type.ends_with("counter") {
-            true => ("amount", json!(1 + rng.below(9))),
-            false => ("value", json!(rng.pick(&["A", "milk", "7"]))),
+        let (name, value) = if data_type.ends_with("counter") {
+            ("amount", json!(1 + rng.below(9)))
+        } else {
+            ("value", json!(rng.pick(&["A", "milk", "7"])))
         };
         let mut update = json!({ "at_ms": rng.below(300), "do": "update", "node": rng.below(n),
             "op": rng.pick(operations), name: value });

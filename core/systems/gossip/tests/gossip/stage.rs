@@ -85,7 +85,8 @@ fn a_new_update_starts_a_new_curve() {
 
 #[test]
 fn only_a_call_with_news_is_bold() {
-    let (world, mut bold) = (at("gossip-push", 210), Vec::new());
+    let world = at("gossip-push", 210);
+    let mut bold = Vec::new();
     world.in_flight(&mut |it| {
         bold.extend((!world.visuals().label(&it.transit).faint).then_some(it.transit.from));
     });

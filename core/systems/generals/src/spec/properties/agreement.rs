@@ -33,10 +33,8 @@ fn given(assumptions: &FaultAssumptions) -> Guarantee {
         Ok(known) => known,
         Err(why) => return why,
     };
-    let (n, m) = (
-        u32::from(assumptions.membership.total()),
-        tolerated_by_rounds(&settings),
-    );
+    let n = u32::from(assumptions.membership.total());
+    let m = tolerated_by_rounds(&settings);
     let why = match settings.algorithm {
         Algorithm::Om if traitors > m && n <= 3 * traitors => Some(oral_bound(traitors)),
         Algorithm::Om => too_few_generals(n, m, traitors)

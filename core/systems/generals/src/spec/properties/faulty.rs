@@ -45,10 +45,8 @@ impl AmongCorrect {
         if scenario.has_former_fault_model() {
             return Box::new(inner);
         }
-        let (settings, generals) = (
-            settings::read(&scenario.settings, &scenario.membership),
-            scenario.total_nodes(),
-        );
+        let settings = settings::read(&scenario.settings, &scenario.membership);
+        let generals = scenario.total_nodes();
         let most = settings.algorithm.most_traitors(generals);
         Box::new(Self {
             inner: Box::new(inner),

@@ -96,7 +96,8 @@ impl Checker for Validity {
             return;
         };
         self.checked = true;
-        let (order, given) = (Order::ALL[order], self.settings.order_of(commander));
+        let order = Order::ALL[order];
+        let given = self.settings.order_of(commander);
         if given == order {
             return;
         }
