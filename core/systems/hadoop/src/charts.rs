@@ -54,7 +54,8 @@ fn datanode_heads(world: &dyn World) -> impl Iterator<Item = Head> + '_ {
     let membership = &scenario.membership;
     let racks = settings(&scenario.settings, membership).racks;
     let nodes = membership.nodes_of(DATANODES);
-    let (first, count) = (nodes.start, nodes.len() as u32);
+    let first = nodes.start;
+    let count = nodes.len() as u32;
     nodes.map(NodeId).map(move |node| Head {
         name: membership.short(node),
         node: Some(node),
@@ -76,7 +77,8 @@ fn blocks(world: &dyn World) -> Plot {
     for block in lost_blocks(world) {
         replicas.insert(block, 0);
     }
-    let (mut held, mut arriving) = (Vec::new(), Vec::new());
+    let mut held = Vec::new();
+    let mut arriving = Vec::new();
     for head in datanode_heads(world) {
         let up = head.note.is_empty();
         let details = head
@@ -225,20 +227,20 @@ fn tasks(world: &dyn World) -> Plot {
                     .position(|(running_task, _)| *running_task == Some(task))
                 {
                     let (_, since) = open.remove(at);
-                    intervals.push(interval(Some(task), (since, event.at), done));
+                    intervals.push(interval(Some(task), since, event.at, done));
                 }
             }
             Annotation::Down => {
                 let lost = open
                     .drain(..)
-                    .map(|(task, since)| interval(task, (since, event.at), false));
+                    .map(|(task, since)| interval(task, since, event.at, false));
                 intervals.extend(lost);
                 open.push((None, event.at));
             }
             Annotation::Up => {
                 let down = open
                     .drain(..)
-                    .map(|(task, since)| interval(task, (since, event.at), true));
+                    .map(|(task, since)| interval(task, since, event.at, true));
                 intervals.extend(down);
             }
             Annotation::Fetched(..) | Annotation::Suspects(..) => {}
@@ -252,7 +254,7 @@ fn tasks(world: &dyn World) -> Plot {
     for ((_, intervals), open) in rows.iter_mut().zip(open) {
         intervals.extend(
             open.into_iter()
-                .map(|(task, since)| interval(task, (since, now), true)),
+                .map(|(task, since)| interval(task, since, now, true)),
         );
     }
     let intervals = rows.iter().flat_map(|(_, intervals)| intervals);
@@ -272,9 +274,10 @@ fn tasks(world: &dyn World) -> Plot {
 }
 
 /// One interval of a DataNode's lane: a task attempt, or downtime if `task` is `None`.
-fn interval(task: Option<Task>, (from, to): (Time, Time), is_useful: bool) -> Piece {
+fn interval(task: Option<Task>, from: Time, to: Time, is_useful: bool) -> Piece {
     let Some(task) = task else {
-        let (state, name) = (DOWN, t!("down").into());
+        let state = DOWN;
+        let name = t!("down").into();
         return Piece {
             from,
             to,
@@ -309,7 +312,8 @@ const SHUFFLE_LEGEND: &[Key] = &[
 fn shuffle(world: &dyn World) -> Plot {
     let scenario = world.scenario();
     let settings = settings(&scenario.settings, &scenario.membership);
-    let (maps, reduces) = (settings.blocks as usize, settings.reduces as usize);
+    let maps = settings.blocks as usize;
+    let reduces = settings.reduces as usize;
     let history = world.history().iter();
     let job = history
         .clone()
@@ -403,13 +407,14 @@ fn words(world: &dyn World) -> Plot {
         Some(_) => t!("Some counts are wrong."),
     };
     let (counted, expected) = counts.unwrap_or_default();
-    let vocabulary: Vec<&str> = match settings.lines.is_empty() {
-        true => WORDS.into(),
-        false => settings
+    let vocabulary: Vec<&str> = if settings.lines.is_empty() {
+        WORDS.into()
+    } else {
+        settings
             .text_counts()
             .non_zero()
             .map(|(word, _)| word)
-            .collect(),
+            .collect()
     };
     let rows = vocabulary.into_iter().map(|word| {
         let head = Head {

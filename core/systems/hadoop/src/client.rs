@@ -181,7 +181,8 @@ impl Client {
     fn send_request(&mut self, index: usize, now: i64, out: &mut Out<Hadoop>) {
         let settings = &self.context.settings;
         let workflow = &self.workflows[index];
-        let (attempt, op_id) = (workflow.attempt, operation_id(workflow.op));
+        let attempt = workflow.attempt;
+        let op_id = operation_id(workflow.op);
         let (msg, timeout) = match &workflow.step {
             Step::Allocating { excluded } => (
                 Msg::AddBlock {
@@ -297,7 +298,7 @@ impl Client {
                         && (workflow.block_index, workflow.attempt) == (*block_index, *attempt)
                 };
                 if let Some(index) = index.filter(is_current) {
-                    self.write_block(index, (*block, nodes), now, out);
+                    self.write_block(index, *block, nodes, now, out);
                 }
             }
             Msg::Ack { block } => self.on_ack(*block, now, out),
@@ -353,7 +354,8 @@ impl Client {
     fn write_block(
         &mut self,
         index: usize,
-        (block, nodes): (Block, &Nodes),
+        block: Block,
+        nodes: &Nodes,
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
@@ -395,11 +397,12 @@ impl Client {
         super::namenode::claim_stage(stages::ACKNOWLEDGED, block_label(stored), out);
         let workflow = &mut self.workflows[index];
         workflow.block_index += 1;
-        let step = match workflow.block_index < self.context.settings.blocks {
-            true => Step::Allocating {
+        let step = if workflow.block_index < self.context.settings.blocks {
+            Step::Allocating {
                 excluded: Vec::new(),
-            },
-            false => Step::Closing,
+            }
+        } else {
+            Step::Closing
         };
         self.advance(index, step, now, out);
     }

@@ -187,7 +187,8 @@ impl DataNode {
     }
 
     fn register(&mut self, to: Option<NodeId>, out: &mut Out<Hadoop>) {
-        let (incarnation, blocks) = (self.incarnation, self.blocks());
+        let incarnation = self.incarnation;
+        let blocks = self.blocks();
         let msg = Msg::BlockReport {
             incarnation,
             blocks,
@@ -220,7 +221,7 @@ impl DataNode {
 
     fn on_message(&mut self, from: NodeId, msg: &Msg, now: i64, out: &mut Out<Hadoop>) {
         if let Some((attempt, map, words)) = msg.as_partition() {
-            return self.on_partition(attempt, (from, map), &words, now, out);
+            return self.on_partition(attempt, from, map, &words, now, out);
         }
         match msg {
             Msg::Block {
@@ -236,7 +237,8 @@ impl DataNode {
             Msg::Ack { block } => self.on_ack(*block, out),
             Msg::Read { block } => {
                 if let Some(content) = self.disk.get(*block) {
-                    let (block, content) = (*block, Rc::clone(content));
+                    let block = *block;
+                    let content = Rc::clone(content);
                     out.send(from, Msg::Data { block, content });
                 }
             }
@@ -276,14 +278,14 @@ impl DataNode {
         match *msg {
             Msg::Fetch { attempt, map } => self.on_fetch(from, attempt, map, out),
             Msg::OutputLocation { job, map, to } => {
-                self.on_output_location((job, map), to, now, out);
+                self.on_output_location(job, map, to, now, out);
             }
             Msg::AddBlockReply {
                 file,
                 block,
                 ref nodes,
                 ..
-            } => self.on_allocated(file, (block, nodes), now, out),
+            } => self.on_allocated(file, block, nodes, now, out),
             Msg::Kill { attempt } => self.kill(attempt, out),
             _ => {}
         }
@@ -323,7 +325,7 @@ impl DataNode {
         }
         match input {
             Task::Map { block, holders } => {
-                self.start_map(namenode, attempt, (*block, holders), now, out);
+                self.start_map(namenode, attempt, *block, holders, now, out);
             }
             Task::Reduce { sources } => self.start_reduce(namenode, attempt, sources, now, out),
         }

@@ -102,7 +102,8 @@ impl EditLog {
     /// Handles newEpoch: if the epoch is new, promises to reject older ones.
     pub(super) fn on_new_epoch(&mut self, epoch: u32) -> Msg {
         if epoch <= self.epoch {
-            let (epoch, have) = (self.epoch, self.entry_count());
+            let epoch = self.epoch;
+            let have = self.entry_count();
             return Msg::EditAck { epoch, have };
         }
         self.observe_epoch(epoch);

@@ -258,7 +258,7 @@ impl NameNode {
             blocks,
         } = msg
         {
-            return self.register(from, (*incarnation, blocks), moment, out);
+            return self.register(from, *incarnation, blocks, moment, out);
         }
         let is_datanode = self.context.membership.role_index(from) == super::DATANODES;
         if is_datanode && !self.datanodes.record_contact(from, now) {
@@ -269,7 +269,7 @@ impl NameNode {
             Msg::Heartbeat {
                 incarnation,
                 beat: heartbeat,
-            } => self.on_heartbeat(from, (*incarnation, heartbeat), moment, out),
+            } => self.on_heartbeat(from, *incarnation, heartbeat, moment, out),
             Msg::BlockReceived { block, sequence } => {
                 if self.deduplicator.receive(from, *sequence) {
                     self.datanodes.cancel_delete(from, *block);
@@ -424,7 +424,8 @@ impl NameNode {
         if !self.safe_mode {
             return;
         }
-        let (mut total, mut reported) = (0, 0);
+        let mut total = 0;
+        let mut reported = 0;
         for block in self.namespace.complete_blocks() {
             total += 1;
             reported += usize::from(self.replicas.count(block) > 0);

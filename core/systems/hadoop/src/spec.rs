@@ -145,9 +145,10 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     let index = node.0.wrapping_sub(datanodes.start);
     Machine {
         cores: 2 * settings.slots as u16,
-        speed_per_mille: match datanodes.contains(&node.0) {
-            true => settings.speed(index.into()),
-            false => 1000,
+        speed_per_mille: if datanodes.contains(&node.0) {
+            settings.speed(index.into())
+        } else {
+            1000
         },
     }
 }

@@ -59,11 +59,10 @@ const MAX_ITEMS: usize = 64;
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
-    let (namenodes, datanodes) = (
-        0..membership.nodes_of(STANDBYS).end,
-        membership.nodes_of(DATANODES),
-    );
-    let (count, all_racks) = (datanodes.len() as u32, settings(run).racks);
+    let namenodes = 0..membership.nodes_of(STANDBYS).end;
+    let datanodes = membership.nodes_of(DATANODES);
+    let count = datanodes.len() as u32;
+    let all_racks = settings(run).racks;
     let mut racks = Vec::new();
     let mut first = datanodes.start;
     for node in datanodes.clone() {
@@ -115,18 +114,18 @@ fn headline(run: &Run<'_>) -> Headline {
         Figure::new(label, Text::from(format!("{done} / {all}")).toned(tone))
     };
     // A NameNode that is down or in safe mode has no current block locations.
-    let under_replicated = match is_up(run, node) && !namenode.safe_mode {
-        true => {
-            let count = namenode.replicas.under_replicated_count();
-            Text::from(count.to_string()).bad_if(count > 0)
-        }
-        false => "–".into(),
+    let under_replicated = if is_up(run, node) && !namenode.safe_mode {
+        let count = namenode.replicas.under_replicated_count();
+        Text::from(count.to_string()).bad_if(count > 0)
+    } else {
+        "–".into()
     };
     // Each of several NameNodes has a count of its own.
     let has_standby = run.membership().count(STANDBYS) > 0;
-    let label = match has_standby {
-        true => t!("known under-replicated"),
-        false => t!("under-replicated blocks"),
+    let label = if has_standby {
+        t!("known under-replicated")
+    } else {
+        t!("under-replicated blocks")
     };
     let mut figures = vec![
         phase(t!("map tasks done"), false),
@@ -187,9 +186,10 @@ fn block_name(block: Block) -> String {
 }
 
 fn task_name(reduce: bool, task: u32) -> String {
-    match reduce {
-        true => t!("reduce {task}", task = task + 1),
-        false => t!("map {task}", task = task + 1),
+    if reduce {
+        t!("reduce {task}", task = task + 1)
+    } else {
+        t!("map {task}", task = task + 1)
     }
 }
 

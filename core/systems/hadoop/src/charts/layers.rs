@@ -35,7 +35,8 @@ const PARTS: &[Key] = &[
 ];
 
 fn layers(world: &dyn World) -> Plot {
-    let (membership, network) = (&world.scenario().membership, Connectivity::of(world));
+    let membership = &world.scenario().membership;
+    let network = Connectivity::of(world);
     let machines = Vec::from_iter((0..membership.servers()).map(NodeId));
     let drawn = &machines[..machines.len().min(MAX_MACHINES.into())];
     let is_up = |node: &NodeId| world.node_status(*node).up;
@@ -67,7 +68,8 @@ fn layers(world: &dyn World) -> Plot {
         .map(|it| head(&membership.short(*it), Some(*it), 0));
     let mut says = t!("Hadoop runs on top of each machine's own OS.").to_owned();
     if drawn.len() < machines.len() {
-        let (drawn, all) = (drawn.len(), machines.len());
+        let drawn = drawn.len();
+        let all = machines.len();
         says = format!(
             "{says} {}",
             t!("The first {drawn} of {all} machines are shown.", drawn, all)

@@ -69,7 +69,8 @@ fn measure(world: &dyn World) -> f64 {
 fn plot(_: &Scenario, _: &[Scenario], samples: &[f64]) -> Plot {
     let times_of =
         |policy: usize| -> Vec<f64> { samples.iter().skip(policy).step_by(2).copied().collect() };
-    let (without, with) = (times_of(0), times_of(1));
+    let without = times_of(0);
+    let with = times_of(1);
     let curve = |name, style, times: &[f64]| Curve {
         key: Key { name, style },
         stroke: Stroke::Steps,
@@ -110,7 +111,8 @@ fn description(without: &[f64], with: &[f64]) -> String {
         return t!("The first run is under way.").into();
     }
     let mean = |times: &[f64]| times.iter().sum::<f64>() / times.len() as f64 / 1000.0;
-    let (slow, fast) = (mean(without), mean(with));
+    let slow = mean(without);
+    let fast = mean(with);
     let seeds = with.len();
     let gain = 100.0 * (1.0 - fast / slow.max(1e-9));
     let gain = match gain {

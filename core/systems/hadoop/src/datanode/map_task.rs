@@ -32,7 +32,8 @@ impl DataNode {
         &mut self,
         namenode: NodeId,
         attempt: Attempt,
-        (block, holders): (Block, &Nodes),
+        block: Block,
+        holders: &Nodes,
         now: i64,
         out: &mut Out<Hadoop>,
     ) {
@@ -81,7 +82,8 @@ impl DataNode {
     /// Requests the block from the next replica, or fails the attempt if none is left.
     fn read_next_replica(&mut self, index: usize, now: i64, out: &mut Out<Hadoop>) {
         let map = &mut self.maps[index];
-        let (attempt, block) = (map.attempt, map.block);
+        let attempt = map.attempt;
+        let block = map.block;
         if let Some((_, deadline)) = map.pending_read.take() {
             self.deadlines.cancel(deadline, Deadline::Read(attempt));
         }

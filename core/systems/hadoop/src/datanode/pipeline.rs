@@ -85,9 +85,10 @@ impl DataNode {
             out.send(*next, msg);
             let downstream = nodes.len() - usize::from(index) - 1;
             let timeout = self.context.settings.ack.times(downstream as u64);
-            match self.context.flawed(flaw::PATIENT_PIPELINE) {
-                true => i64::MAX,
-                false => self.deadlines.set(now, timeout, Deadline::Ack(block)),
+            if self.context.flawed(flaw::PATIENT_PIPELINE) {
+                i64::MAX
+            } else {
+                self.deadlines.set(now, timeout, Deadline::Ack(block))
             }
         });
         let write = BlockWrite {

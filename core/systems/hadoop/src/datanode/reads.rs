@@ -27,7 +27,8 @@ impl DataNode {
     /// Keeps a read, unless the job is too large to be drawn.
     pub(super) fn record(&mut self, read: impl FnOnce(&Self) -> Read) {
         if self.context.settings.blocks <= Job::MAX_BLOCKS {
-            let (read, reads) = (Rc::new(read(self)), Rc::make_mut(&mut self.reads));
+            let read = Rc::new(read(self));
+            let reads = Rc::make_mut(&mut self.reads);
             if reads.len() == MAX_KEPT {
                 reads.remove(0);
             }

@@ -112,20 +112,22 @@ impl DataNode {
 
     fn fetch_one(&mut self, index: usize, map: u32, out: &mut Out<Hadoop>) {
         let reduce = &self.reduces[index];
-        let (attempt, source) = (reduce.attempt, reduce.sources[map as usize]);
+        let attempt = reduce.attempt;
+        let source = reduce.sources[map as usize];
         if source != self.context.id() {
             out.send(source, Msg::Fetch { attempt, map });
         } else if let Some(output) = self.outputs.get(&(attempt.job, map)) {
             let reduces = self.context.settings.reduces;
             let words = output.tally().partition(attempt.task, reduces);
-            self.add_partition(index, (source, map), &words, out);
+            self.add_partition(index, source, map, &words, out);
         }
     }
 
     fn add_partition(
         &mut self,
         index: usize,
-        (from, map): (NodeId, u32),
+        from: NodeId,
+        map: u32,
         words: &WordCounts,
         out: &mut Out<Hadoop>,
     ) {
@@ -183,7 +185,8 @@ impl DataNode {
     pub(super) fn on_partition(
         &mut self,
         attempt: Attempt,
-        (from, map): (NodeId, u32),
+        from: NodeId,
+        map: u32,
         words: &WordCounts,
         now: i64,
         out: &mut Out<Hadoop>,
@@ -192,7 +195,7 @@ impl DataNode {
             return;
         };
         if self.reduces[index].missing.contains(&map.into()) {
-            self.add_partition(index, (from, map), words, out);
+            self.add_partition(index, from, map, words, out);
             self.maybe_start_reduce(index, now, out);
         }
     }
@@ -266,7 +269,8 @@ impl DataNode {
     /// Handles a new location of a map output.
     pub(super) fn on_output_location(
         &mut self,
-        (job, map): (Job, u32),
+        job: Job,
+        map: u32,
         to: NodeId,
         now: i64,
         out: &mut Out<Hadoop>,
@@ -276,7 +280,8 @@ impl DataNode {
         }
         for index in 0..self.reduces.len() {
             let reduce = &mut self.reduces[index];
-            let (attempt, is_local) = (reduce.attempt, to == self.context.id());
+            let attempt = reduce.attempt;
+            let is_local = to == self.context.id();
             if attempt.job != job || reduce.sources.len() <= map as usize {
                 continue;
             }
@@ -289,12 +294,11 @@ impl DataNode {
             if !reduce.missing.contains(&map.into()) {
                 continue;
             }
-            match is_local {
-                true => {
-                    self.fetch(index, out);
-                    self.maybe_start_reduce(index, now, out);
-                }
-                false => out.send(to, Msg::Fetch { attempt, map }),
+            if is_local {
+                self.fetch(index, out);
+                self.maybe_start_reduce(index, now, out);
+            } else {
+                out.send(to, Msg::Fetch { attempt, map })
             }
         }
     }
@@ -334,7 +338,8 @@ impl DataNode {
     pub(super) fn on_allocated(
         &mut self,
         file: File,
-        (block, nodes): (Block, &Nodes),
+        block: Block,
+        nodes: &Nodes,
         now: i64,
         out: &mut Out<Hadoop>,
     ) {

@@ -356,9 +356,10 @@ impl DataNodes {
     fn update(&mut self, node: NodeId) {
         self.live_nodes.set(node, self.is_live(node));
         for reduce in [false, true] {
-            match self.has_free_slot(node, reduce) {
-                true => self.free[usize::from(reduce)].insert(node.0.into()),
-                false => self.free[usize::from(reduce)].remove(&node.0.into()),
+            if self.has_free_slot(node, reduce) {
+                self.free[usize::from(reduce)].insert(node.0.into())
+            } else {
+                self.free[usize::from(reduce)].remove(&node.0.into())
             };
         }
     }

@@ -15,7 +15,8 @@ impl NameNode {
     pub(super) fn register(
         &mut self,
         from: NodeId,
-        (incarnation, blocks): (u32, &[Block]),
+        incarnation: u32,
+        blocks: &[Block],
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
@@ -98,7 +99,8 @@ impl NameNode {
     pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
-        (incarnation, heartbeat): (u32, &HeartbeatStatus),
+        incarnation: u32,
+        heartbeat: &HeartbeatStatus,
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {

@@ -153,7 +153,7 @@ impl NameNode {
     ) {
         match *msg {
             Msg::Submit { op, submission } => {
-                self.submit(from, (operation_id(op), submission), moment, out);
+                self.submit(from, operation_id(op), submission, moment, out);
             }
             Msg::MapDone { attempt } => self.on_attempt_done(from, attempt, 0, moment, out),
             Msg::ReduceDone { attempt, block } => {
@@ -164,7 +164,7 @@ impl NameNode {
                 attempt,
                 map,
                 asked: source,
-            } => self.on_fetch_failed(from, attempt, (map, source), out),
+            } => self.on_fetch_failed(from, attempt, map, source, out),
             _ => {}
         }
     }
@@ -173,7 +173,8 @@ impl NameNode {
     fn submit(
         &mut self,
         from: NodeId,
-        (op_id, submission): (OperationId, u32),
+        op_id: OperationId,
+        submission: u32,
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
@@ -210,7 +211,8 @@ impl NameNode {
     pub(super) fn assign(
         &mut self,
         job: usize,
-        (reduce, task): (bool, u32),
+        reduce: bool,
+        task: u32,
         datanode: NodeId,
         out: &mut Out<Hadoop>,
     ) {
@@ -365,9 +367,10 @@ impl NameNode {
             out.because(rules::FIRST_COUNTS, task_label(attempt.task));
             out.send(run.datanode, kill(other));
         }
-        match attempt.reduce {
-            true => self.on_reduce_done(attempt, block, moment, out),
-            false => self.on_map_done(attempt, from, out),
+        if attempt.reduce {
+            self.on_reduce_done(attempt, block, moment, out)
+        } else {
+            self.on_map_done(attempt, from, out)
         }
         self.schedule(out);
     }
@@ -400,7 +403,8 @@ impl NameNode {
         moment: &Moment,
         out: &mut Out<Hadoop>,
     ) {
-        let (op_id, task) = (attempt.job.op_id, attempt.task + 1);
+        let op_id = attempt.job.op_id;
+        let task = attempt.task + 1;
         let label = output_label(block, task, job_digest(attempt.job));
         claim_stage(stages::COMMITTED, label, out);
         let Some(index) = self
@@ -491,7 +495,8 @@ impl NameNode {
         &mut self,
         from: NodeId,
         attempt: Attempt,
-        (map, source): (u32, NodeId),
+        map: u32,
+        source: NodeId,
         out: &mut Out<Hadoop>,
     ) {
         let Some(job_state) = self.job_mut(attempt.job) else {
@@ -504,7 +509,8 @@ impl NameNode {
             return;
         };
         if done.datanode != source {
-            let (job, to) = (attempt.job, done.datanode);
+            let job = attempt.job;
+            let to = done.datanode;
             return out.send(from, Msg::OutputLocation { job, map, to });
         }
         task.fetch_failures += 1;

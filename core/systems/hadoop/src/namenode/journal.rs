@@ -141,7 +141,8 @@ impl Journal {
     /// Sends unsent edits; with `heartbeat`, the other NameNode gets a message even if there are
     /// none.
     fn send_edits(&mut self, heartbeat: bool, out: &mut Out<Hadoop>) {
-        let (epoch, log_len) = (self.edit_log.epoch, self.edit_log.entry_count());
+        let epoch = self.edit_log.epoch;
+        let log_len = self.edit_log.entry_count();
         for peer in &mut self.peers {
             let skip_if_empty = peer.is_journal || !heartbeat;
             if peer.sent == log_len && skip_if_empty {
@@ -192,9 +193,10 @@ impl Journal {
     /// Sends a response once all earlier edits are committed.
     pub(super) fn respond(&mut self, to: NodeId, msg: Msg, out: &mut Out<Hadoop>) {
         let log_len = self.edit_log.entry_count();
-        match log_len <= self.committed {
-            true => self.send_response(to, msg, out),
-            false => self.waiting.push_back((log_len, to, msg)),
+        if log_len <= self.committed {
+            self.send_response(to, msg, out)
+        } else {
+            self.waiting.push_back((log_len, to, msg))
         }
     }
 
@@ -213,12 +215,7 @@ impl Journal {
     }
 
     /// Records an acknowledgement, and returns whether it reveals a newer epoch.
-    fn on_edit_ack(
-        &mut self,
-        from: NodeId,
-        (epoch, acked): (u32, u32),
-        out: &mut Out<Hadoop>,
-    ) -> bool {
+    fn on_edit_ack(&mut self, from: NodeId, epoch: u32, acked: u32, out: &mut Out<Hadoop>) -> bool {
         if epoch > self.edit_log.epoch {
             return true;
         }
@@ -309,7 +306,7 @@ impl NameNode {
             }
             Msg::EditAck { epoch, have: acked } => {
                 self.journal.highest_epoch = self.journal.highest_epoch.max(*epoch);
-                if self.is_active() && self.journal.on_edit_ack(from, (*epoch, *acked), out) {
+                if self.is_active() && self.journal.on_edit_ack(from, *epoch, *acked, out) {
                     out.because(rules::STEP_DOWN, epoch_label(*epoch));
                     self.become_standby(now);
                 }

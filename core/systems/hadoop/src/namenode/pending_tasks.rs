@@ -20,7 +20,8 @@ impl PendingTasks {
 
     /// Inserts or removes a task.
     pub(super) fn set(&mut self, task: u32, is_pending: bool) {
-        let (word, bit) = (&mut self.words[task as usize / 64], 1 << (task % 64));
+        let word = &mut self.words[task as usize / 64];
+        let bit = 1 << (task % 64);
         let before = word.count_ones();
         *word = if is_pending {
             *word | bit

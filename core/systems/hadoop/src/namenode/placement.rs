@@ -262,9 +262,10 @@ impl NameNode {
     pub(super) fn check_replication(&mut self, block: Block) {
         let wanted = self.target_replicas(block);
         self.replicas.update_priority(block, wanted);
-        match wanted > 0 && self.only_rack(self.intact_holders(block)).is_some() {
-            true => self.replicas.single_rack.insert(block.into()),
-            false => self.replicas.single_rack.remove(&block.into()),
+        if wanted > 0 && self.only_rack(self.intact_holders(block)).is_some() {
+            self.replicas.single_rack.insert(block.into())
+        } else {
+            self.replicas.single_rack.remove(&block.into())
         };
     }
 

@@ -74,7 +74,8 @@ fn runs_again(world: &dyn World) -> Option<Step> {
         return None;
     };
     let of_task = |rule| Vec::from_iter(uses(rule).filter(|event| task(event) == task(again)));
-    let (attempts, ends) = (of_task(rules::MAP.name), of_task(rules::MAPPED.name));
+    let attempts = of_task(rules::MAP.name);
+    let ends = of_task(rules::MAPPED.name);
     let ([first, second], [done]) = (&attempts[..], &ends[..]) else {
         return None;
     };

@@ -115,7 +115,9 @@ fn four_datanodes(scenario: &Scenario) -> Option<Scenario> {
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
-    let (scenario, jobs, struck) = (world.scenario(), Requests::of(world), Struck::of(world));
+    let scenario = world.scenario();
+    let jobs = Requests::of(world);
+    let struck = Struck::of(world);
     if jobs.answered < jobs.asked {
         return stall(world, &struck).map(String::from);
     }
@@ -126,7 +128,8 @@ fn conclusion(world: &dyn World) -> Option<String> {
         // The time includes that before the repair.
         return None;
     }
-    let (n, blocks) = (scenario.membership.count(DATANODES), blocks(scenario));
+    let n = scenario.membership.count(DATANODES);
+    let blocks = blocks(scenario);
     Some(match u64::from(n) > blocks {
         true => t!(
             "The job takes {time}: {n} DataNodes have only {blocks:one block|# blocks} to share",

@@ -121,9 +121,10 @@ impl Settings {
 
     /// The word counts of the whole input file.
     pub(in super::super) fn input(&self, op: Op) -> WordCounts {
-        match self.lines.is_empty() {
-            true => content::expected_counts(op, self.blocks, self.words).into(),
-            false => self.text_counts(),
+        if self.lines.is_empty() {
+            content::expected_counts(op, self.blocks, self.words).into()
+        } else {
+            self.text_counts()
         }
     }
 
@@ -429,9 +430,10 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         },
         racks: count(RACKS.name),
         slots: count(SLOTS.name),
-        speeds: match speeds.is_empty() {
-            true => Rc::new([1000]),
-            false => speeds,
+        speeds: if speeds.is_empty() {
+            Rc::new([1000])
+        } else {
+            speeds
         },
         map: span(MAP_MS.name),
         reduce: span(REDUCE_MS.name),

@@ -17,7 +17,9 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     let blocks = settings(run).blocks;
     let mut card = run.card(node);
     card.tag = principal(run, client).text;
-    let (mut op, mut writing, mut counts) = (None, None, None);
+    let mut op = None;
+    let mut writing = None;
+    let mut counts = None;
     if let Some(workflow) = client.workflows.first() {
         op = Some(workflow.op);
         match &workflow.step {
@@ -28,15 +30,17 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
     } else if let Some((done, sums)) = &client.last_result {
         (op, counts) = (Some(*done), Some((sums, Fill::Solid)));
     }
-    let shown = match blocks <= MAX_LINES {
-        true => 0..blocks,
-        false => writing.map_or(0..1, |block_index| block_index..block_index + 1),
+    let shown = if blocks <= MAX_LINES {
+        0..blocks
+    } else {
+        writing.map_or(0..1, |block_index| block_index..block_index + 1)
     };
     for block_index in shown {
         let text = op.map(|op| excerpt(op, block_index, settings(run)));
-        let tone = match writing == Some(block_index) {
-            true => Tone::Active,
-            false => Tone::Plain,
+        let tone = if writing == Some(block_index) {
+            Tone::Active
+        } else {
+            Tone::Plain
         };
         card.rows
             .push(Row::line(text.unwrap_or_default().toned(tone)));
@@ -93,7 +97,8 @@ fn excerpt(op: Op, block_index: u32, settings: &Settings) -> Text {
 }
 
 fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
-    let (mut cells, mut more) = (Vec::new(), 0);
+    let mut cells = Vec::new();
+    let mut more = 0;
     if let Some((counts, fill)) = counts {
         let key = |word| {
             let generated = WORDS.iter().position(|known| *known == word);
@@ -110,9 +115,10 @@ fn counts_row(counts: Option<(&WordCounts, Fill)>, spare_line: bool) -> Row {
         }));
         more = counts.non_zero().count() - cells.len();
     }
-    let note = match cells.is_empty() {
-        true => Text::from(t!("no word counts yet")).or(t!("no output")),
-        false => Text::default(),
+    let note = if cells.is_empty() {
+        Text::from(t!("no word counts yet")).or(t!("no output"))
+    } else {
+        Text::default()
     };
     Row::Cells(Cells {
         cells,
@@ -131,7 +137,8 @@ pub(super) fn principal(run: &Run<'_>, client: &Client) -> Principal {
     };
     let text = match &workflow.step {
         Step::Allocating { .. } | Step::Writing { .. } => {
-            let (block, blocks) = (workflow.block_index + 1, settings(run).blocks);
+            let block = workflow.block_index + 1;
+            let blocks = settings(run).blocks;
             Text::from(t!("writing {block} of {blocks}", block, blocks)).or(t!("writing"))
         }
         Step::Closing => Text::from(t!("closing file")).or(t!("writing")),

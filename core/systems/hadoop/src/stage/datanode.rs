@@ -64,9 +64,10 @@ fn blocks(run: &Run<'_>, datanode: &DataNode, up: bool) -> Row {
     let namespace = current_namenode(run).map(|(_, it)| &it.namespace);
     let cell = |block: Block, fill, description| {
         let name = block_name(block);
-        let text = match namespace.is_some_and(|it| it.is_output(block)) {
-            true => Text::from(t!("{block} out", block = &name)).or(name),
-            false => name.into(),
+        let text = if namespace.is_some_and(|it| it.is_output(block)) {
+            Text::from(t!("{block} out", block = &name)).or(name)
+        } else {
+            name.into()
         };
         Cell {
             key: Some(block.into()),

@@ -17,9 +17,10 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
         Msg::Block {
             block, needs_ack, ..
         } => {
-            let text = match needs_ack {
-                true => t!("block {block}", block),
-                false => t!("copy of {block}", block = block_name(*block)),
+            let text = if *needs_ack {
+                t!("block {block}", block)
+            } else {
+                t!("copy of {block}", block = block_name(*block))
             };
             MessageLabel {
                 hue: Some(Hue::nth((*block).into())),
@@ -27,12 +28,14 @@ pub(super) fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel
             }
         }
         Msg::AddBlockReply { block, nodes, .. } => {
-            let (block, mut names) = (block_name(*block), Vec::new());
+            let block = block_name(*block);
+            let mut names = Vec::new();
             names.extend(nodes.iter().map(|node| run.membership().short(*node)));
             with_short(format!("{block} → {}", names.join(", ")), block)
         }
         Msg::Replicate { block, to } => {
-            let (block, to) = (block_name(*block), run.membership().short(*to));
+            let block = block_name(*block);
+            let to = run.membership().short(*to);
             with_short(
                 t!("copy {block} to {to}", block, to),
                 format!("{block} → {to}"),

@@ -121,18 +121,14 @@ fn storage(run: &Run<'_>, namenode: &NameNode, up: bool) -> Row {
         let text = Text::from(t!("edit log: {count:# entry|# entries}", count));
         return Row::line(text.or(t!("{count:# entry|# entries}", count)));
     }
-    let (live, all) = (
-        namenode.datanodes.live_count(),
-        namenode.datanodes.all().count(),
-    );
+    let live = namenode.datanodes.live_count();
+    let all = namenode.datanodes.all().count();
     if namenode.safe_mode {
         let text = Text::from(t!("{live} of {all} block reports", live, all));
         return Row::line(text.or(format!("{live}/{all}")));
     }
-    let (count, replicas) = (
-        namenode.namespace.in_use(),
-        namenode.context.settings.replication,
-    );
+    let count = namenode.namespace.in_use();
+    let replicas = namenode.context.settings.replication;
     let blocks = t!("{count:# block|# blocks}", count);
     let outputs = namenode.namespace.outputs_in_use();
     let text = match namenode.replicas.pending.first().filter(|_| up) {
@@ -180,7 +176,8 @@ pub(super) fn dead(run: &Run<'_>, namenode: &NameNode) -> Text {
 /// The finished tasks of its job, or else its blocks.
 pub(super) fn principal(run: &Run<'_>, namenode: &NameNode) -> Principal {
     let [maps, reduces] = [false, true].map(|reduce| progress(run, namenode, reduce));
-    let (done, all) = (maps.0 + reduces.0, maps.1 + reduces.1);
+    let done = maps.0 + reduces.0;
+    let all = maps.1 + reduces.1;
     if !namenode.is_active() {
         Principal::plain(t!("standby"))
     } else if namenode.safe_mode {

@@ -28,7 +28,8 @@ const MAX_SPELLED: usize = 8;
 
 pub(crate) fn build(world: &dyn World, flights: &[InFlight]) -> Option<Job> {
     let run = &Run::of(world)?;
-    let (membership, settings) = (run.membership(), settings(run));
+    let membership = run.membership();
+    let settings = settings(run);
     let is_small = membership.count(DATANODES) <= MAX_DATANODES
         && settings.blocks <= Job::MAX_BLOCKS
         && settings.reduces <= MAX_REDUCES
@@ -177,7 +178,8 @@ fn master(run: &Run<'_>, namenode: &NameNode) -> Text {
 }
 
 fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worker {
-    let (mut worker, settings) = (Worker::default(), settings(run));
+    let mut worker = Worker::default();
+    let settings = settings(run);
     if let Hadoop::DataNode(datanode) = run.node(node) {
         worker.replicas = Vec::from_iter(stored.iter().enumerate().filter_map(|(index, block)| {
             let mut replica = Replica::default();
@@ -205,7 +207,8 @@ fn worker(run: &Run<'_>, node: NodeId, stored: &[Option<names::Block>]) -> Worke
 }
 
 fn cargo(run: &Run<'_>, transit: &Transit, job: &Job) -> Option<Cargo> {
-    let (message, mut cargo) = (run.message(transit.message)?, Cargo::default());
+    let message = run.message(transit.message)?;
+    let mut cargo = Cargo::default();
     let attempt_at = |node, is_reduce, number: u32| {
         job.tasks.iter().rposition(|task| {
             (task.node, task.is_reduce, task.number) == (node, is_reduce, number as usize)

@@ -31,7 +31,8 @@ fn stalled(cause: &str, short: &str) -> Text {
 
 /// Whether a request from one node gets a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
-    let (world, status) = (run.world, run.world.node_status(to));
+    let world = run.world;
+    let status = run.world.node_status(to);
     let cut = world.is_link_down(from, to) || world.is_link_down(to, from);
     status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
 }
@@ -50,12 +51,13 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
             let cause = t!("{Client} cannot reach the active NameNode", client);
             return Some(stalled(&cause, t!("NameNode unreachable")));
         }
-        return match namenodes(run).any(|(node, _)| is_up(run, node)) {
-            true => Some(stalled(
+        return if namenodes(run).any(|(node, _)| is_up(run, node)) {
+            Some(stalled(
                 t!("No NameNode is active until the standby takes over"),
                 t!("no active NameNode"),
-            )),
-            false => Some(stalled(t!("The NameNode is down"), t!("NameNode down"))),
+            ))
+        } else {
+            Some(stalled(t!("The NameNode is down"), t!("NameNode down")))
         };
     };
     if namenode.safe_mode {
@@ -93,10 +95,8 @@ fn cause(run: &Run<'_>, client: NodeId, job: &Workflow) -> Option<Text> {
         return Some(alert);
     }
     let awaited = awaited_datanode(run, node, namenode)?;
-    let (name, node) = (
-        run.membership().name(awaited),
-        run.membership().short(awaited),
-    );
+    let name = run.membership().name(awaited);
+    let node = run.membership().short(awaited);
     let cause = t!(
         "The job waits for {name}, which is not yet declared dead",
         name

@@ -224,7 +224,8 @@ fn early_reduces_fetch_before_the_last_map_without_false_alarms() {
                 "settings": { "blocks": 18, "reduces": 4, "early_shuffle": early, "job_timeout_ms": 60_000 } }),
             )
         };
-        let (early, late) = (run(true), run(false));
+        let early = run(true);
+        let late = run(false);
         assert!(shuffle_overlaps_maps(&*early) && !shuffle_overlaps_maps(&*late));
         assert_eq!(sent(&*early, "fetch-failed"), 0);
         assert_eq!(sent(&*early, "assign"), 22);

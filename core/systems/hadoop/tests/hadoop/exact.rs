@@ -55,7 +55,8 @@ impl Cluster {
     }
 
     fn expected_finished_ms(&self) -> u32 {
-        let (delay, replication) = (self.delay, self.replication);
+        let delay = self.delay;
+        let replication = self.replication;
         let maps = self.blocks.div_ceil(self.workers) * (self.map + 2 * delay);
         let reduces =
             self.reduces.div_ceil(self.workers) * (self.reduce + (2 * replication + 4) * delay);
@@ -87,7 +88,9 @@ fn write_job_and_read_times_match_the_closed_forms() {
 fn the_message_count_matches_the_closed_form() {
     for cluster in CLUSTERS {
         let world = cluster.run();
-        let (blocks, reduces, replication) = (cluster.blocks, cluster.reduces, cluster.replication);
+        let blocks = cluster.blocks;
+        let reduces = cluster.reduces;
+        let replication = cluster.replication;
         let writing = blocks * (2 + 3 * replication) + 2;
         // The maps are spread evenly, and a reduce does not fetch local map output.
         let local = blocks / cluster.workers;

@@ -66,8 +66,10 @@ fn mismatch(preset: &Preset, seed: Option<u64>) -> Option<String> {
     let original = preset.scenario();
     let seed = seed.unwrap_or(original.seed);
     let world = run(&Scenario { seed, ..original });
-    let (world, expects) = (world.as_ref(), &preset.expects);
-    let (violated, answered) = (broken(world), metric(world, "answered") as usize);
+    let world = world.as_ref();
+    let expects = &preset.expects;
+    let violated = broken(world);
+    let answered = metric(world, "answered") as usize;
     let (min, max) = expects.answered;
     if violated != expects.breaks {
         return Some(format!("breaks {violated:?}"));

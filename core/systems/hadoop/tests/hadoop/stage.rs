@@ -48,7 +48,8 @@ fn the_displayed_counts_match_the_input_text() {
 
 #[test]
 fn a_datanode_card_matches_the_blocks_and_task_in_its_details() {
-    let (mut corrupted, mut tasks) = (0, 0);
+    let mut corrupted = 0;
+    let mut tasks = 0;
     for preset in ["worker-dies-mapping", "straggler-backed-up", "bad-block"] {
         sample_run(preset, |world| {
             for node in 1..=4 {
@@ -101,7 +102,8 @@ fn the_task_list_and_the_figures_are_the_view_of_the_namenode() {
             let cells = cells(world, 0, row).cells;
             cells.iter().filter(|cell| cell.fill == fill).count()
         };
-        let (maps, reduces) = (count(0, Fill::Solid), count(1, Fill::Solid));
+        let maps = count(0, Fill::Solid);
+        let reduces = count(1, Fill::Solid);
         assert_eq!(maps + reduces, metric(world, "tasks") as usize);
         assert_eq!(figure(world, "map tasks done"), format!("{maps} / 8"));
         assert_eq!(figure(world, "reduce tasks done"), format!("{reduces} / 2"));

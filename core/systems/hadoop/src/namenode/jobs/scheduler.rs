@@ -20,7 +20,7 @@ impl NameNode {
                     info.no_local_task_at = (!local).then_some(self.locality_version);
                 }
                 match next {
-                    Some((_, job, task)) => self.assign(job, (reduce, task), datanode, out),
+                    Some((_, job, task)) => self.assign(job, reduce, task, datanode, out),
                     // No task waits, so the other DataNodes need not be tried.
                     None if !self.any_pending(reduce) => break,
                     None => from = NodeId(datanode.0 + 1),
@@ -107,9 +107,12 @@ impl NameNode {
     /// replica is known.
     fn distance(&self, datanode: NodeId, block: Block) -> Option<u8> {
         let rack = self.datanodes.rack(datanode);
-        let distance = |holder: NodeId| match holder == datanode {
-            true => 0,
-            false => 1 + u8::from(self.datanodes.rack(holder) != rack),
+        let distance = |holder: NodeId| {
+            if holder == datanode {
+                0
+            } else {
+                1 + u8::from(self.datanodes.rack(holder) != rack)
+            }
         };
         self.replicas.holders(block).map(distance).min()
     }

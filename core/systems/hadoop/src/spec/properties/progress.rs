@@ -51,7 +51,8 @@ fn completion_bound(scenario: &Scenario) -> Option<Span> {
     let slowest = (0..datanodes).map(|index| settings.speed(index)).min()?;
     let on_slowest = |span: Span| Span(span.0.saturating_mul(1000) / u64::from(slowest.max(1)));
     let replicas = u64::from(settings.replication);
-    let (blocks, reduces) = (u64::from(settings.blocks), u64::from(settings.reduces));
+    let blocks = u64::from(settings.blocks);
+    let reduces = u64::from(settings.reduces);
     let write_time = hop.0 * (2 * replicas + 4)
         + settings.store.0 * replicas
         + settings.ack.0 * (replicas * replicas + 2);

@@ -152,12 +152,11 @@ impl ReplicaChecker {
             _ => return None,
         }
         let holders = self.blocks.get(block as usize);
-        let newly_missing = match holders.is_some_and(|holders| self.is_missing(holders)) {
-            true => self.missing.insert(block),
-            false => {
-                self.missing.remove(&block);
-                false
-            }
+        let newly_missing = if holders.is_some_and(|holders| self.is_missing(holders)) {
+            self.missing.insert(block)
+        } else {
+            self.missing.remove(&block);
+            false
         };
         // Data loss is permanent, so it is reported once.
         (!self.requires_live && newly_missing).then(|| self.witness(block, now))

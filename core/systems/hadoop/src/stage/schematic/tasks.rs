@@ -41,11 +41,13 @@ impl Record {
 /// The attempts of an operation's latest submission. The input only names the words that a task
 /// will count: every count is one that its DataNode has held.
 pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&str]) -> Vec<Task> {
-    let (records, reduces) = (records(run, op), settings(run).reduces);
+    let records = records(run, op);
+    let reduces = settings(run).reduces;
     let mut whole = WordCounts::default();
     input.iter().for_each(|block| whole.add(block));
     let describe = |record: &Record| {
-        let (mut task, number) = (Task::default(), record.id.number);
+        let mut task = Task::default();
+        let number = record.id.number;
         (task.node, task.is_reduce, task.number) =
             (record.node, record.is_reduce(), number as usize);
         task.name = task_name(task.is_reduce, number);
@@ -82,7 +84,8 @@ pub(super) fn attempts(run: &Run<'_>, op: Op, input: &[WordCounts], words: &[&st
 }
 
 fn records(run: &Run<'_>, op: Op) -> Vec<Record> {
-    let (history, mut all) = (run.world.history(), Vec::<Record>::new());
+    let history = run.world.history();
+    let mut all = Vec::<Record>::new();
     let issued = run.world.event_log().requests[op.client.index()][op.number as usize - 1].at;
     for entry in &history[history.partition_point(|entry| entry.at < issued)..] {
         let find = |id| {
