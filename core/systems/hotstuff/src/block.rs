@@ -96,7 +96,8 @@ impl Block {
     /// `createLeaf`: a child of the block that `justify` certifies [4: 1-3].
     pub(crate) fn leaf(justify: Qc, view: u32, proposer: u16, batch: Batch) -> Rc<Self> {
         debug_assert!(view > justify.view(), "views rise along a branch");
-        let (parent, digest) = (&justify.block, digest(&batch));
+        let parent = &justify.block;
+        let digest = digest(&batch);
         Rc::new(Self {
             view,
             height: parent.height + 1,

@@ -102,13 +102,12 @@ impl Protocol for Node {
     }
 
     fn new(context: NodeContext<Settings>) -> Self {
-        match context.serves() {
-            true => Self::Replica(Rc::new(Replica::new(context))),
-            false => {
-                let timeout = context.settings.client_timeout;
-                let client = Client::new(&context, timeout);
-                Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
-            }
+        if context.serves() {
+            Self::Replica(Rc::new(Replica::new(context)))
+        } else {
+            let timeout = context.settings.client_timeout;
+            let client = Client::new(&context, timeout);
+            Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
         }
     }
 

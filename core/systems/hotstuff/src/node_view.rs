@@ -17,7 +17,8 @@ const SHOWN: usize = 24;
 
 /// The state shown in overviews.
 pub(crate) fn summary(replica: &Replica) -> NodeSummary {
-    let (votes, is_busy) = (collected(replica), replica.is_busy());
+    let votes = collected(replica);
+    let is_busy = replica.is_busy();
     let is_leaving = is_busy && replica.pacemaker.asked > replica.pacemaker.view();
     NodeSummary {
         leads: replica.leader() == replica.id(),
@@ -40,7 +41,8 @@ pub(crate) fn summary(replica: &Replica) -> NodeSummary {
 
 /// The messages that a replica is counting towards a quorum, if any.
 fn collected(replica: &Replica) -> Option<Votes> {
-    let (needed, view) = (replica.context.quorums.quorum, replica.view);
+    let needed = replica.context.quorums.quorum;
+    let view = replica.view;
     let votes = |kind: usize, held| {
         let kind = KINDS[kind].name;
         (held < needed).then_some(Votes { kind, held, needed })
@@ -54,9 +56,12 @@ fn collected(replica: &Replica) -> Option<Votes> {
     if let Some((_, senders)) = senders {
         return votes(kinds::index::NEW_VIEW, senders.count());
     }
-    let is_current = |block: &Block| match replica.is_chained() {
-        true => block.view + 1 >= view && block.view > replica.high_qc.view(),
-        false => block.view == view,
+    let is_current = |block: &Block| {
+        if replica.is_chained() {
+            block.view + 1 >= view && block.view > replica.high_qc.view()
+        } else {
+            block.view == view
+        }
     };
     let current = replica
         .tallies
@@ -68,7 +73,8 @@ fn collected(replica: &Replica) -> Option<Votes> {
 
 /// The full state shown in the inspector.
 pub(crate) fn details(replica: &Replica) -> NodeDetails {
-    let (quorums, log) = (replica.context.quorums, &replica.log);
+    let quorums = replica.context.quorums;
+    let log = &replica.log;
     let mut cells = Vec::from_iter(
         (log.since(log.len().saturating_sub(SHOWN))).map(|it| cell(replica, it, COMMITTED)),
     );
@@ -103,7 +109,8 @@ pub(crate) fn details(replica: &Replica) -> NodeDetails {
 
 /// The tip of the branch that a replica works on: the block of its last vote, or else its high QC's.
 pub(crate) fn newest(replica: &Replica) -> &Rc<Block> {
-    let (voted, certified) = (replica.voted.0, &replica.high_qc.block);
+    let voted = replica.voted.0;
+    let certified = &replica.high_qc.block;
     let mut recent = replica.history.recent.iter().map(|it| &it.block);
     let own = recent.find(|it| it.view == voted && voted > certified.view);
     own.unwrap_or(certified)

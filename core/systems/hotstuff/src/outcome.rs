@@ -75,7 +75,8 @@ fn awaited(world: &dyn World) -> Option<String> {
     let busy = replicas(world)
         .filter(|replica| Condition::of(world, replica.id()).is_correct() && replica.is_busy());
     let foremost = busy.max_by_key(|it| it.view)?;
-    let (leader, has_doubled) = (foremost.leader(), foremost.pacemaker.doublings() > 0);
+    let leader = foremost.leader();
+    let has_doubled = foremost.pacemaker.doublings() > 0;
     let is_interrupted = foremost.pacemaker.failures > 0
         && foremost.high_qc.block.height > foremost.executed()
         && foremost.lacks_consecutive_views(&|it| Condition::of(world, it).is_correct());

@@ -216,9 +216,10 @@ impl Replica {
 
     /// Whether it is past a phase of a view.
     fn has_voted(&self, view: u32, phase: Phase) -> bool {
-        match self.context.flawed(flaw::VOTES_TWICE) {
-            false => self.voted >= (view, phase),
-            true => self.voted.0 > view,
+        if self.context.flawed(flaw::VOTES_TWICE) {
+            self.voted.0 > view
+        } else {
+            self.voted >= (view, phase)
         }
     }
 
@@ -276,9 +277,10 @@ impl Replica {
 
     /// The type of the votes for a proposal.
     pub(crate) const fn first_phase(&self) -> Phase {
-        match self.is_chained() {
-            true => Phase::Generic,
-            false => Phase::Prepare,
+        if self.is_chained() {
+            Phase::Generic
+        } else {
+            Phase::Prepare
         }
     }
 

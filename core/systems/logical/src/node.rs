@@ -195,10 +195,11 @@ impl Process {
             msg.lamport > self.lamport,
             [from, own = self.lamport, sent = msg.lamport]
         );
-        self.lamport = match copies_timestamp {
+        self.lamport = if copies_timestamp {
             // After the increment, the timestamp equals that of the send event.
-            true => self.lamport.max(msg.lamport.saturating_sub(1)),
-            false => self.lamport.max(msg.lamport),
+            self.lamport.max(msg.lamport.saturating_sub(1))
+        } else {
+            self.lamport.max(msg.lamport)
         };
         let ignores_vector = skips!(
             self.context,

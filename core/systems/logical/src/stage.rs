@@ -47,7 +47,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let (mut events, mut ordered) = (0, 0);
+    let mut events = 0;
+    let mut ordered = 0;
     for node in run.nodes {
         events += node.events.len() as u64;
         ordered += node.ordered_pairs;
@@ -67,7 +68,8 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn card(run: &Run<'_>, node: NodeId) -> Card {
-    let (process, mut card) = (run.node(node), run.card(node));
+    let process = run.node(node);
+    let mut card = run.card(node);
     let last = (process.events.last()).map_or_else(Text::default, |last| event(run, node, last));
     let entry = |(other, count): (NodeId, &u32)| {
         let what = t!(
@@ -91,9 +93,10 @@ fn card(run: &Run<'_>, node: NodeId) -> Card {
     };
     let lamport = lamport(process);
     // A short card shows only its tag and first row, so put both clocks there if the vector fits.
-    (card.tag, card.rows) = match run.membership().total() <= SHORT_VECTOR {
-        true => (lamport, vec![Row::Cells(vector), Row::line(last)]),
-        false => (last, vec![Row::value(lamport), Row::Cells(vector)]),
+    (card.tag, card.rows) = if run.membership().total() <= SHORT_VECTOR {
+        (lamport, vec![Row::Cells(vector), Row::line(last)])
+    } else {
+        (last, vec![Row::value(lamport), Row::Cells(vector)])
     };
     card
 }
@@ -138,11 +141,13 @@ fn lamport(process: &Process) -> Text {
 
 /// A process's clocks, filled by the share of the processes whose events it knows of.
 pub(crate) fn principal(run: &Run<'_>, node: NodeId) -> Principal {
-    let (process, all) = (run.node(node), run.membership().total());
+    let process = run.node(node);
+    let all = run.membership().total();
     let mut text = lamport(process);
-    text.full = match all <= SHORT_VECTOR {
-        true => format!("{} {}", text.short, format_vector(&process.vector)),
-        false => text.short.clone(),
+    text.full = if all <= SHORT_VECTOR {
+        format!("{} {}", text.short, format_vector(&process.vector))
+    } else {
+        text.short.clone()
     };
     let known = process.vector.iter().filter(|it| **it > 0).count();
     Principal::new(text, Hue::SKY, known as f32 / f32::from(all))

@@ -8,7 +8,8 @@ use quorumscope_engine::t;
 
 /// The facts of a violation of any property.
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
-    let (first, last) = (violation.node(0)?, violation.last_node()?);
+    let first = violation.node(0)?;
+    let last = violation.last_node()?;
     Some(match violation.property {
         properties::name::MUTUAL_EXCLUSION => {
             // The facts stay on the stage after both have left, so each names its instant.
@@ -28,7 +29,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
                 .but(fact(first, entered).or(t!("entered first")))
         }
         properties::name::FENCED_WRITES => {
-            let (highest, token) = (violation.value(0)?, violation.value(1)?);
+            let highest = violation.value(0)?;
+            let token = violation.value(1)?;
             let accepted = fact(first, t!("accepted token {token}", token = highest)).or(highest);
             accepted.and(fact(first, t!("then token {token}", token)).or(token))
         }

@@ -94,9 +94,10 @@ fn headline(run: &Run<'_>) -> Headline {
         record(run.world).map_or((0, 0), |record| (record.entries.len(), record.most_inside));
     let cost = messages_per_entry(run.world).map_or("–".into(), |it| Unit::Count.shown(it));
     // Until the end, it includes the messages of requests that are still waiting.
-    let cost_label = match run.world.ended() {
-        true => t!("messages per entry"),
-        false => t!("messages per entry so far"),
+    let cost_label = if run.world.ended() {
+        t!("messages per entry")
+    } else {
+        t!("messages per entry so far")
     };
     let name = t(algorithm(run).title());
     Headline {

@@ -16,7 +16,8 @@ pub(crate) const fn columns(nodes: u16) -> u16 {
 /// The row and the column of a node in the default grid.
 pub(crate) fn lines(node: NodeId, nodes: u16) -> [Vec<NodeId>; 2] {
     let width = columns(nodes);
-    let (first, column) = (node.0 - node.0 % width, node.0 % width);
+    let first = node.0 - node.0 % width;
+    let column = node.0 % width;
     [
         (first..nodes.min(first + width)).map(NodeId).collect(),
         (column..nodes).step_by(width.into()).map(NodeId).collect(),
@@ -35,7 +36,8 @@ pub(crate) fn others(args: &Args, node: NodeId, nodes: u16) -> Rc<[NodeId]> {
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let refuse = |message: String| Err(ValidationError::new(SETTING, message));
-    let (sets, count) = (args.groups(SETTING), membership.total());
+    let sets = args.groups(SETTING);
+    let count = membership.total();
     if !sets.is_empty() && sets.len() != usize::from(count) {
         return refuse(t!("must have one list for each node: {count}", count));
     }

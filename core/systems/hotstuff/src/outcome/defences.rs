@@ -86,9 +86,10 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
     }
     let has_two_phases = world.scenario().settings.number(settings::PHASES.name) == Some(2);
     let refusal = reader.refused.into_iter().find_map(|(view, leader)| {
-        match world.node_status(leader).honest {
-            true => has_two_phases.then_some((HIDDEN_LOCK, (view, leader))),
-            false => Some((LOCK, (view, leader))),
+        if world.node_status(leader).honest {
+            has_two_phases.then_some((HIDDEN_LOCK, (view, leader)))
+        } else {
+            Some((LOCK, (view, leader)))
         }
     });
     let attack = refusal.or(reader.orphaning.map(|it| (ORPHANS, it)));

@@ -55,13 +55,15 @@ pub(super) async fn explain(
     let first = commits
         .iter()
         .rfind(|commit| commit.digest != second.digest)?;
-    let (early, late) = match first.view <= second.view {
-        true => (first, second),
-        false => (second, first),
+    let (early, late) = if first.view <= second.view {
+        (first, second)
+    } else {
+        (second, first)
     };
     let [one, other] = conflicting(early, late)?;
     let mut both = [(early, one), (late, other)].map(|(commit, qc)| {
-        let ((rank, name), voters) = (named(&*past, commit.digest), qc.voters.iter().collect());
+        let (rank, name) = named(&*past, commit.digest);
+        let voters = qc.voters.iter().collect();
         (commit.holder, Side { rank, name, voters })
     });
     if both[1].1.rank < both[0].1.rank {
@@ -107,9 +109,12 @@ fn conflicting<'a>(early: &'a Commit, late: &'a Commit) -> Option<[&'a Qc; 2]> {
     let mut own = early.qc.chain().take_while(since);
     let same_view = own.find(|it| it.view() == other.view());
     // Only a block's first votes depend on the lock, so basic HotStuff needs its first QC.
-    let first_qc = |commit: &'a Commit, qc: &'a Qc| match commit.high_qc.block.id == qc.block.id {
-        true => &commit.high_qc,
-        false => qc,
+    let first_qc = |commit: &'a Commit, qc: &'a Qc| {
+        if commit.high_qc.block.id == qc.block.id {
+            &commit.high_qc
+        } else {
+            qc
+        }
     };
     Some(match same_view {
         Some(own) if own.phase == other.phase => [own, other],

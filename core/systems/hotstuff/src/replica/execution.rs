@@ -56,7 +56,8 @@ impl Replica {
     /// The deliberate bug that commits a block on its first QC.
     #[inline]
     pub(super) fn commit_early(&mut self, qc: &Qc, out: &mut Out<Node>) {
-        let (view, is_new) = (qc.view(), qc.block.height > self.executed());
+        let view = qc.view();
+        let is_new = qc.block.height > self.executed();
         if skips!(self.context, flaw::COMMITS_EARLY, is_new, [view]) {
             self.commit(&qc.block, qc, rules::DECIDE, out);
         }
@@ -70,7 +71,8 @@ impl Replica {
         self.log.push(block.clone());
         let label = block.label();
         if block.batch.is_empty() {
-            let (ops, results) = (block.batch.clone(), Results::new());
+            let ops = block.batch.clone();
+            let results = Results::new();
             return out.claim(Claim::Applied {
                 label,
                 ops,

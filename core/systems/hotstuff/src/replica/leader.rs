@@ -27,7 +27,8 @@ impl Replica {
         if view < self.view {
             return;
         }
-        let (all, current) = (&mut self.new_views, self.view);
+        let all = &mut self.new_views;
+        let current = self.view;
         let index = all.iter().position(|it| it.0 == view).unwrap_or_else(|| {
             all.retain(|it| it.0 >= current);
             all.drain(..all.len().saturating_sub(MAX_COLLECTIONS - 1));
@@ -64,7 +65,8 @@ impl Replica {
     }
 
     fn propose(&mut self, out: &mut Out<Node>) {
-        let (mut justify, mut batch) = (self.high_qc.clone(), self.next_batch());
+        let mut justify = self.high_qc.clone();
+        let mut batch = self.next_batch();
         self.attack.alter(&mut justify, &mut batch);
         let is_fork = justify.view() < self.high_qc.view();
         let block = Block::leaf(justify, self.view, self.id().0, batch);

@@ -113,7 +113,8 @@ impl Replica {
             self.pacemaker.timed = None;
         }
         self.attack.recover();
-        let (node, view) = (self.leader(), self.view);
+        let node = self.leader();
+        let view = self.view;
         out.because(rules::TIME_OUT, view_label(view));
         out.inform(&Suspects { node, view });
         self.ask(true, out);
@@ -134,7 +135,8 @@ impl Replica {
     }
 
     fn ask(&mut self, alone: bool, out: &mut Out<Node>) {
-        let (round, own) = (self.next_turn(), self.context.sender());
+        let round = self.next_turn();
+        let own = self.context.sender();
         if round > self.pacemaker.asked {
             self.pacemaker.asked = round;
             out.claim(Claim::RoundChangeRequested {
@@ -170,7 +172,8 @@ impl Replica {
         if timeout.view != self.next_turn() {
             return;
         }
-        let (own, weak) = (self.id(), self.context.quorums.weak());
+        let own = self.id();
+        let weak = self.context.quorums.weak();
         let askers = self.askers();
         askers.insert(from);
         if askers.count() >= weak && !askers.contains(own) {
@@ -184,9 +187,10 @@ impl Replica {
     fn learn_from(&mut self, timeout: &Timeout, out: &mut Out<Node>) {
         timeout.requests.iter().for_each(|op| self.hold(*op));
         if timeout.high_qc.view() > self.high_qc.view() {
-            match self.is_chained() {
-                true => self.update(&timeout.high_qc, out),
-                false => self.raise_high_qc(&timeout.high_qc),
+            if self.is_chained() {
+                self.update(&timeout.high_qc, out)
+            } else {
+                self.raise_high_qc(&timeout.high_qc)
             }
         }
         match &timeout.certificate {

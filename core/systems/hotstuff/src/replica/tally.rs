@@ -34,9 +34,11 @@ impl Replica {
         let Some(index) = known.or_else(|| self.open_tally(phase, block)) else {
             return;
         };
-        let (voters, quorum) = (&mut self.tallies[index].voters, self.context.quorums.quorum);
+        let voters = &mut self.tallies[index].voters;
+        let quorum = self.context.quorums.quorum;
         if voters.insert(from) && voters.count() == quorum {
-            let (block, voters) = (block.clone(), voters.clone());
+            let block = block.clone();
+            let voters = voters.clone();
             let qc = Qc {
                 phase,
                 block,
@@ -48,9 +50,10 @@ impl Replica {
 
     /// Begins to collect votes for a block, unless they are another leader's or come too late.
     fn open_tally(&mut self, phase: Phase, block: &Rc<Block>) -> Option<usize> {
-        let (collects_in, oldest) = match self.is_chained() {
-            true => (block.view + 1, self.high_qc.view() + 1),
-            false => (block.view, self.view),
+        let (collects_in, oldest) = if self.is_chained() {
+            (block.view + 1, self.high_qc.view() + 1)
+        } else {
+            (block.view, self.view)
         };
         if block.view < oldest || self.leader_of(collects_in) != self.id() {
             return None;

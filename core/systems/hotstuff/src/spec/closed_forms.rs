@@ -35,7 +35,8 @@ impl Load {
             clients: scenario.clients().into(),
             dead: scenario.script.len() as u64,
         };
-        let (settings, requests) = (load.settings, workload.number("requests")?.unsigned_abs());
+        let settings = load.settings;
+        let requests = workload.number("requests")?.unsigned_abs();
         let crashes = |node: u64| {
             let mut all = scenario
                 .script
@@ -71,9 +72,10 @@ impl Load {
 
     /// The message delays from one block to the next.
     fn pace(&self) -> u64 {
-        match self.settings.is_chained {
-            true => 2,
-            false => self.delays() - 1,
+        if self.settings.is_chained {
+            2
+        } else {
+            self.delays() - 1
         }
     }
 
@@ -93,12 +95,14 @@ impl Load {
 
 fn messages(scenario: &Scenario) -> Option<f64> {
     let load = Load::of(scenario).filter(|it| it.dead == 0)?;
-    let (n, clients) = (f64::from(scenario.servers()), load.clients as f64);
+    let n = f64::from(scenario.servers());
+    let clients = load.clients as f64;
     let phases = f64::from(load.settings.phases);
     // A round is one message from the leader to all, and one from all to a leader.
-    let rounds = match load.settings.is_chained {
-        true => (clients + phases) / clients,
-        false => phases + 1.0,
+    let rounds = if load.settings.is_chained {
+        (clients + phases) / clients
+    } else {
+        phases + 1.0
     };
     Some(2.0 * n + 2.0 * (n - 1.0) * rounds)
 }

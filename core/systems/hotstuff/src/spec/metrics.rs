@@ -52,7 +52,8 @@ fn orphaned(world: &dyn World) -> Option<f64> {
             logs.push(replica);
         }
     }
-    let (mut known, mut count) = (BTreeSet::new(), 0);
+    let mut known = BTreeSet::new();
+    let mut count = 0;
     for history in replicas().map(|replica| &replica.history) {
         let recent = history.recent.iter().map(|it| &it.block);
         for block in recent.chain(history.strays.iter()) {

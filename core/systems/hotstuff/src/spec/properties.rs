@@ -45,10 +45,8 @@ declare!(
 );
 
 fn progress(assumptions: &FaultAssumptions) -> Guarantee {
-    let (settings, usual) = (
-        settings::read(&assumptions.settings),
-        assumptions.liveness_guarantee(),
-    );
+    let settings = settings::read(&assumptions.settings);
+    let usual = assumptions.liveness_guarantee();
     if settings.phases < 3 {
         let why = t!(
             "With two phases, a new leader may miss a lock, so that its proposal is refused. That can \
@@ -108,9 +106,10 @@ fn has_enough_views(settings: &Settings, assumptions: &FaultAssumptions) -> bool
 /// blamed, which counts unless that one commits a block alone.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
-    let blamed = match settings.views_per_leader < settings.views_to_commit() {
-        true => scenario.byzantine_by(Time::NEVER).count() as u32,
-        false => 0,
+    let blamed = if settings.views_per_leader < settings.views_to_commit() {
+        scenario.byzantine_by(Time::NEVER).count() as u32
+    } else {
+        0
     };
     let failures = 0..scenario.votes().f + blamed;
     let waits: u64 = failures

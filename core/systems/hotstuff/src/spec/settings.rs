@@ -44,9 +44,10 @@ impl Settings {
 
     /// How many views in a row must succeed for a block to be committed.
     pub(crate) const fn views_to_commit(&self) -> u32 {
-        match self.is_chained {
-            true => self.phases as u32 + 1,
-            false => 1,
+        if self.is_chained {
+            self.phases as u32 + 1
+        } else {
+            1
         }
     }
 }

@@ -16,13 +16,15 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let Some(replica) = run.node(node).replica() else {
         return client_card(run.world, node);
     };
-    let (up, view) = (run.world.node_status(node).up, replica.view);
+    let up = run.world.node_status(node).up;
+    let view = replica.view;
     let leads = replica.leader() == node;
-    let tag = match leads {
-        true => Text::from(t!("leads view {view}", view))
+    let tag = if leads {
+        Text::from(t!("leads view {view}", view))
             .or(t!("leader"))
-            .toned(Tone::Good),
-        false => Text::from(t!("view {view}", view)).or(view.to_string()),
+            .toned(Tone::Good)
+    } else {
+        Text::from(t!("view {view}", view)).or(view.to_string())
     };
     let level = run.timeout_left(node).filter(|_| up);
     let leader = run.membership().short(replica.leader());
@@ -62,9 +64,10 @@ pub(super) fn status(run: &Run<'_>, replica: &Replica) -> Text {
             return Text::from(t!("voted for {request}", request)).or(request);
         }
         let name = run.membership().short(replica.leader());
-        return match replica.leader() == replica.id() {
-            true => Text::from(t!("waiting")),
-            false => Text::from(t!("waits for {name}", name)).or(t!("waiting")),
+        return if replica.leader() == replica.id() {
+            Text::from(t!("waiting"))
+        } else {
+            Text::from(t!("waits for {name}", name)).or(t!("waiting"))
         };
     }
     match last_executed(replica) {
@@ -90,11 +93,14 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
             ..Cell::new(inscription(run.world, block), hue, fill, description)
         }
     };
-    let (high, lock) = (&replica.high_qc.block, &replica.lock);
-    let (view, request) = (high.view, contents(run.world, high));
+    let high = &replica.high_qc.block;
+    let lock = &replica.lock;
+    let view = high.view;
+    let request = contents(run.world, high);
     let description = t!("high QC: view {view}, {request}", view, request);
     let first = cell(1, t!("certified"), description, high);
-    let (view, request) = (lock.view, contents(run.world, lock));
+    let view = lock.view;
+    let request = contents(run.world, lock);
     let description = t!("lock: view {view}, {request}", view, request);
     let second = cell(2, t!("locked"), description, lock);
     Row::Cells(Cells {
@@ -106,13 +112,15 @@ fn certificates(run: &Run<'_>, replica: &Replica) -> Row {
 
 /// The end of its log, solid, and the uncommitted blocks of its newest branch.
 pub(super) fn branch(run: &Run<'_>, replica: &Replica) -> Row {
-    let (log, executed) = (&replica.log, replica.executed());
+    let log = &replica.log;
+    let executed = replica.executed();
     let hidden = log.len().saturating_sub(SHOWN);
     let open = Vec::from_iter(newest(replica).branch_above(executed).take(SHOWN));
     let committed = log.since(hidden).map(|it| (it, Fill::Solid));
     let blocks = committed.chain(open.into_iter().rev().map(|it| (it, Fill::Tentative)));
     let cells = Vec::from_iter(blocks.map(|(block, fill)| {
-        let (view, request) = (block.view, contents(run.world, block));
+        let view = block.view;
+        let request = contents(run.world, block);
         let description = match fill {
             Fill::Solid => t!("view {view}: {request}, committed", view, request),
             _ => t!("view {view}: {request}, not committed", view, request),

@@ -18,7 +18,8 @@ const LENGTH: usize = 2;
 /// Both branches from their common parent, if two of these replicas have violated agreement.
 pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chain>> {
     let agreement = (world.properties().iter()).find(|it| it.promise.name == AGREEMENT.name)?;
-    let (witness, nodes) = (agreement.witnesses.first()?, world.node_states::<Node>()?);
+    let witness = agreement.witnesses.first()?;
+    let nodes = world.node_states::<Node>()?;
     let replica = |index: usize| {
         let node = witness
             .nodes
@@ -26,7 +27,8 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .filter(|it| candidates.contains(it))?;
         nodes[node.index()].replica()
     };
-    let (both, membership) = ([replica(1)?, replica(0)?], &world.scenario().membership);
+    let both = [replica(1)?, replica(0)?];
+    let membership = &world.scenario().membership;
     // The branches may have parted earlier, with empty blocks.
     let differs = |index: &usize| {
         both[1]
@@ -65,7 +67,8 @@ pub(super) fn among(world: &dyn World, candidates: &[NodeId]) -> Option<Box<Chai
             .rposition(|it| it.is_aside == is_aside);
         blocks[index].parent = earlier.or(Some(0));
     }
-    let (mut chain, [node, other]) = (Chain::default(), both.map(|it| membership.short(it.id())));
+    let mut chain = Chain::default();
+    let [node, other] = both.map(|it| membership.short(it.id()));
     chain.title = Text::from(t!(
         "Fork: {node} committed the upper branch, and {other} the lower one",
         node,

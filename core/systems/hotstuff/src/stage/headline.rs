@@ -18,7 +18,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Some(foremost) = replicas().max_by_key(rank) else {
         return run.world.default_headline();
     };
-    let (quorums, settings) = (foremost.context.quorums, foremost.context.settings);
+    let quorums = foremost.context.quorums;
+    let settings = foremost.context.settings;
     let title = match (settings.is_chained, settings.phases) {
         (true, 3) => t!("Chained HotStuff"),
         (true, _) => t!("Chained HotStuff, two phases"),
@@ -26,7 +27,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         (false, _) => t!("Basic HotStuff, two phases"),
     };
     let committed = replicas().map(Replica::executed).max().unwrap_or(0);
-    let (needed, all) = (quorums.quorum, quorums.n);
+    let needed = quorums.quorum;
+    let all = quorums.n;
     Headline {
         title: Text::from(title).or("HotStuff"),
         figures: vec![
@@ -41,7 +43,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 
 /// The cause of a stall despite a quorum, given the correct replica that is in the highest view.
 fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
-    let (world, membership) = (run.world, run.membership());
+    let world = run.world;
+    let membership = run.membership();
     let replicas = Vec::from_iter((0..membership.servers()).map(NodeId));
     let needed = foremost.context.quorums.quorum as usize;
     let mut clients = (membership.servers()..membership.total()).map(NodeId);
@@ -49,7 +52,8 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
         return None;
     }
     let answers = |node| Condition::of(world, node).takes_part();
-    let (leader, pacemaker) = (foremost.leader(), &foremost.pacemaker);
+    let leader = foremost.leader();
+    let pacemaker = &foremost.pacemaker;
     let name = membership.short(leader);
     if !foremost.is_busy() {
         None
@@ -69,7 +73,8 @@ fn stall(run: &Run<'_>, foremost: &Replica) -> Option<String> {
 impl Replica {
     /// Whether no rotation has enough consecutive views for a commit, if only these replicas work.
     pub(crate) fn lacks_consecutive_views(&self, works: &dyn Fn(NodeId) -> bool) -> bool {
-        let (settings, n) = (self.context.settings, self.context.quorums.n);
+        let settings = self.context.settings;
+        let n = self.context.quorums.n;
         let needed = settings
             .views_to_commit()
             .div_ceil(settings.views_per_leader);

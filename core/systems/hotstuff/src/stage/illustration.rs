@@ -33,8 +33,9 @@ pub(crate) fn chain(world: &dyn World, candidates: &[NodeId]) -> Option<Chain> {
         replica,
         known: known_blocks(replica),
     };
-    let (mut chain, membership, id) =
-        (Chain::default(), &world.scenario().membership, replica.id());
+    let mut chain = Chain::default();
+    let membership = &world.scenario().membership;
+    let id = replica.id();
     chain.title = Text::from(t!("Blocks known to {node}", node = membership.name(id)))
         .or(t!("Blocks of {node}", node = membership.short(id)));
     (chain.node, chain.hub, chain.view) = (id, Some(replica.leader()), replica.view.into());
@@ -155,7 +156,8 @@ impl Tree<'_> {
             .replica()
             .filter(|_| is_collecting);
         let certificate = |phase: &Phase| {
-            let (mut shown, needed) = (Certificate::default(), replica.context.quorums.quorum);
+            let mut shown = Certificate::default();
+            let needed = replica.context.quorums.quorum;
             let mut tallies = collecting.iter().flat_map(|it| &it.tallies);
             let tally = tallies.find(|tally| tally.block.id == block.id && tally.phase == *phase);
             shown.title = match phase {
@@ -191,13 +193,15 @@ impl Tree<'_> {
     /// Chained HotStuff: a bracket over the blocks that the commit rule compares for the high QC.
     fn bracket(&self) -> Option<Annotation> {
         let replica = Some(self.replica).filter(|it| it.is_chained())?;
-        let (newest, needed) = (&replica.high_qc.block, usize::from(replica.lock.phases));
+        let newest = &replica.high_qc.block;
+        let needed = usize::from(replica.lock.phases);
         let chain = replica
             .high_qc
             .chain()
             .take(needed)
             .filter(|it| it.view() > 0);
-        let (count, Qc { block: oldest, .. }) = (chain.clone().count(), chain.last()?);
+        let count = chain.clone().count();
+        let Qc { block: oldest, .. } = chain.last()?;
         let is_committed = is_in(&replica.log, oldest);
         let text = match (
             (newest.view - oldest.view) as usize + 1 == count,
@@ -223,19 +227,21 @@ impl Tree<'_> {
 
     /// Who collects which votes, or else who leads.
     fn note(&self, blocks: &[ChainBlock]) -> Text {
-        let (replica, membership) = (self.replica, &self.world.scenario().membership);
+        let replica = self.replica;
+        let membership = &self.world.scenario().membership;
         let mut all = blocks.iter().rev().flat_map(|block| {
             let certificates = block.certificates.iter().rev();
             certificates.filter_map(|certificate| Some((block.view, certificate.progress?)))
         });
         let Some((view, (collector, held, needed))) = all.next() else {
-            let (node, view) = (membership.short(replica.leader()), replica.view);
+            let node = membership.short(replica.leader());
+            let view = replica.view;
             let own = membership.short(replica.id());
             return t!("{own} is in view {view}; {node} leads", own, view, node).into();
         };
         let node = membership.short(collector);
-        let mut note = match held < needed {
-            true => Text::from(t!(
+        let mut note = if held < needed {
+            Text::from(t!(
                 "{node} collects the votes of view {view}: {held} of {needed}",
                 node,
                 view,
@@ -247,13 +253,14 @@ impl Tree<'_> {
                 node,
                 held,
                 needed
-            )),
-            false => Text::from(t!(
+            ))
+        } else {
+            Text::from(t!(
                 "{node} has formed the certificate of view {view}",
                 node,
                 view
             ))
-            .or(t!("{node} has a certificate", node)),
+            .or(t!("{node} has a certificate", node))
         };
         note.observed = collector != replica.id();
         note
@@ -283,7 +290,9 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
         view
     )];
     for block in &chain.blocks[chain.blocks.len().saturating_sub(SPOKEN)..] {
-        let (view, value, status) = (block.view, &block.value.name, &block.caption.full);
+        let view = block.view;
+        let value = &block.value.name;
+        let status = &block.caption.full;
         let count = block
             .certificates
             .iter()
@@ -310,7 +319,8 @@ fn describe(chain: &Chain, node: &str) -> Vec<String> {
     let views = |ends: &[usize; 2]| ends.map(|end| chain.blocks[end].view);
     sentences.extend(match &chain.annotation {
         Some(Annotation::Bracket(ends, text)) => {
-            let ([first, last], verdict) = (views(ends), &text.full);
+            let [first, last] = views(ends);
+            let verdict = &text.full;
             Some(t!(
                 "The certificates of views {first} to {last}: {verdict}.",
                 first,

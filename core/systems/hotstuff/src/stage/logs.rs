@@ -29,10 +29,12 @@ fn settles(statement: &Statement) -> Option<u64> {
 }
 
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
-    let (kind, view) = (audit.kind(statement).title, statement.view);
-    match statement.kind < GAP_VOTE {
-        true => t!("{kind}, view {view}", kind, view),
-        false => t!("{kind}, view {view}, after a gap", kind, view),
+    let kind = audit.kind(statement).title;
+    let view = statement.view;
+    if statement.kind < GAP_VOTE {
+        t!("{kind}, view {view}", kind, view)
+    } else {
+        t!("{kind}, view {view}, after a gap", kind, view)
     }
 }
 

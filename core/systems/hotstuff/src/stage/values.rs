@@ -33,10 +33,8 @@ fn name(world: &dyn World, digest: u64) -> (u64, Text) {
 /// What one of two replicas executed at the height of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let executed = execution(world.event_log(), witness, index)?;
-    let (slot, request) = (
-        witness.sequence,
-        batch_name(world, &executed.ops, empty_name()),
-    );
+    let slot = witness.sequence;
+    let request = batch_name(world, &executed.ops, empty_name());
     Some(NodeDecision {
         value: executed.digest,
         text: t!("position {slot}: {request}", slot, request),

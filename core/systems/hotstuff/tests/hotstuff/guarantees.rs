@@ -49,7 +49,8 @@ fn attacked(
         );
         let settings = (select(vec!["chained", "basic"]), 2..=3, 1..=4, 1..=2);
         (faults, settings, 1..=3, 0..1000).prop_map(move |(faults, settings, clients, seed)| {
-            let ((nodes, behaviours, mut script), (variant, phases, k, batch)) = (faults, settings);
+            let (nodes, behaviours, mut script) = faults;
+            let (variant, phases, k, batch) = settings;
             script.extend(nodes.iter().zip(behaviours).map(|(node, it)| match it {
                 ("", turn) => json!({ "at_ms": 40 * turn, "do": "crash", "node": node }),
                 ("fork", depth) => {
@@ -79,10 +80,8 @@ fn count(
         failure_persistence: None,
         ..Config::default()
     };
-    let (rng, relevant) = (
-        TestRng::deterministic_rng(RngAlgorithm::ChaCha),
-        std::cell::Cell::new(0),
-    );
+    let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let relevant = std::cell::Cell::new(0);
     let outcome = TestRunner::new_with_rng(config, rng).run(documents, |document| {
         relevant.set(relevant.get() + u32::from(check(&document)?));
         Ok(())

@@ -117,7 +117,8 @@ fn every_tree_agrees_with_the_state_and_the_log_of_its_replica() {
         for ms in [25, 65, 95, 160, 1_100, 1_200, 3_200, 9_000] {
             let world = at(preset.name, ms);
             for node in (0..4).map(NodeId) {
-                let (chain, state) = (chain(&*world, &[node.0]), world.visuals().state(node));
+                let chain = chain(&*world, &[node.0]);
+                let state = world.visuals().state(node);
                 let case = format!("{} at {ms}: {node}", preset.name);
                 assert_eq!(state["view"], chain.view, "{case}");
                 assert_eq!(state["leader"], chain.hub.unwrap().0, "{case}");

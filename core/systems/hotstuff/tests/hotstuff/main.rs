@@ -82,6 +82,7 @@ fn applications(world: &dyn World, name: &str) -> Vec<(u64, u16, u32)> {
 #[track_caller]
 fn assert_outcome(world: &dyn World, kind: &str, part: &str) {
     let outcome = outcome::of(world).expect("an outcome");
-    let (found, says) = (outcome.kind().name(), outcome.says());
+    let found = outcome.kind().name();
+    let says = outcome.says();
     assert!(found == kind && says.contains(part), "{found}: {says}");
 }

@@ -14,7 +14,9 @@ pub(crate) const ALL: &[&Metric] = &[&EVENTS, &ORDERED, &CONCURRENT, &MISLED];
 /// The entries of a vector add up to the event and its causal past, and events with equal Lamport
 /// timestamps are concurrent, so no pair has to be compared.
 pub(crate) fn pairs(world: &dyn World) -> [u64; 4] {
-    let (mut events, mut ordered, mut tied) = (0_u64, 0, 0);
+    let mut events = 0_u64;
+    let mut ordered = 0;
+    let mut tied = 0;
     let mut by_timestamp: BTreeMap<u32, u64> = BTreeMap::new();
     let nodes = (0..world.scenario().membership.total()).map(NodeId);
     for cell in nodes.flat_map(|node| world.details(node).log) {

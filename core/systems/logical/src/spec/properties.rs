@@ -86,7 +86,8 @@ impl CausalityChecker {
     fn next(&self, node: usize, event: &StampedEvent) -> (u32, Option<Vec<u32>>) {
         let sent = self.sent(event);
         let observed = event.send.is_none() || sent.is_some();
-        let (mut max_before, mut history) = (0, observed.then(|| vec![0; self.events.len()]));
+        let mut max_before = 0;
+        let mut history = observed.then(|| vec![0; self.events.len()]);
         for before in self.events[node].last().into_iter().chain(sent) {
             max_before = max_before.max(before.lamport);
             history = history.zip(before.history.as_ref()).map(|(own, other)| {
@@ -146,11 +147,12 @@ impl Checker for CausalityChecker {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        Some(match self.incomplete {
-            true => t!(
+        Some(if self.incomplete {
+            t!(
                 "A correct node has received a message from a Byzantine node, whose events are not known to the checker."
-            ),
-            false => t!("No correct node has had an event."),
+            )
+        } else {
+            t!("No correct node has had an event.")
         }
         .into())
     }

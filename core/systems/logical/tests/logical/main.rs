@@ -34,7 +34,8 @@ fn events_of_isolated_nodes_are_concurrent() {
         let script: Vec<_> = (0..n).map(silent).collect();
         let world = run(&read(&json!({ "protocol": "logical", "nodes": n,
             "settings": { "events": k }, "script": script })));
-        let (n, k) = (f64::from(n), f64::from(k));
+        let n = f64::from(n);
+        let k = f64::from(k);
         assert_eq!(metric(&*world, "ordered"), n * k * (k - 1.0) / 2.0);
         assert_eq!(metric(&*world, "concurrent"), k * k * n * (n - 1.0) / 2.0);
     }

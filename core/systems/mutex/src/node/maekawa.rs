@@ -52,9 +52,10 @@ impl Node {
 
     /// A node's own vote needs no messages [6].
     fn tell(&mut self, to: NodeId, body: Body, out: &mut Out<Self>) {
-        match to == self.context.id() {
-            true => self.voting.local.push_back(body),
-            false => out.send(to, self.stamp(body)),
+        if to == self.context.id() {
+            self.voting.local.push_back(body)
+        } else {
+            out.send(to, self.stamp(body))
         }
     }
 

@@ -35,9 +35,10 @@ impl Node {
         moment: &Moment,
         out: &mut Out<Self>,
     ) {
-        match to == self.context.id() {
-            true => self.receive_central(self.own(), body, moment, out),
-            false => out.send(to, self.stamp(body)),
+        if to == self.context.id() {
+            self.receive_central(self.own(), body, moment, out)
+        } else {
+            out.send(to, self.stamp(body))
         }
     }
 

@@ -39,12 +39,11 @@ impl Node {
             Body::Token { hop } if hop == ring.hop && ring.copies < MAX_COPIES => ring.copies += 1,
             _ => return,
         }
-        match ring.has_token {
-            true => self.pass_token(out),
-            false => {
-                ring.has_token = true;
-                self.use_token(out);
-            }
+        if ring.has_token {
+            self.pass_token(out)
+        } else {
+            ring.has_token = true;
+            self.use_token(out);
         }
     }
 

@@ -78,7 +78,8 @@ pub(super) fn check(
     settings: &Args,
     membership: &Membership,
 ) -> Result<(), ValidationError> {
-    let (node, nodes) = (args.fixed_node("node"), membership.total());
+    let node = args.fixed_node("node");
+    let nodes = membership.total();
     if node.is_some_and(|node| Algorithm::of(settings).role(node, nodes) == Role::Storage) {
         let message = t!("must not be the storage, which never requests the lock");
         return Err(ValidationError::new("node", message));

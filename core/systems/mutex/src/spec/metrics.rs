@@ -66,7 +66,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
 
 /// The messages of one completed entry, in a run without faults.
 fn predicted_messages(scenario: &Scenario) -> Option<f64> {
-    let (args, nodes) = (&scenario.settings, scenario.membership.total());
+    let args = &scenario.settings;
+    let nodes = scenario.membership.total();
     let algorithm = Algorithm::of(args);
     let has_faults = scenario
         .script

@@ -44,7 +44,8 @@ impl Occupancy {
 
     /// Records a step. If it is an entry, returns its request and when that was made.
     pub(super) fn record(&mut self, claim: &Claim, context: &CheckContext<'_>) -> Option<Since> {
-        let ((stage, label), node) = (claimed(claim)?, context.node);
+        let (stage, label) = claimed(claim)?;
+        let node = context.node;
         let since = (
             Request {
                 timestamp: number_in(label),

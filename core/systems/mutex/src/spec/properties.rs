@@ -220,9 +220,10 @@ impl Checker for Fairness {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        Some(match self.applies {
-            true => t!("No node has entered the critical section.").into(),
-            false => t(guarantees::NOT_FAIR).into(),
+        Some(if self.applies {
+            t!("No node has entered the critical section.").into()
+        } else {
+            t(guarantees::NOT_FAIR).into()
         })
     }
 }
@@ -267,9 +268,10 @@ impl Checker for FencedWrites {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        Some(match self.applies {
-            true => t!("No write has reached the storage.").into(),
-            false => t(guarantees::NO_STORAGE).into(),
+        Some(if self.applies {
+            t!("No write has reached the storage.").into()
+        } else {
+            t(guarantees::NO_STORAGE).into()
         })
     }
 }

@@ -162,7 +162,8 @@ declare!(
 );
 
 pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
-    let (algorithm, nodes) = (Algorithm::of(args), membership.total());
+    let algorithm = Algorithm::of(args);
+    let nodes = membership.total();
     let voters = (0..nodes).filter(|_| algorithm == Algorithm::Maekawa);
     Settings {
         algorithm,

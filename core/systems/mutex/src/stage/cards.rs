@@ -12,10 +12,12 @@ use quorumscope_engine::t;
 const MAX_WRITES: usize = 12;
 
 pub(super) fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     card.tag = status(run, node);
     card.central = node.role() == Role::Server;
-    let (some, all) = (node.permissions.count_ones(), node.permissions_needed());
+    let some = node.permissions.count_ones();
+    let all = node.permissions_needed();
     let queue = |label| queue(run, node, label);
     card.rows = match (node.role(), node.algorithm()) {
         (Role::Storage, _) => vec![Row::line(highest_token(node)), writes(node)],
@@ -152,19 +154,20 @@ fn writes(storage: &Node) -> Row {
     let more = storage.writes.len().saturating_sub(MAX_WRITES);
     let cells = storage.writes.since(more).map(|it| {
         let token = it.token;
-        match it.is_accepted {
-            true => Cell::new(
+        if it.is_accepted {
+            Cell::new(
                 token.to_string(),
                 Hue::GREEN,
                 Fill::Solid,
                 t!("token {token} accepted", token),
-            ),
-            false => Cell::new(
+            )
+        } else {
+            Cell::new(
                 format!("{token}×"),
                 Hue::RED,
                 Fill::Tentative,
                 t!("token {token} rejected", token),
-            ),
+            )
         }
     });
     Row::Cells(Cells {

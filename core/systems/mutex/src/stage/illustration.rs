@@ -85,7 +85,8 @@ fn placement(run: &Run<'_>) -> Placement {
 }
 
 fn disc(run: &Run<'_>, node: &Node) -> Disc {
-    let (mut disc, status) = (Disc::new(node.context.id()), cards::status(run, node));
+    let mut disc = Disc::new(node.context.id());
+    let status = cards::status(run, node);
     disc.shade = status.tone;
     disc.caption = match (node.role(), node.status) {
         (Role::Storage, _) => cards::highest_token(node),
@@ -174,10 +175,8 @@ fn add_voting_set(run: &Run<'_>, node: NodeId, picture: &mut Illustration) {
             .shapes
             .extend(lines.map(|line| Shape::Band(line, Hue::SKY)));
     }
-    let (requester, voters) = (
-        [node],
-        [&[node][..], run.node(node).other_voters()].concat(),
-    );
+    let requester = [node];
+    let voters = [&[node][..], run.node(node).other_voters()].concat();
     let fields = Fields::new(run.membership())
         .nodes("who", &requester)
         .nodes("voters", &voters);

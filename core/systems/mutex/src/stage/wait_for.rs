@@ -43,16 +43,15 @@ pub(super) fn deadlock(run: &Run<'_>) -> Vec<Wait> {
     }
     // Once every edge leads to another, any path ends in a cycle.
     loop {
-        let (count, tails) = (
-            edges.len(),
-            edges.iter().fold(0u64, |set, it| set | 1 << it.node.0),
-        );
+        let count = edges.len();
+        let tails = edges.iter().fold(0u64, |set, it| set | 1 << it.node.0);
         edges.retain(|edge| tails >> edge.holder.0 & 1 == 1);
         if edges.len() == count {
             break;
         }
     }
-    let (mut path, mut next) = (Vec::<Wait>::new(), edges.first());
+    let mut path = Vec::<Wait>::new();
+    let mut next = edges.first();
     while let Some(edge) = next {
         if let Some(start) = path.iter().position(|it| it.node == edge.node) {
             return path.split_off(start);

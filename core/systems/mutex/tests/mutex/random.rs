@@ -27,9 +27,11 @@ fn contended(algorithm: &str, nodes: u64, seed: u64) -> Value {
 fn assert_guarantees_under_faults(cases: u32) {
     let scenarios = (0..1u64 << 50).prop_map(|seed| {
         let mut dice = SimpleRng(seed);
-        let (nodes, (algorithm, _)) = (3 + dice.below(5), dice.pick(&ALGORITHMS));
+        let nodes = 3 + dice.below(5);
+        let (algorithm, _) = dice.pick(&ALGORITHMS);
         let kinds: Vec<&str> = SPEC.kinds.iter().map(|kind| kind.name).collect();
-        let (fifo, mut script) = (dice.below(3) > 0, dice.faults(nodes, &kinds, ANY, 4));
+        let fifo = dice.below(3) > 0;
+        let mut script = dice.faults(nodes, &kinds, ANY, 4);
         // The last node may be the server, which requests only by script.
         script.push(json!({ "at_ms": dice.below(200), "do": "acquire", "node": nodes - 1 }));
         let faults = json!({ "fifo": fifo, "script": script });

@@ -105,7 +105,8 @@ fn only_the_leader_proposes_and_only_in_its_own_name() {
 
 #[test]
 fn a_request_needs_the_signature_of_its_client() {
-    let (mut replica, forged) = (chained(3), altered(&[OP]));
+    let mut replica = chained(3);
+    let forged = altered(&[OP]);
     let block = Block::leaf(Qc::genesis(3), 1, 0, forged.clone());
     assert_eq!(
         ignored(&mut replica, &[0], &Msg::Propose(Generic, block)),
@@ -143,7 +144,8 @@ fn a_qc_needs_a_quorum_of_the_right_votes_in_every_message() {
 
 #[test]
 fn each_basic_phase_needs_the_leader_and_the_qc_of_the_phase_before() {
-    let (mut replica, of) = (basic(3), |phase| qc(phase, first_block()));
+    let mut replica = basic(3);
+    let of = |phase| qc(phase, first_block());
     ignored(&mut replica, &[0], &Msg::Advance(Commit, of(Prepare)));
     for (before, phase, kind) in [
         (Prepare, PreCommit, "pre-commit-vote"),
@@ -229,7 +231,8 @@ fn only_the_latest_early_proposal_of_each_leader_waits() {
 
 #[test]
 fn a_vote_counts_once_for_its_block_and_type_at_its_collector() {
-    let (mut leader, block) = (basic(0), first_block());
+    let mut leader = basic(0);
+    let block = first_block();
     assert_eq!(leader.receive(CLIENT, &Msg::Request(OP)).sent(), "prepare");
     assert_eq!(leader.receive(1, &vote(Prepare, &block)).sent(), "");
     ignored(&mut leader, &[1, CLIENT], &vote(Prepare, &block));
@@ -255,7 +258,8 @@ fn a_vote_counts_once_for_its_block_and_type_at_its_collector() {
 
 #[test]
 fn a_view_opens_on_the_new_views_of_a_quorum_at_its_leader() {
-    let (mut leader, new_view) = (chained(1), Msg::NewView(5, Qc::genesis(3)));
+    let mut leader = chained(1);
+    let new_view = Msg::NewView(5, Qc::genesis(3));
     leader.receive(CLIENT, &Msg::Request(OP));
     assert_eq!(leader.receive_all(&[0, 2, 2, CLIENT], &new_view).sent(), "");
     assert_eq!(
@@ -268,7 +272,8 @@ fn a_view_opens_on_the_new_views_of_a_quorum_at_its_leader() {
 
 #[test]
 fn f_plus_1_timeouts_take_a_replica_along_but_f_do_not() {
-    let (mut replica, asking) = (chained(3), timeout(5, |_| {}));
+    let mut replica = chained(3);
+    let asking = timeout(5, |_| {});
     ignored(&mut replica, &[0, 1, 2], &timeout(9, |_| {}));
     assert_eq!(replica.receive_all(&[0, 0, CLIENT], &asking).sent(), "");
     assert_eq!(replica.receive(2, &asking).sent(), "timeout new-view");
