@@ -110,7 +110,8 @@ impl Attacker {
             return false;
         };
         conflict.rival = self.public.clone();
-        let (own, public) = (miner.tip.height(), self.public.height());
+        let own = miner.tip.height();
+        let public = self.public.height();
         let confirmations = public + 1 - conflict.own.height;
         if confirmations >= miner.context.settings.confirmations && own > public {
             out.because(rules::DOUBLE_SPEND, miner.tip.label());
@@ -128,7 +129,8 @@ impl Attacker {
 
     /// Reacts to a public height that has risen by one while it was ahead [8].
     fn answer_selfishly(&mut self, miner: &mut Miner, out: &mut Out<Node>) {
-        let (own, public) = (miner.tip.height(), self.public.height());
+        let own = miner.tip.height();
+        let public = self.public.height();
         debug_assert!(
             own >= public,
             "a selfish miner withholds only while it is ahead"

@@ -82,7 +82,8 @@ impl Miner {
 
     /// Applies the longest-chain rule to a newly connected block; `bits` break a tie [3].
     pub(crate) fn choose(&mut self, block: &Block, bits: u64, out: &mut Out<Node>) {
-        let (height, own) = (block.height(), self.tip.height());
+        let height = block.height();
+        let own = self.tip.height();
         let is_preferred = match height.cmp(&own) {
             Ordering::Greater => true,
             Ordering::Equal => happens(bits, self.context.settings.switch_per_mille),

@@ -71,7 +71,8 @@ pub(super) const EXPERIMENTS: &[Experiment] = &[
             and attacker_share > count(reached(name = found, node = 0)) / blocks",
     ),
     Experiment::inject(text!("Partition the network"), |scenario| {
-        let (half, all) = (scenario.servers().div_ceil(2), scenario.servers());
+        let half = scenario.servers().div_ceil(2);
+        let all = scenario.servers();
         let groups = [0..half, half..all].map(Value::from_iter);
         Some(json!({ "do": "partition", "groups": groups }))
     })

@@ -109,10 +109,11 @@ const SELFISH: Behaviour = Behaviour::strategy("selfish")
 
 /// The strategy that a `corrupt` action selects.
 pub(crate) fn strategy(behaviour: &str, args: &Args) -> Strategy {
-    match behaviour == SELFISH.name {
-        true => Strategy::Selfish,
-        false => Strategy::DoubleSpend {
+    if behaviour == SELFISH.name {
+        Strategy::Selfish
+    } else {
+        Strategy::DoubleSpend {
             give_up: args.number("give_up").unwrap_or(10) as u32,
-        },
+        }
     }
 }

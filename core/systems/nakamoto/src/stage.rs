@@ -81,7 +81,8 @@ fn power(node: &Node) -> String {
 fn headline(run: &Run<'_>) -> Headline {
     let world = run.world;
     let fraction = |some: u32, all: u32| Text::from(t!("{some} of {all}", some, all));
-    let (height, depth) = (metrics::height(world), metrics::deepest_reorg(world));
+    let height = metrics::height(world);
+    let depth = metrics::deepest_reorg(world);
     let outcome = match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
         None => {
             let blocks = metrics::blocks(world);
@@ -119,8 +120,10 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
-    let (tip, height) = (node.miner.tip.id(), node.miner.tip.height());
+    let node = run.node(id);
+    let mut card = run.card(id);
+    let tip = node.miner.tip.id();
+    let height = node.miner.tip.height();
     let own = node.miner.blocks_by[id.index()];
     card.rows = vec![
         Row::Cells(Cells {
@@ -145,7 +148,8 @@ fn card(run: &Run<'_>, id: NodeId) -> Card {
 }
 
 fn label(run: &Run<'_>, transit: &Transit, msg: &Msg) -> MessageLabel {
-    let (kind, id) = (run.world.default_label(transit).text.full, msg.id());
+    let kind = run.world.default_label(transit).text.full;
+    let id = msg.id();
     let text = Text::from(format!("{kind} {id}"));
     match msg {
         Msg::Block(_) => MessageLabel::new(text.or(id.to_string())),

@@ -63,7 +63,8 @@ impl Store {
     /// Stores a block whose ancestors are all stored. Returns it and the descendants that waited
     /// for it, by height and then by arrival [4].
     pub(crate) fn connect(&mut self, block: &Block) -> Vec<Block> {
-        let (mut blocks, mut done) = (vec![block.clone()], 0);
+        let mut blocks = vec![block.clone()];
+        let mut done = 0;
         while done < blocks.len() {
             for block in &blocks[done..] {
                 debug_assert_eq!(self.missing_ancestor(block), None, "a chain has no gap");

@@ -323,7 +323,8 @@ impl Client {
             operation.clone(),
             sender.unwrap_or(operation.server),
         ));
-        let (outcome, is_answered) = (operation.outcome(), operation.is_answered());
+        let outcome = operation.outcome();
+        let is_answered = operation.is_answered();
         self.all_answered += usize::from(is_answered);
         if outcome == Outcome::Ok && operation.request_type() == "read" {
             self.last_read = Some(index);
@@ -333,17 +334,18 @@ impl Client {
         match origin {
             Origin::Workload(op) if is_complete => {
                 self.answered += u64::from(is_answered);
-                out.claim(match is_answered {
-                    true => Claim::Answered {
+                out.claim(if is_answered {
+                    Claim::Answered {
                         op,
                         result: 0,
                         by: 1,
                         early: false,
-                    },
-                    false => Claim::Failed {
+                    }
+                } else {
+                    Claim::Failed {
                         op,
                         degraded: false,
-                    },
+                    }
                 });
                 if op.number >= context.settings.requests && !self.is_probing {
                     self.is_probing = true;

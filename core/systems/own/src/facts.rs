@@ -13,11 +13,10 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     if violation.property == properties::NO_ERRORS.name {
         return violation.at_each(Text::from(t!("stopped with an error")).or(t!("error")));
     }
-    let (clash, workload) = (
-        operations(violation)?,
-        Workload::of(violation.world.scenario()),
-    );
-    let (last, earlier) = (&clash.last, clash.earlier.as_ref());
+    let clash = operations(violation)?;
+    let workload = Workload::of(violation.world.scenario());
+    let last = &clash.last;
+    let earlier = clash.earlier.as_ref();
     let answer = |operation: &Operation| match &clash.instance {
         Some(instance) if operation.request_type() == "read" => delivery(operation, instance),
         _ => answer(operation, workload),
@@ -38,14 +37,16 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
 
 /// What a read says that its server has delivered in one broadcast.
 fn delivery(read: &Operation, instance: &Instance) -> Fact {
-    let (value, sender) = (delivered(read, instance), instance.sender());
-    match value.is_empty() {
-        true => fact(read.server, t!("has not delivered it")).or(t!("missing")),
-        false => fact(
+    let value = delivered(read, instance);
+    let sender = instance.sender();
+    if value.is_empty() {
+        fact(read.server, t!("has not delivered it")).or(t!("missing"))
+    } else {
+        fact(
             read.server,
             t!("delivered {value} from {sender}", value, sender),
         )
-        .or(value),
+        .or(value)
     }
 }
 

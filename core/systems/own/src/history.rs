@@ -117,8 +117,11 @@ impl Operation {
 
     /// Its line in a witness.
     pub(crate) fn describe(&self) -> String {
-        let (client, server, at) = (self.client, self.server_address(), self.at);
-        let (request, ended) = (summary(&self.request), self.ended);
+        let client = self.client;
+        let server = self.server_address();
+        let at = self.at;
+        let request = summary(&self.request);
+        let ended = self.ended;
         match self.reply.as_deref().map(summary) {
             Some(reply) => t!(
                 "{client} to {server} at {at}: {request} → {reply} at {ended}",

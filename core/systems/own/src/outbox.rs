@@ -85,22 +85,24 @@ impl Outbox {
 
 impl Copies {
     fn describe(&self) -> String {
-        let (message_name, [first, last]) = (summary(&parsed(&self.body)), self.times);
+        let message_name = summary(&parsed(&self.body));
+        let [first, last] = self.times;
         let recipients = Vec::from_iter(self.recipients.iter().map(Address::to_string)).join(", ");
-        match first == last {
-            true => t!(
+        if first == last {
+            t!(
                 "“{message_name}” to {recipients} at {first}",
                 message_name,
                 recipients,
                 first
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "“{message_name}” to {recipients} between {first} and {last}",
                 message_name,
                 recipients,
                 first,
                 last
-            ),
+            )
         }
     }
 }

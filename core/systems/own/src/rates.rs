@@ -145,9 +145,12 @@ impl Rates {
 
     fn message_storm(&self) -> Failure {
         // Replies can be as many as their requests, but they are not the cause.
-        let weight = |(kind, count): &(&Rc<str>, &u64)| match kind.ends_with("_ok") {
-            true => **count / 2,
-            false => **count,
+        let weight = |(kind, count): &(&Rc<str>, &u64)| {
+            if kind.ends_with("_ok") {
+                **count / 2
+            } else {
+                **count
+            }
         };
         let commonest = self.types.iter().max_by_key(weight);
         let kind = clipped(commonest.map_or("", |(kind, _)| kind));

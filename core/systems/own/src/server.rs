@@ -130,10 +130,8 @@ impl Server {
         if let Some(failure) = &step.failure {
             return (failure.kind == FailureKind::Machine).then(|| failure.clone());
         }
-        let (servers, limits) = (
-            context.membership.servers(),
-            context.settings.program.limits(),
-        );
+        let servers = context.membership.servers();
+        let limits = context.settings.program.limits();
         let rates = (self.rates).get_or_insert_with(|| Rates::new(servers.into(), limits));
         rates.charge(now, input, step)
     }
@@ -207,7 +205,8 @@ impl Server {
     }
 
     fn start(&mut self, context: &Context) -> Start {
-        let (settings, servers) = (&context.settings, context.membership.servers().into());
+        let settings = &context.settings;
+        let servers = context.membership.servers().into();
         let other = self
             .traitor
             .as_ref()

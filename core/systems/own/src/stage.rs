@@ -75,7 +75,8 @@ pub(crate) fn byzantine_opening(scenario: &Scenario) -> Option<Opening> {
 /// The servers in a ring. A few clients each have a card, and a line to the server that they use.
 fn arrangement(run: &Run<'_>) -> Arrangement {
     const MAX_LINKED_SERVERS: u16 = 5;
-    let (servers, total) = (run.membership().servers(), run.membership().total());
+    let servers = run.membership().servers();
+    let total = run.membership().total();
     if !run.membership().services().is_empty() {
         return with_services(run);
     }
@@ -105,7 +106,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 /// Clients, servers and services in three tiers, with a line for each link that requests take.
 fn with_services(run: &Run<'_>) -> Arrangement {
     let membership = run.membership();
-    let (servers, total) = (membership.servers(), membership.total());
+    let servers = membership.servers();
+    let total = membership.total();
     let link = |from, to| Link {
         ends: (NodeId(from), NodeId(to)),
         label: String::new(),
@@ -117,9 +119,10 @@ fn with_services(run: &Run<'_>) -> Arrangement {
             .map(|client| link(client, (client - servers) % servers)),
     );
     links.extend((membership.services()).flat_map(|to| (0..servers).map(move |it| link(it, to))));
-    let clients = match total - servers > MAX_SEPARATE {
-        true => Group::shared(clients, 130),
-        false => Group::each(clients, 130),
+    let clients = if total - servers > MAX_SEPARATE {
+        Group::shared(clients, 130)
+    } else {
+        Group::each(clients, 130)
     };
     let services = Group::each(membership.services(), 150);
     let tiers = [clients, Group::each(0..servers, 150), services].map(|it| vec![it]);
@@ -164,7 +167,8 @@ fn unquoted(json: &str) -> &str {
 /// A message's label, which also tells a forwarded request and a stale reply.
 fn label(_: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
     let label = body_label(msg);
-    let (full, kind) = (&label.text.full, clipped(&msg.kind));
+    let full = &label.text.full;
+    let kind = clipped(&msg.kind);
     match msg.src {
         Some(client @ Address::Client(_)) => {
             let short = format!("{client}: {kind}");

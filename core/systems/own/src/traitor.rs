@@ -73,7 +73,8 @@ impl Traitor {
 
     /// Notes what another twin shows after its step.
     pub(crate) fn note_shown(&mut self, twin: u8, shown: &Rc<Fields>) {
-        let (all, index) = (&mut self.shown_by_twins, usize::from(twin));
+        let all = &mut self.shown_by_twins;
+        let index = usize::from(twin);
         all.resize(all.len().max(index + 1), None);
         all[index] = Some(Rc::clone(shown));
     }
@@ -148,10 +149,8 @@ impl Traitor {
         if self.program.is_some() {
             self.events.push(Event::ArbitraryRequests);
         }
-        let (servers, limits) = (
-            context.membership.servers(),
-            context.settings.program.limits(),
-        );
+        let servers = context.membership.servers();
+        let limits = context.settings.program.limits();
         let rates = (self.rates).get_or_insert_with(|| Rates::new(servers.into(), limits));
         rates.charge(now, input, step)
     }

@@ -74,7 +74,8 @@ impl Votes {
     fn add(&mut self, at: Time, body: &str, voter: Option<u32>) -> Option<()> {
         let body = parsed(body);
         let (instance, message) = delivery(&body)?;
-        let (kind, message) = (shortened(body["type"].as_str()?), quoted(message));
+        let kind = shortened(body["type"].as_str()?);
+        let message = quoted(message);
         let poll = Rc::make_mut(&mut self.polls).entry(instance.clone());
         let poll = Rc::make_mut(poll.or_default());
         if poll.tally(kind, message)?.count(at, voter) {
@@ -154,9 +155,12 @@ impl Poll {
             .iter()
             .filter(|round| tallies.iter().all(|tally| tally.kind != **round));
         sent.extend(skipped.map(|round| t!("no “{message_name}”", message_name = *round)));
-        let listed = |parts: Vec<String>, separator| match parts.is_empty() {
-            true => t!("nothing").into(),
-            false => parts.join(separator),
+        let listed = |parts: Vec<String>, separator| {
+            if parts.is_empty() {
+                t!("nothing").into()
+            } else {
+                parts.join(separator)
+            }
         };
         t!(
             "{server} got {received}. It sent {sent}.",

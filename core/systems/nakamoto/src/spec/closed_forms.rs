@@ -37,10 +37,8 @@ fn blocks(scenario: &Scenario) -> Option<f64> {
 }
 
 fn stale_rate(scenario: &Scenario) -> Option<f64> {
-    let (delay, interval) = (
-        scenario.latency.constant()?,
-        random_mining(scenario)?.interval,
-    );
+    let delay = scenario.latency.constant()?;
+    let interval = random_mining(scenario)?.interval;
     scenario
         .script
         .is_empty()
@@ -52,7 +50,8 @@ fn attack(scenario: &Scenario, behaviour: &str) -> Option<(f64, Settings)> {
     let [action] = &scenario.script[..] else {
         return None;
     };
-    let (settings, node) = (random_mining(scenario)?, action.args.fixed_node("node")?);
+    let settings = random_mining(scenario)?;
+    let node = action.args.fixed_node("node")?;
     let is_fast = scenario
         .latency
         .upper_bound()?

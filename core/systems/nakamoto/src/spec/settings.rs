@@ -185,7 +185,8 @@ pub(crate) fn percent(fraction: f64) -> u32 {
 /// The miner whose power `attacker_percent` sets. A later `corrupt` has no say, because a fault
 /// must not change what happened before it.
 pub(crate) fn attackers_miner(scenario: &Scenario) -> NodeId {
-    let (args, membership) = (&scenario.settings, &scenario.membership);
+    let args = &scenario.settings;
+    let membership = &scenario.membership;
     let first_actions = scenario
         .script
         .iter()

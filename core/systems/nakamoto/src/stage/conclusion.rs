@@ -30,7 +30,8 @@ fn rival_height(world: &dyn World) -> Option<u32> {
 
 /// The length of the chain, and what an attacker has gained.
 pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
-    let (world, height) = (run.world, metrics::height(run.world));
+    let world = run.world;
+    let height = metrics::height(run.world);
     Some(
         match metrics::attackers(world).next().map(|(_, it)| it.strategy) {
             None => match rival_height(world) {

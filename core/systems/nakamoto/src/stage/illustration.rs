@@ -42,12 +42,11 @@ pub(crate) fn illustrate(world: &dyn World, _: Option<NodeId>) -> Illustration {
 
 /// Explains the name and the count in a box, with the tip of the main chain as the example.
 fn key(miner: &Miner) -> Text {
-    let (membership, needed) = (
-        &miner.context.membership,
-        miner.context.settings.confirmations,
-    );
+    let membership = &miner.context.membership;
+    let needed = miner.context.settings.confirmations;
     let block = miner.tip.id();
-    let (number, node) = (block.number, membership.short(block.miner));
+    let number = block.number;
+    let node = membership.short(block.miner);
     let mut clauses = vec![match block.height {
         0 => t!("{block}: genesis block", block),
         _ => t!("{block}: block {number} of {node}", block, number, node),
@@ -215,10 +214,8 @@ impl Window {
 fn lead(miner: &Miner, attacker: &Attacker, honest_height: u32) -> Option<Text> {
     let own = attacker.withheld.back()?.height();
     let public = attacker.public.height().max(honest_height);
-    let (node, count) = (
-        miner.context.membership.short(miner.context.id()),
-        own.abs_diff(public),
-    );
+    let node = miner.context.membership.short(miner.context.id());
+    let count = own.abs_diff(public);
     let text = match own.cmp(&public) {
         Ordering::Greater => t!("The secret branch of {node} is {count} ahead.", node, count),
         Ordering::Equal => t!("The secret branch of {node} is level.", node),

@@ -104,7 +104,8 @@ impl<'a> Request<'a> {
     }
 
     fn unsupported(&self, service: Service, known: &str) -> Reply {
-        let (name, kind) = (service.name(), clipped(self.kind));
+        let name = service.name();
+        let kind = clipped(self.kind);
         Reply::Error(
             NOT_SUPPORTED,
             format!("{name} answers {known}, not \"{kind}\""),

@@ -15,7 +15,8 @@ use std::collections::BTreeMap;
 /// result of each correct server. The time is one at which their first message is in flight.
 pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
     if let Some(error) = errors(world).first() {
-        let (server, file) = (Address::Server(error.node.0.into()), error.file.as_deref());
+        let server = Address::Server(error.node.0.into());
+        let file = error.file.as_deref();
         let place = file
             .zip(error.line)
             .map(|(file, line)| format!(" ({file}:{line})"));
@@ -24,7 +25,8 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
         let sentence = t!("{server} stopped: {reason}", server, reason);
         return Some((error.at, sentence));
     }
-    let (mut sentences, mut starts) = (Vec::new(), Vec::new());
+    let mut sentences = Vec::new();
+    let mut starts = Vec::new();
     for (index, node) in (0..).zip(world.node_states::<Node>()?) {
         let traitor = node.server().and_then(|it| it.traitor.as_ref());
         if let Some(traitor) = traitor.filter(|traitor| traitor.program.is_some()) {
@@ -44,7 +46,8 @@ pub(super) fn of(world: &dyn World) -> Option<(Time, String)> {
 
 /// When the correct servers last answered, and with what.
 fn answers(world: &dyn World) -> Option<(Time, String)> {
-    let (scenario, mut last) = (world.scenario(), BTreeMap::new());
+    let scenario = world.scenario();
+    let mut last = BTreeMap::new();
     let traitors = Vec::from_iter(scenario.byzantine_by(world.now()));
     for operation in operations(world.node_states::<Node>()?) {
         if let Some(result) = operation.result(Workload::of(scenario))

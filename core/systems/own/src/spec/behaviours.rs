@@ -63,9 +63,10 @@ pub(crate) fn with_file(code: Code, file: &str) -> Code {
     // If the main file is in a folder, the user's traitor may be beside it.
     let folder = code.main().rsplit_once('/').unwrap_or_default().0;
     let beside = format!("{folder}/{file}");
-    let text = match files.iter().any(|(name, _)| *name == beside) {
-        true => format!("import({});", path(&beside)),
-        false => DEFAULT_TEXT.replace("MAIN", &path(code.main())),
+    let text = if files.iter().any(|(name, _)| *name == beside) {
+        format!("import({});", path(&beside))
+    } else {
+        DEFAULT_TEXT.replace("MAIN", &path(code.main()))
     };
     files.push((file.into(), text));
     Code::new(code.main(), files)

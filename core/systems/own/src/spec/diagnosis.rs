@@ -19,7 +19,8 @@ type Clue = (Time, String);
 /// The diagnosis of the first violation of the property with this index.
 pub(crate) fn of(world: &dyn World, property: usize) -> Option<Diagnosis> {
     let violation = Violation::new(world, property, 0)?;
-    let (clash, witness) = (operations(&violation)?, violation.witness);
+    let clash = operations(&violation)?;
+    let witness = violation.witness;
     let votes = clash.instance.as_ref();
     let votes = votes.map_or_else(Vec::new, |vote| polls(world, vote, clash.last.server));
     let mut diagnosis = Diagnosis::default();

@@ -86,7 +86,8 @@ impl Workload {
         unique: u64,
         expected: Option<&Value>,
     ) -> Value {
-        let (key, fresh) = (choices.key, REGISTER_VALUES + unique);
+        let key = choices.key;
+        let fresh = REGISTER_VALUES + unique;
         match (self, expected) {
             (Self::LinKv, None) => json!({ "type": "write", "key": key, "value": fresh }),
             (Self::LinKv, Some(from)) => {
@@ -100,7 +101,8 @@ impl Workload {
     pub(crate) fn request(self, Choices { read, key, bits }: Choices, unique: u64) -> Value {
         let draw = |index, bound| below(mix(bits.wrapping_add(index)), bound).cast_signed();
         let value = |index| draw(index, REGISTER_VALUES);
-        let (heads, delta) = (draw(0, 2) == 0, 1 + draw(1, 5));
+        let heads = draw(0, 2) == 0;
+        let delta = 1 + draw(1, 5);
         match self {
             Self::Echo => json!({ "type": "echo", "echo": format!("hello {unique}") }),
             Self::UniqueIds => json!({ "type": "generate" }),

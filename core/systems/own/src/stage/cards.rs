@@ -113,7 +113,8 @@ fn server_card(run: &Run<'_>, server: &Server) -> Card {
 /// What the other twins show in a field of the card, if that is not what the first one shows.
 fn other_twins(server: &Server, field: usize) -> Option<Text> {
     let name = server.card_fields.get(field)?;
-    let (mut full, mut short) = (Vec::new(), Vec::new());
+    let mut full = Vec::new();
+    let mut short = Vec::new();
     for (number, shown) in (1u32..).zip(&server.traitor.as_ref()?.shown_by_twins) {
         let Some(shown) = shown else { continue };
         if shown.get(name) != server.shown.get(name) {

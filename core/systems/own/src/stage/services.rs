@@ -44,9 +44,10 @@ fn key_rows(service: &ServiceNode) -> Vec<Row> {
     let mut entries = service.store.latest.keys().map(|key| {
         let value = value_of(service, key, clipped);
         let name = clipped(unquoted(key));
-        let entry = match key.starts_with('"') {
-            true => format!("{name}: {value}"),
-            false => t!("key {name}: {value}", name, value),
+        let entry = if key.starts_with('"') {
+            format!("{name}: {value}")
+        } else {
+            t!("key {name}: {value}", name, value)
         };
         Text::from(entry).or(value)
     });
@@ -76,11 +77,13 @@ fn exchange(run: &Run<'_>, last: &Exchange) -> Text {
         Ok(value) => clipped(value),
         Err(code) => t!("error {code}", code),
     };
-    let (caller, kind) = (run.membership().short(last.caller), clipped(&last.kind));
+    let caller = run.membership().short(last.caller);
+    let kind = clipped(&last.kind);
     let text = Text::from(format!("{caller}: {kind} → {result}")).or(format!("→ {result}"));
-    match last.is_stale {
-        true => text.toned(Tone::Warn),
-        false => text,
+    if last.is_stale {
+        text.toned(Tone::Warn)
+    } else {
+        text
     }
 }
 

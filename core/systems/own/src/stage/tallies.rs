@@ -23,7 +23,8 @@ fn shown<'a>(run: &Run<'a>) -> Option<&'a Instance> {
 /// The figure that names that broadcast.
 pub(super) fn figure(run: &Run<'_>) -> Option<Figure> {
     let instance = shown(run)?;
-    let (id, sender) = (clipped(&instance.id()), clipped(&instance.sender()));
+    let id = clipped(&instance.id());
+    let sender = clipped(&instance.sender());
     Some(Figure::new(
         t!("votes in broadcast"),
         t!("{id} of {sender}", id, sender),

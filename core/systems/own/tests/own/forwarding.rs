@@ -148,7 +148,8 @@ fn a_traitor_can_forward_and_call_services_but_forge_nothing() {
     ] {
         let mut world = run(&read(&document));
         world.record(true);
-        let (hops, traitor) = (hops(&*world), state(&*world, 3).to_string());
+        let hops = hops(&*world);
+        let traitor = state(&*world, 3).to_string();
         assert!(traitor.contains("under the name c3"), "{traitor}");
         assert!(hops.contains(&(3, 0)) && hops.contains(&(0, 7)));
         assert!(!hops.contains(&(3, 1)));

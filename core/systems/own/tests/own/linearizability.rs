@@ -31,9 +31,10 @@ fn check(history: &[Operation]) -> Result<(), Rejection> {
     events.sort_unstable();
     let mut register = Register::default();
     for (_, is_end, id) in events {
-        match is_end {
-            false => register.invoke(id as u64, history[id].update),
-            true => register.complete(id as u64, history[id].completion)?,
+        if is_end {
+            register.complete(id as u64, history[id].completion)?
+        } else {
+            register.invoke(id as u64, history[id].update)
         }
     }
     Ok(())
@@ -67,7 +68,8 @@ fn has_order(value: usize, left: &[Operation]) -> bool {
 fn operations() -> impl Strategy<Value = Operation> {
     (0..12usize, 0..8usize, 0..3usize, 1..3usize, 0..9).prop_map(
         |(start, length, from, to, kind)| {
-            let (write, swap) = (Access::Write(to), Access::Swap(from, to));
+            let write = Access::Write(to);
+            let swap = Access::Swap(from, to);
             let (update, completion) = match kind {
                 0 | 1 => (None, Completion::Done(Access::Read(from))),
                 2 | 3 => (Some(write), Completion::Done(write)),

@@ -76,7 +76,8 @@ fn assert_no_alarm(runs: u64) {
         if only.as_ref().is_some_and(|only| only != workload) {
             continue;
         }
-        let (search, mut coverage) = (search(workload, code, tolerates), Coverage::default());
+        let search = search(workload, code, tolerates);
+        let mut coverage = Coverage::default();
         let finding = search.first_finding(runs, &mut coverage);
         assert_eq!(
             finding.map(|finding| finding.to_value().to_string()),

@@ -27,7 +27,8 @@ type State = [Option<u64>; 2];
 fn apply(mut state: State, operation: &Value) -> Option<State> {
     let number = |name: &str| operation[name].as_u64();
     let value = &mut state[number("key")? as usize];
-    let (mut got, mut code) = (None, None);
+    let mut got = None;
+    let mut code = None;
     match (operation["type"].as_str()?, *value) {
         ("write", _) => *value = number("value"),
         ("cas", None) if operation["create_if_not_exists"] == true => *value = number("to"),
@@ -46,7 +47,8 @@ fn is_sequential(service: &str, seed: u64) -> bool {
     let world = run(&read(&document));
     let histories = [0, 1, 2].map(|node| state(&*world, node)["disk"]["history"].clone());
     assert!(histories.iter().all(|it| it[11].is_object()));
-    let (mut open, mut seen) = (vec![([0; 3], [None; 2])], BTreeSet::new());
+    let mut open = vec![([0; 3], [None; 2])];
+    let mut seen = BTreeSet::new();
     while let Some((positions, state)) = open.pop() {
         if positions == [12; 3] {
             return true;

@@ -243,7 +243,8 @@ fn a_service_joins_the_run_with_its_first_message_and_is_no_member() {
     ));
     let mut world = open(&scenario);
     advance(&mut *world, 50);
-    let (snapshot, early) = (world.save(), report(&*world));
+    let snapshot = world.save();
+    let early = report(&*world);
     assert_eq!((world.nodes(), early.get("services")), (3, None));
     finish(&mut *world);
     let membership = world.scenario().membership;

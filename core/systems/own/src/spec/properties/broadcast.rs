@@ -254,7 +254,8 @@ impl HistoryCheck for Integrity {
         };
         let last = self.last_reads.insert(read.server, read.clone());
         let before = last.as_ref().and_then(deliveries).into_iter().flatten();
-        let (before, mut seen) = (BTreeMap::from_iter(before), BTreeSet::new());
+        let before = BTreeMap::from_iter(before);
+        let mut seen = BTreeSet::new();
         for (instance, message) in &found {
             let finding = if !seen.insert(instance) {
                 delivered_twice(read, instance, None)
@@ -274,7 +275,8 @@ impl HistoryCheck for Integrity {
 impl Integrity {
     /// The violation, if the sender is correct and has not broadcast this message.
     fn forged(&self, read: &Operation, instance: &Instance, message: &Value) -> Option<Finding> {
-        let (server, sender) = (read.server_address(), instance.sender());
+        let server = read.server_address();
+        let sender = instance.sender();
         let is_sender = |node: &NodeId| Address::Server(node.0.into()).to_string() == sender;
         let request = self.requests.first.get(instance);
         if request.is_some_and(|request| request.1 == *message)

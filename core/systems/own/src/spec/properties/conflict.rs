@@ -30,7 +30,8 @@ pub(super) fn conflicting(history: &PersistentList<Entry>) -> Option<&Operation>
     let entries = Vec::from_iter(history.iter());
     let (last, before) = entries.split_last()?;
     let (old, recent) = before.split_at(before.len().saturating_sub(WINDOW));
-    let (mut register, mut candidates) = (Register::default(), Vec::new());
+    let mut register = Register::default();
+    let mut candidates = Vec::new();
     old.iter().try_for_each(|it| it.apply(&mut register)).ok()?;
     for (index, entry) in recent.iter().enumerate() {
         if let Entry::Completed(operation, _) = entry {

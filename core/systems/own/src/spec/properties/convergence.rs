@@ -111,23 +111,25 @@ fn check_sum(
     if sums.contains(found) {
         return Finding::Holds;
     }
-    let (server, Sums { min, max }) = (read.server_address(), sums);
-    let description = match min == max {
-        true => t!(
+    let server = read.server_address();
+    let Sums { min, max } = sums;
+    let description = if min == max {
+        t!(
             "{server} returned {found}, but the acknowledged additions sum to {sum}",
             server,
             found,
             sum = min
-        ),
+        )
+    } else {
         // While additions go on, no later sum shows whether one was late or lost.
-        false => t!(
+        t!(
             "{server} returned {found}, but the additions so far allow only {min} to {max}, as each is due after the settling time of {period} (the setting settle_ms)",
             server,
             found,
             min,
             max,
             period
-        ),
+        )
     };
     Finding::violation(description, read, due)
 }

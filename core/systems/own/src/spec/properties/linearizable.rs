@@ -119,11 +119,9 @@ fn contradicts(last: &Operation, earlier: &Operation) -> bool {
 fn describe(last: &Operation, contradicted: Option<&Operation>) -> String {
     let reply_of =
         |operation: &Operation| operation.reply.as_deref().map(summary).unwrap_or_default();
-    let (server, request, reply) = (
-        last.server_address(),
-        summary(&last.request),
-        reply_of(last),
-    );
+    let server = last.server_address();
+    let request = summary(&last.request);
+    let reply = reply_of(last);
     let Some(earlier) = contradicted else {
         return t!(
             "{server} answered “{request}” with “{reply}”, which no order of the requests explains",
@@ -132,7 +130,8 @@ fn describe(last: &Operation, contradicted: Option<&Operation>) -> String {
             reply
         );
     };
-    let (other, at) = (earlier.server_address(), earlier.ended);
+    let other = earlier.server_address();
+    let at = earlier.ended;
     match earlier.request_type() {
         "read" => t!(
             "{server} answered “{request}” with “{reply}”, which no order of the requests explains: {other} had answered “{answer}” at {at}",

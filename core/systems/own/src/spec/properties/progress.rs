@@ -74,8 +74,10 @@ impl Progress {
 }
 
 fn failure(operation: &Operation, settling: &Settling) -> String {
-    let (server, request) = (operation.server_address(), summary(&operation.request));
-    let (timeout, since) = (operation.ended.since(operation.at), settling.last_fault);
+    let server = operation.server_address();
+    let request = summary(&operation.request);
+    let timeout = operation.ended.since(operation.at);
+    let since = settling.last_fault;
     match operation.reply.as_deref().map(summary) {
         Some(reply) => t!(
             "{server} answered “{request}” with “{reply}”, with no fault since {since}",

@@ -185,9 +185,10 @@ impl Frontier {
                 }
             }
         }
-        match self.states.is_empty() {
-            true => Err(Rejection::NotLinearizable),
-            false => Ok(()),
+        if self.states.is_empty() {
+            Err(Rejection::NotLinearizable)
+        } else {
+            Ok(())
         }
     }
 
@@ -206,7 +207,8 @@ impl Frontier {
 
     /// Extends the states in every way until the open operation at `target` is applied, and closes it.
     fn linearize(&mut self, target: usize, work: &mut Work) -> Result<(), Rejection> {
-        let (mut visited, mut queue) = (Visited::default(), VecDeque::new());
+        let mut visited = Visited::default();
+        let mut queue = VecDeque::new();
         let mut candidates = std::mem::take(&mut self.states);
         loop {
             for mut state in candidates {
@@ -287,9 +289,10 @@ impl Visited {
             alternatives.push(state.unused.clone());
             work.states += 1;
         }
-        match work.states > MAX_STATES || work.comparisons > MAX_COMPARISONS {
-            true => Err(Rejection::TooManyStates),
-            false => Ok(is_new),
+        if work.states > MAX_STATES || work.comparisons > MAX_COMPARISONS {
+            Err(Rejection::TooManyStates)
+        } else {
+            Ok(is_new)
         }
     }
 }

@@ -99,11 +99,10 @@ impl Settling {
     }
 
     pub(super) fn why_none_settled(&self) -> &'static str {
-        match self.is_latency_low {
-            true => t!(
-                "No request that it applies to has ended after the settling time without faults."
-            ),
-            false => t!("The latency can exceed a tenth of the clients' timeout."),
+        if self.is_latency_low {
+            t!("No request that it applies to has ended after the settling time without faults.")
+        } else {
+            t!("The latency can exceed a tenth of the clients' timeout.")
         }
     }
 }

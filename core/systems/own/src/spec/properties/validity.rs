@@ -35,7 +35,8 @@ impl Validity {
         workload: Workload,
         reply: &Value,
     ) -> Option<String> {
-        let (server, request) = (operation.server_address(), operation.request_type());
+        let server = operation.server_address();
+        let request = operation.request_type();
         if reply["type"] == "error" {
             return operation.error_code().is_none().then(|| {
                 t!(
@@ -73,7 +74,8 @@ impl Validity {
         workload: Workload,
         result: &Value,
     ) -> Option<String> {
-        let (server, found) = (operation.server_address(), quoted(result));
+        let server = operation.server_address();
+        let found = quoted(result);
         let invented = |value: &Value| {
             let is_submitted = self.submitted.contains(&entry(operation, workload, value));
             (!is_submitted && !self.allows_any_value).then(|| {
