@@ -105,7 +105,8 @@ fn awaited(world: &dyn World) -> Option<String> {
                 .into(),
         );
     }
-    let (proposers, ballots) = (waiting(world), world.checker::<Agreement>()?.ballots);
+    let proposers = waiting(world);
+    let ballots = world.checker::<Agreement>()?.ballots;
     let template = "The proposers keep preempting each other: {count} ballots have begun, and each new one \
         makes the acceptors refuse the last.";
     // If the timeout is shorter than a ballot, a single proposer fails too.
@@ -194,7 +195,8 @@ async fn violated(world: &dyn World, property: &Property, witness: &Witness) -> 
     let membership = &world.scenario().membership;
     let row = |(side, (proposal, voters)): (usize, &(Proposal, Vec<NodeId>))| {
         let heading = t!("in ballot {some}", some = proposal.ballot.name(membership));
-        let (count, some) = (voters.len(), proposal.value.shown());
+        let count = voters.len();
+        let some = proposal.value.shown();
         let result = t!("{count:# vote|# votes}: {some} is chosen", count, some);
         VoteRow::unanimous(heading, voters, side, result)
     };

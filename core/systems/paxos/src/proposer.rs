@@ -35,9 +35,12 @@ pub(super) struct Request {
 
 impl Request {
     pub(super) fn of(args: &Args) -> Self {
-        let to = |parameter| match args.0.contains_key(parameter) {
-            true => To::These(args.nodes(parameter).into()),
-            false => ALL_ACCEPTORS,
+        let to = |parameter| {
+            if args.0.contains_key(parameter) {
+                To::These(args.nodes(parameter).into())
+            } else {
+                ALL_ACCEPTORS
+            }
         };
         Self {
             value: Value::of(args).unwrap_or_default(),
@@ -160,7 +163,7 @@ impl Proposer {
         });
         let is_new_ballot = !multi || number.is_some_and(|number| number > self.last_number());
         if is_new_ballot || self.next_slot.is_none() && self.preparing.is_none() {
-            self.prepare(step, number, (prepare_to, accept_to), out);
+            self.prepare(step, number, prepare_to, accept_to, out);
         } else if self.preparing.is_none() {
             if !self.is_busy() {
                 wait(step, out);
@@ -175,7 +178,7 @@ impl Proposer {
         self.pending
             .iter_mut()
             .for_each(|it| it.accept_to = ALL_ACCEPTORS);
-        self.prepare(step, None, (ALL_ACCEPTORS, ALL_ACCEPTORS), out);
+        self.prepare(step, None, ALL_ACCEPTORS, ALL_ACCEPTORS, out);
     }
 
     /// Phase 1a: persists a new, higher ballot number and sends `Prepare` [1].
@@ -183,7 +186,8 @@ impl Proposer {
         &mut self,
         step: Step<'_>,
         number: Option<u32>,
-        (to, accept_to): (To, To),
+        to: To,
+        accept_to: To,
         out: &mut Out<Node>,
     ) {
         let number = number
@@ -274,13 +278,12 @@ impl Proposer {
         if prepared.reported.is_empty() {
             out.because(rules::FREE, self.ballot.unwrap_or_default().label());
         }
-        match context.settings.multi {
-            true => self.lead(&prepared, out),
-            false => {
-                let own = self.pending.front().map(|it| it.value);
-                let value = adopt(prepared.reported.get(&1), out).or(own);
-                self.request_acceptance(1, value.unwrap_or_default(), prepared.accept_to, out);
-            }
+        if context.settings.multi {
+            self.lead(&prepared, out)
+        } else {
+            let own = self.pending.front().map(|it| it.value);
+            let value = adopt(prepared.reported.get(&1), out).or(own);
+            self.request_acceptance(1, value.unwrap_or_default(), prepared.accept_to, out);
         }
     }
 
@@ -386,9 +389,10 @@ impl Proposer {
         if !context.settings.all_learn && context.membership.count(LEARNERS) > 0 {
             out.send_to(To::Role(LEARNERS as u8), Msg::Decided(proposal));
         }
-        match self.is_busy() {
-            true => wait(step, out),
-            false => out.cancel_timer(()),
+        if self.is_busy() {
+            wait(step, out)
+        } else {
+            out.cancel_timer(())
         }
     }
 

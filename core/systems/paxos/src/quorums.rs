@@ -35,7 +35,9 @@ impl Quorums {
     }
 
     pub(super) fn bound(self) -> Bound {
-        let (prepare, accept, n) = (self.prepare, self.accept, self.acceptors);
+        let prepare = self.prepare;
+        let accept = self.accept;
+        let n = self.acceptors;
         let equal = Bound::quorum("acceptors", prepare, n);
         let says = match self.intersect() {
             _ if prepare == accept => return equal,

@@ -68,7 +68,8 @@ pub const SPEC: &Spec = &Spec::bare::<Node>("paxos")
     .value_name(|digest| Some(Value::in_digest(digest).name().into()))
     .mark(|stage, label| {
         let Proposal { ballot, value, .. } = Proposal::of(label);
-        let (number, some) = (ballot.number, value.shown());
+        let number = ballot.number;
+        let some = value.shown();
         match stage {
             PROMISED => Some(t!("promised {number}", number)),
             ACCEPTED => Some(t!("accepted {some}, ballot {number}", number, some)),

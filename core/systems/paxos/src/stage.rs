@@ -90,7 +90,8 @@ fn headline(run: &Run<'_>) -> Headline {
     let chosen = observer.zip(latest).map(|(observer, (it, at))| {
         let all = || observer.votes.chosen(it.slot, quorums(run).accept);
         let other = all().find(|other| other.value != it.value);
-        let (some, time) = (it.value.shown(), duration(at.since(Time::ZERO)));
+        let some = it.value.shown();
+        let time = duration(at.since(Time::ZERO));
         match other {
             Some(other) => Text::from(t!(
                 "{some} and {last}",
@@ -143,10 +144,13 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn quorum_figure(quorums: Quorums) -> Figure {
-    let (some, last, all) = (quorums.prepare, quorums.accept, quorums.acceptors);
-    let sizes = match some == last {
-        true => t!("{some} of {all}", some, all),
-        false => t!("{some}, then {last} of {all}", some, last, all),
+    let some = quorums.prepare;
+    let last = quorums.accept;
+    let all = quorums.acceptors;
+    let sizes = if some == last {
+        t!("{some} of {all}", some, all)
+    } else {
+        t!("{some}, then {last} of {all}", some, last, all)
     };
     let tone = if quorums.intersect() {
         Tone::Plain
@@ -166,9 +170,10 @@ fn stalled(run: &Run<'_>) -> Option<Text> {
         Role::Proposer(it) => it.next_slot.is_some() || !it.open.is_empty(),
         _ => false,
     };
-    let needed = match running(PROPOSERS).any(is_prepared) {
-        true => quorums(run).accept,
-        false => quorums(run).larger(),
+    let needed = if running(PROPOSERS).any(is_prepared) {
+        quorums(run).accept
+    } else {
+        quorums(run).larger()
     };
     if running(ACCEPTORS).count() >= needed as usize {
         return None;
@@ -184,9 +189,12 @@ fn stalled(run: &Run<'_>) -> Option<Text> {
 }
 
 fn label(run: &Run<'_>, _: &Transit, msg: &Msg) -> MessageLabel {
-    let placed = |proposal: &Proposal| match is_multi(run) {
-        true => format!("{}@{}", proposal.value.shown(), proposal.slot),
-        false => proposal.value.shown().into(),
+    let placed = |proposal: &Proposal| {
+        if is_multi(run) {
+            format!("{}@{}", proposal.value.shown(), proposal.slot)
+        } else {
+            proposal.value.shown().into()
+        }
     };
     let inner = match msg {
         Msg::Prepare(ballot) | Msg::Nack(ballot) => ballot.number.to_string(),

@@ -107,10 +107,11 @@ fn does_not_follow(statement: &Statement, quorums: Quorums, settings: &Args) -> 
 }
 
 fn with_signatures(assumptions: &FaultAssumptions) -> Guarantee {
-    match assumptions.settings.flag(spec::MACS.name) {
-        true => Guarantee::Never(
+    if assumptions.settings.flag(spec::MACS.name) {
+        Guarantee::Never(
             t!("A MAC convinces only its recipient, so nothing can be proved to others.").into(),
-        ),
-        false => accountable_safety(assumptions),
+        )
+    } else {
+        accountable_safety(assumptions)
     }
 }

@@ -26,7 +26,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
 /// A commit, and a correct replica that had not prepared that request.
 fn unprepared(violation: &Violation<'_>) -> Option<Facts> {
     let (node, committed) = violation.cause_label()?;
-    let (world, slot) = (violation.world, committed.sequence);
+    let world = violation.world;
+    let slot = committed.sequence;
     let text = t!("committed {slot}", slot);
     let claims = violation.claims().filter_map(|(event, claim)| match claim {
         Claim::Reached { label, .. } if *label == committed => Some(event.node),

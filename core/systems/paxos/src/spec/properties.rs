@@ -76,17 +76,19 @@ declare!(
 fn intact(faults: &FaultAssumptions) -> Guarantee {
     // A learner has no disk.
     let has_disk = |node: &NodeId| faults.membership.role_index(*node) != LEARNERS;
-    match faults.state_loss_nodes.iter().any(has_disk) {
-        true => Guarantee::NotNow(t!("A node has lost its state in a restart.").into()),
-        false => Guarantee::Promised,
+    if faults.state_loss_nodes.iter().any(has_disk) {
+        Guarantee::NotNow(t!("A node has lost its state in a restart.").into())
+    } else {
+        Guarantee::Promised
     }
 }
 
 fn agrees(faults: &FaultAssumptions) -> Guarantee {
     let quorums = Quorums::of(&faults.settings, &faults.membership);
-    match quorums.intersect() {
-        true => intact(faults),
-        false => Guarantee::Never(quorums.bound().description),
+    if quorums.intersect() {
+        intact(faults)
+    } else {
+        Guarantee::Never(quorums.bound().description)
     }
 }
 
@@ -107,10 +109,8 @@ pub(super) fn note_reach(world: &dyn World, faults: &mut FaultAssumptions) {
 }
 
 fn progresses(faults: &FaultAssumptions) -> Guarantee {
-    let (own, membership) = (
-        settings::read(&faults.settings, &faults.membership),
-        &faults.membership,
-    );
+    let own = settings::read(&faults.settings, &faults.membership);
+    let membership = &faults.membership;
     let mut proposers = proposers(faults);
     let competes = proposers
         .next()
@@ -168,8 +168,11 @@ impl Agreement {
             return;
         }
         if let Some(old) = earlier().next() {
-            let (some, last, slot) = (old.value.shown(), new.value.shown(), new.slot);
-            let (first, second) = (old.ballot.number, new.ballot.number);
+            let some = old.value.shown();
+            let last = new.value.shown();
+            let slot = new.slot;
+            let first = old.ballot.number;
+            let second = new.ballot.number;
             let nodes = [old.ballot.proposer, new.ballot.proposer];
             let [node, by] = nodes.map(|node| context.membership.name(node));
             let says = t!(
@@ -237,7 +240,8 @@ impl Checker for Validity {
             Some((ACCEPTED, it))
                 if it.value != Value::NO_OP && !self.proposed.contains_key(&it.value.0) =>
             {
-                let (node, some) = (context.membership.name(context.node), it.value.name());
+                let node = context.membership.name(context.node);
+                let some = it.value.name();
                 let says = t!(
                     "{node} accepted {some}, which no proposer proposed",
                     node,
@@ -269,7 +273,8 @@ impl Checker for LearnedChosen {
             Some((DECIDED | LEARNED, it))
                 if !self.votes.is_chosen(it.slot, it.value, self.quorum) =>
             {
-                let (node, some) = (context.membership.name(context.node), it.value.shown());
+                let node = context.membership.name(context.node);
+                let some = it.value.shown();
                 let says = t!(
                     "{node} decided {some}, which no quorum had accepted in one ballot",
                     node,
@@ -375,10 +380,8 @@ impl Checker for Progress {
     }
 
     fn reconnected(&mut self, reach: &dyn Reachability) {
-        let (acceptors, needed) = (
-            self.quorums.acceptors as u16,
-            self.quorums.larger() as usize,
-        );
+        let acceptors = self.quorums.acceptors as u16;
+        let needed = self.quorums.larger() as usize;
         for (proposer, since) in &mut self.quorate {
             *since = reach.quorum_since(*proposer, 0..acceptors, needed);
         }
@@ -416,9 +419,12 @@ impl Checker for Progress {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        self.is_waiting.then(|| match self.retries {
-            true => t!("Some proposers have not decided, but may still do so.").into(),
-            false => t!("Some proposers have not decided, and the retry timeout is off.").into(),
+        self.is_waiting.then(|| {
+            if self.retries {
+                t!("Some proposers have not decided, but may still do so.").into()
+            } else {
+                t!("Some proposers have not decided, and the retry timeout is off.").into()
+            }
         })
     }
 }

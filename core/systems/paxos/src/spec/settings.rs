@@ -127,11 +127,12 @@ pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         return Err(ValidationError::new(name, message));
     }
     let count = membership.count(PROPOSERS);
-    match read(args, membership).starters > count {
-        true => Err(ValidationError::new(
+    if read(args, membership).starters > count {
+        Err(ValidationError::new(
             STARTERS.name,
             t!("must not exceed the number of proposers, {count}", count),
-        )),
-        false => Ok(()),
+        ))
+    } else {
+        Ok(())
     }
 }

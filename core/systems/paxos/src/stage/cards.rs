@@ -61,11 +61,9 @@ fn accepted_row(run: &Run<'_>, acceptor: &Acceptor) -> Row {
     let mut last: Vec<Proposal> = accepted(acceptor.table()).rev().take(MAX_SLOTS).collect();
     last.reverse();
     let entry = |proposal: &Proposal| {
-        let (some, number, slot) = (
-            proposal.value.shown(),
-            proposal.ballot.number,
-            proposal.slot,
-        );
+        let some = proposal.value.shown();
+        let number = proposal.ballot.number;
+        let slot = proposal.slot;
         let description = t!(
             "{some} for slot {slot} in ballot {number}",
             some,

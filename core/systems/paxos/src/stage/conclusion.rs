@@ -16,10 +16,8 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
         ));
     };
     let mut chosen = observer.votes.chosen(latest.slot, quorums(run).accept);
-    let (other, last) = (
-        chosen.find(|it| it.value != latest.value),
-        latest.value.shown(),
-    );
+    let other = chosen.find(|it| it.value != latest.value);
+    let last = latest.value.shown();
     let decisions = run.nodes.iter().filter_map(Node::decisions);
     let count = decisions
         .filter(|decision| decision.get(latest.slot) == Some(latest.value))

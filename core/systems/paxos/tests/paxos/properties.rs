@@ -91,7 +91,8 @@ fn safety_is_guaranteed_in_every_preset() {
 #[test]
 fn progress_needs_one_retrying_proposer_that_reaches_a_majority_in_time() {
     let crash = |node| act(0, "crash", node);
-    let (isolated, lost) = (act(0, "isolate", 3), drop_at(20, "accept"));
+    let isolated = act(0, "isolate", 3);
+    let lost = drop_at(20, "accept");
     let hasty = json!({ "retry_ms": 30, "backoff_ms": 0 });
     for (settings, script, expected) in [
         (json!({}), json!([]), ("holds", true)),

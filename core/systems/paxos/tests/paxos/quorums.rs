@@ -41,7 +41,8 @@ fn agreement_holds_exactly_if_the_quorums_of_the_two_phases_intersect() {
         let settings = json!({ "starters": 0, "learn": "all",
             "prepare_quorum": prepare, "accept_quorum": accept });
         let document = of_four(settings, script);
-        let (report, is_safe) = (report_on(&document), prepare + accept > 4);
+        let report = report_on(&document);
+        let is_safe = prepare + accept > 4;
         let status = if is_safe { "holds" } else { "violated" };
         assert_eq!(
             verdict(&report, "agreement"),

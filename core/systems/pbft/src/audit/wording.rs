@@ -15,25 +15,27 @@ pub(super) fn value_name(audit: &Audit<'_>, statement: &Statement) -> Option<Str
 }
 
 pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
-    let (kind, view) = (audit.kind(statement).title, statement.view);
+    let kind = audit.kind(statement).title;
+    let view = statement.view;
     if let Some(change) = statement.body::<ViewChange>() {
         let numbers = change.prepared.iter().map(|it| it.label().sequence);
         let numbers: Vec<_> = numbers.map(|number| number.to_string()).collect();
         let checkpoint = change.stable.sequence();
-        return match numbers.is_empty() {
-            true => t!(
+        return if numbers.is_empty() {
+            t!(
                 "{kind} for view {view}, with checkpoint {checkpoint} and no prepared certificate",
                 kind,
                 view,
                 checkpoint
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "{kind} for view {view}, with checkpoint {checkpoint} and prepared certificates for {numbers}",
                 kind,
                 view,
                 checkpoint,
                 numbers = numbers.join(", ")
-            ),
+            )
         };
     }
     if let Some(new) = statement.body::<NewView>() {
@@ -45,18 +47,19 @@ pub(super) fn describe(audit: &Audit<'_>, statement: &Statement) -> String {
             )
         };
         let proposals: Vec<_> = new.proposals.iter().map(proposal).collect();
-        return match proposals.is_empty() {
-            true => t!(
+        return if proposals.is_empty() {
+            t!(
                 "{kind} for view {view}, which carries nothing over",
                 kind,
                 view
-            ),
-            false => t!(
+            )
+        } else {
+            t!(
                 "{kind} for view {view}, which carries over {proposals}",
                 kind,
                 view,
                 proposals = proposals.join(", ")
-            ),
+            )
         };
     }
     t!(

@@ -164,7 +164,8 @@ fn reply_in_view(
     client: &mut Client,
     from: u16,
     view: u32,
-    (number, result): (u32, u64),
+    number: u32,
+    result: u64,
     tentative: bool,
 ) {
     let msg = Msg::Reply {
@@ -182,10 +183,10 @@ fn reply_in_view(
 fn tentative_replies_need_a_quorum() {
     let mut client = client();
     submit(&mut client, op(1));
-    reply_in_view(&mut client, 0, 0, (1, 7), true);
-    reply_in_view(&mut client, 1, 0, (1, 7), true);
+    reply_in_view(&mut client, 0, 0, 1, 7, true);
+    reply_in_view(&mut client, 1, 0, 1, 7, true);
     assert!(client.session.current().is_some());
-    reply_in_view(&mut client, 2, 0, (1, 7), true);
+    reply_in_view(&mut client, 2, 0, 1, 7, true);
     assert!(client.session.current().is_none());
 }
 
@@ -194,9 +195,9 @@ fn one_replica_cannot_advance_a_clients_view() {
     let mut client = client();
     submit(&mut client, op(1));
     for result in [8, 8, 7] {
-        reply_in_view(&mut client, 3, 9, (1, result), false);
+        reply_in_view(&mut client, 3, 9, 1, result, false);
     }
-    reply_in_view(&mut client, 1, 0, (1, 7), false);
+    reply_in_view(&mut client, 1, 0, 1, 7, false);
     assert_eq!((client.session.current(), client.view), (None, 0));
 }
 
@@ -206,7 +207,7 @@ fn a_client_goes_back_to_no_earlier_view() {
     for (number, view) in [(1, 1), (2, 0)] {
         submit(&mut client, op(number));
         for from in [1, 2] {
-            reply_in_view(&mut client, from, view, (number, 7), false);
+            reply_in_view(&mut client, from, view, number, 7, false);
         }
         assert_eq!(client.view, 1);
     }

@@ -117,7 +117,8 @@ struct Reader {
 }
 
 pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
-    let (scenario, now) = (world.scenario(), world.now());
+    let scenario = world.scenario();
+    let now = world.now();
     let mut traitors = scenario.byzantine_by(now);
     let has_liars = traitors.any(|node| scenario.behaviour_of(node, now) != Some(SILENT.name));
     let mut reader = Reader {
@@ -224,10 +225,13 @@ impl Reader {
             EventKind::RuleApplied(rule, _) if rule.name == rules::REJECT_CHANGE.name => {
                 self.has_rejected_change = true;
             }
-            EventKind::Claimed(Claim::RoundChangeRequested { .. }) => match is_correct() {
-                true => self.has_changed_view = true,
-                false => self.count_lie(SPURIOUS_VIEW_CHANGE, event.node),
-            },
+            EventKind::Claimed(Claim::RoundChangeRequested { .. }) => {
+                if is_correct() {
+                    self.has_changed_view = true;
+                } else {
+                    self.count_lie(SPURIOUS_VIEW_CHANGE, event.node)
+                }
+            }
             _ => {}
         }
     }

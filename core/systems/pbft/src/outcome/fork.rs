@@ -73,9 +73,10 @@ pub(super) async fn explain(
         until(properties.any(|it| it.promise.name == property.name && !it.holds()))
     })
     .await;
-    let (all, stage) = match is_executed {
-        true => (&reader.executions, None),
-        false => (&reader.certificates, Some(PREPARED)),
+    let (all, stage) = if is_executed {
+        (&reader.executions, None)
+    } else {
+        (&reader.certificates, Some(PREPARED))
     };
     let all = all
         .iter()
@@ -89,15 +90,17 @@ pub(super) async fn explain(
         _ => "PREPARE",
     };
     let mut both = [first, second].map(|it| {
-        let ((rank, name), voters) = (named(past.as_ref(), it.label.digest), it.voters.clone());
+        let (rank, name) = named(past.as_ref(), it.label.digest);
+        let voters = it.voters.clone();
         (it.holder, Side { rank, name, voters })
     });
     if both[1].1.rank < both[0].1.rank {
         both.swap(0, 1);
     }
-    let template = match is_executed {
-        true => "{Who} executed {first} at sequence number {slot}, and {peer} executed {second}.",
-        false => "{Who} prepared {first} at sequence number {slot}, and {peer} prepared {second}.",
+    let template = if is_executed {
+        "{Who} executed {first} at sequence number {slot}, and {peer} executed {second}."
+    } else {
+        "{Who} prepared {first} at sequence number {slot}, and {peer} prepared {second}."
     };
     let [(who, first), (peer, second)] = &both;
     let fields = (fields(world).node("who", *who))
@@ -110,24 +113,23 @@ pub(super) async fn explain(
         kind,
         slot = witness.sequence
     );
-    let table = fork::table(
-        past.as_ref(),
-        heading,
-        &both,
-        &|count, name| match is_executed {
-            true => t!("{count:# vote|# votes}: executes {name}", count, name),
-            false => t!("{count:# vote|# votes}: prepares {name}", count, name),
-        },
-    );
+    let table = fork::table(past.as_ref(), heading, &both, &|count, name| {
+        if is_executed {
+            t!("{count:# vote|# votes}: executes {name}", count, name)
+        } else {
+            t!("{count:# vote|# votes}: prepares {name}", count, name)
+        }
+    });
     let fact = say(template, &fields).text;
     Some(Reason::two_quorums(world, fact, table))
 }
 
 /// What a replica has executed or prepared, in a sentence.
 fn worded(side: &Side) -> String {
-    match side.name == EMPTY {
-        true => t!("a null request, a no-op that only fills the number").into(),
-        false => side.name.clone(),
+    if side.name == EMPTY {
+        t!("a null request, a no-op that only fills the number").into()
+    } else {
+        side.name.clone()
     }
 }
 

@@ -27,12 +27,13 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
     if (sizes.n, sizes.quorum) != (other.n, other.quorum) {
         return None;
     }
-    let (n, quorum) = (sizes.n as usize, sizes.quorum as usize);
+    let n = sizes.n as usize;
+    let quorum = sizes.quorum as usize;
     // What follows a timeout, such as a view change, belongs to neither test.
     let rest = [lying, silent].map(|world| before_timeouts(world).last().map(|event| event.at));
     let rest = rest[0]?.max(rest[1]?);
-    let (is_safe, safety) = safety(lying, (n, quorum), rest)?;
-    let is_live = is_live(silent, (n, quorum), rest)?;
+    let (is_safe, safety) = safety(lying, n, quorum, rest)?;
+    let is_live = is_live(silent, n, quorum, rest)?;
     let sentence = match (is_safe, is_live) {
         (false, true) if (n, quorum) == (3, 2) => t!(
             "Quorums of 2 among 3 share only the traitor, so both payments pass. With a fourth replica, two quorums of 3 would share an honest one."
@@ -63,9 +64,10 @@ fn two_tests([lying, silent]: [&dyn World; 2]) -> Option<Twins> {
         ),
         (false, false) => return None,
     };
-    let liveness = match is_live {
-        true => t!("The payment goes through"),
-        false => t!("The payment is stuck"),
+    let liveness = if is_live {
+        t!("The payment goes through")
+    } else {
+        t!("The payment is stuck")
     };
     let sides = [
         Side::new(t!("The traitor votes for both"), is_safe, safety),
@@ -104,11 +106,7 @@ fn lead(lying: &dyn World, quorum: usize) -> Option<Vec<Step>> {
 }
 
 /// Whether at most one payment passes, and the verdict. `None` if the quorums do not explain it.
-fn safety(
-    world: &dyn World,
-    (n, quorum): (usize, usize),
-    rest: Time,
-) -> Option<(bool, &'static str)> {
+fn safety(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<(bool, &'static str)> {
     let traitor = only_traitor(world, "two-faced", &PAYMENTS)?;
     let [(_, one), (_, other)] = &votes(world).0[..] else {
         return None;
@@ -130,7 +128,7 @@ fn safety(
 }
 
 /// Whether the payment is answered. `None` if the number of honest replicas does not explain it.
-fn is_live(world: &dyn World, (n, quorum): (usize, usize), rest: Time) -> Option<bool> {
+fn is_live(world: &dyn World, n: usize, quorum: usize, rest: Time) -> Option<bool> {
     let traitor = only_traitor(world, "silent", &PAYMENTS[..1])?;
     let [(_, voters)] = &votes(world).0[..] else {
         return None;

@@ -35,7 +35,8 @@ pub(crate) const CLOSED_FORMS: &[ClosedForm] =
 /// The expected number of messages per request, if the run has only the normal case: no fault,
 /// timeout or checkpoint.
 fn messages(scenario: &Scenario) -> Option<f64> {
-    let (spec, workload) = (scenario.spec, &scenario.workload);
+    let spec = scenario.spec;
+    let workload = &scenario.workload;
     let own = settings(&scenario.settings);
     let free = [
         "view_timeout_ms",
@@ -49,10 +50,8 @@ fn messages(scenario: &Scenario) -> Option<f64> {
     let is_plain = scenario.script.is_empty()
         && free.into_iter().fold(scenario.settings.clone(), reset) == spec.defaults()
         && workload.name("arrivals") == Some("closed");
-    let (requests, answer) = (
-        workload.number("requests")?.unsigned_abs(),
-        scenario.latency.upper_bound()?.times(5),
-    );
+    let requests = workload.number("requests")?.unsigned_abs();
+    let answer = scenario.latency.upper_bound()?.times(5);
     let all = requests * u64::from(scenario.clients());
     let is_calm = (1..own.checkpoint_interval).contains(&all)
         && answer < own.view_timeout.min(own.client_timeout)

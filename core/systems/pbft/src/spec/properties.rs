@@ -61,18 +61,19 @@ declare!(
         .source("Castro & Liskov, OSDI 1999, section 4.2")
         .severity(5)
         .guarantee(|assumptions| {
-            match assumptions
+            if assumptions
                 .quorums
                 .has_correct_weak_quorum_with(assumptions.unreliable())
             {
-                true => Guarantee::Promised,
-                false => Guarantee::NotNow(
+                Guarantee::Promised
+            } else {
+                Guarantee::NotNow(
                     t!(
                         "A quorum may contain fewer than f + 1 replicas that are honest and have \
                          kept their state."
                     )
                     .into(),
-                ),
+                )
             }
         })
         .claims(&[ClaimFilter::Reached])
@@ -260,7 +261,8 @@ impl Checker for CommittedLocal {
 
 impl CommittedLocal {
     fn committed(&self, label: Label, context: &mut CheckContext<'_>) {
-        let (node, weak) = (context.node, self.quorums.weak());
+        let node = context.node;
+        let weak = self.quorums.weak();
         let name = (label.sequence, label.view, label.digest);
         let voters = self.prepared.certificates.get(name);
         let holders = || voters.into_iter().flat_map(Voters::iter);

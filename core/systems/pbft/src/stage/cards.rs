@@ -120,7 +120,8 @@ fn replica_card(run: &Run<'_>, node: NodeId, replica: &Replica) -> Card {
 /// The full gauge, at the instant in which the replica becomes prepared. It then counts COMMITs at
 /// once, so its quorum of PREPAREs would never be seen.
 fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<Row> {
-    let (world, working) = (run.world, replica.last_executed + 1);
+    let world = run.world;
+    let working = replica.last_executed + 1;
     let is_prepared = replica.active && replica.log.get(working)?.stage == Stage::Prepared;
     if !is_prepared || !world.node_status(node).up {
         return None;
@@ -136,7 +137,8 @@ fn completed_prepares(run: &Run<'_>, node: NodeId, replica: &Replica) -> Option<
     let kind = KINDS
         .iter()
         .position(|kind| kind.name == kinds::PREPARE.name)?;
-    let (title, needed) = (KINDS[kind].title, replica.context.quorums.quorum);
+    let title = KINDS[kind].title;
+    let needed = replica.context.quorums.quorum;
     let text = t!("{title} {held} of {needed}", title, held = needed, needed);
     Some(Row::Arc {
         held: needed,
@@ -219,7 +221,8 @@ fn slot_cell(run: &Run<'_>, replica: &Replica, sequence: u64, slot: &Slot) -> Ce
     );
     Cell {
         flag: conflict(run, replica.context.id(), sequence, digest).map(|(node, batch)| {
-            let (name, request) = (run.membership().short(node), request_name(run, batch));
+            let name = run.membership().short(node);
+            let request = request_name(run, batch);
             t!("{name} executed {request} here", name, request)
         }),
         ..request_cell(run, batch, slot.committed.is_some(), description)

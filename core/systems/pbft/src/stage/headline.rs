@@ -13,7 +13,8 @@ use quorumscope_engine::t;
 pub(super) fn headline(run: &Run<'_>) -> Headline {
     let is_followed = followed(run.world);
     let mut replicas = Vec::new();
-    let (mut view, mut executed) = (0, 0);
+    let mut view = 0;
+    let mut executed = 0;
     for node in run.nodes {
         if let Pbft::Replica(replica) = node {
             if is_followed(replica.context.id()) {
@@ -26,8 +27,11 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Some(first) = replicas.first() else {
         return run.world.default_headline();
     };
-    let (quorums, settings) = (first.context.quorums, first.context.settings);
-    let (mut leaving, mut staying, mut next) = (0, 0, u32::MAX);
+    let quorums = first.context.quorums;
+    let settings = first.context.settings;
+    let mut leaving = 0;
+    let mut staying = 0;
+    let mut next = u32::MAX;
     for replica in replicas
         .iter()
         .filter(|replica| is_followed(replica.context.id()))
@@ -51,7 +55,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
         (_, true) => without("COMMIT"),
         _ => t(run.world.scenario().spec.title).into(),
     };
-    let (needed, all) = (quorums.quorum, quorums.n);
+    let needed = quorums.quorum;
+    let all = quorums.n;
     Headline {
         title: Text::from(title).or("pBFT"),
         figures: vec![
@@ -74,13 +79,16 @@ fn last_entered(replica: &Replica) -> u32 {
 
 /// The cause of a stall in this primary's view. `next` is the target of a view change in progress.
 fn stall(run: &Run<'_>, primary: &Replica, next: Option<u32>) -> Option<Text> {
-    let (world, membership, id) = (run.world, run.membership(), primary.context.id());
+    let world = run.world;
+    let membership = run.membership();
+    let id = primary.context.id();
     let replicas: Vec<NodeId> = (0..membership.servers()).map(NodeId).collect();
     let needed = primary.context.quorums.quorum as usize;
     if let Some(alert) = no_quorum(world, needed) {
         return Some(alert);
     }
-    let (mut waiting, mut retrying) = (0, 0);
+    let mut waiting = 0;
+    let mut retrying = 0;
     for client in membership.servers()..membership.total() {
         let phase = world.summary(NodeId(client)).phase;
         waiting += u32::from(phase != "idle");

@@ -18,7 +18,8 @@ pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
 };
 
 fn heading(audit: &Audit<'_>, statement: &Statement) -> String {
-    let (kind, view) = (audit.kind(statement).title, statement.view);
+    let kind = audit.kind(statement).title;
+    let view = statement.view;
     if statement.body::<ViewChange>().is_some() {
         t!(
             "{kind}, view {view}: the requests that it lists",
@@ -58,7 +59,8 @@ fn value(world: &dyn World, audit: &Audit<'_>, statement: &Statement) -> (u64, T
         [] => (u64::MAX, t!("none").into()),
         [only] => named(only),
         [first, between @ .., last] => {
-            let ((rank, first), last) = (named(first), named(last).1);
+            let (rank, first) = named(first);
+            let last = named(last).1;
             let gap = if between.is_empty() { ", " } else { "…" };
             (rank, format!("{first}{gap}{last}"))
         }

@@ -52,7 +52,8 @@ fn unproposed(log: &EventLog, digest: u64) -> Option<Op> {
 
 /// What one of two replicas executed, or else prepared, at the sequence number of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
-    let (node, slot) = (witness.nodes[index], witness.sequence);
+    let node = witness.nodes[index];
+    let slot = witness.sequence;
     if let Some(it) = execution(world.event_log(), witness, index) {
         let request = batch_name(world, &it.ops);
         return Some(NodeDecision {
@@ -76,11 +77,10 @@ fn commits(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> 
     let Pbft::Replica(replica) = &world.node_states::<Pbft>()?[node.index()] else {
         return None;
     };
-    let (slot, needed) = (
-        replica.log.get(executed.sequence)?,
-        replica.context.quorums.quorum,
-    );
-    let (title, held) = ("COMMIT", slot.commits.count(executed.digest).min(needed));
+    let slot = replica.log.get(executed.sequence)?;
+    let needed = replica.context.quorums.quorum;
+    let title = "COMMIT";
+    let held = slot.commits.count(executed.digest).min(needed);
     let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
     (held == needed).then(|| Row::Arc {
         held,
@@ -94,7 +94,8 @@ fn commits(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> 
 /// digests by time: the second is the one that was prepared at the moment of the violation.
 fn prepared(log: &EventLog, witness: &Witness, index: usize) -> Option<u64> {
     let digest = |index: usize| u64::from_str_radix(&witness.values[index], 16).ok();
-    let (earlier, later) = (digest(0)?, digest(1)?);
+    let earlier = digest(0)?;
+    let later = digest(1)?;
     let events = &log.events[log.events.partition_point(|event| event.at < witness.at)..];
     let mut events = events.iter().take_while(|event| event.at == witness.at);
     let last = events.find(|event| {

@@ -71,7 +71,8 @@ fn silence() -> Value {
 #[test]
 fn message_fields_are_redundant_while_the_id_matches() {
     let commit = commit();
-    let (plain, more) = (run(&[drop(&commit)]), run(&[drop_with_fields(&commit)]));
+    let plain = run(&[drop(&commit)]);
+    let more = run(&[drop_with_fields(&commit)]);
     assert_eq!(dropped(plain.as_ref()), [commit]);
     assert_eq!(plain.trace_hash(), more.trace_hash());
     assert!(more.event_log().no_effect.is_empty());

@@ -270,7 +270,8 @@ mod weekly {
 /// with or without a missed checkpoint.
 #[test]
 fn status_lets_an_isolated_replica_catch_up_within_two_periods() {
-    let (heals, period) = (3000, 200);
+    let heals = 3000;
+    let period = 200;
     for (cut, requests) in [(3, 2), (0, 2), (1, 30), (0, 30)] {
         let document = json!({ "seed": 1, "latency": { "model": "constant", "ms": 5 },
             "workload": { "requests": requests, "gap_ms": 0 },

@@ -88,7 +88,8 @@ fn a_puppet_client_can_equivocate() {
     let mut world = open(&Scenario::from_value(&document).expect("it is a scenario"));
     while !world.awaited().is_empty() || !world.ended() {
         for awaited in world.awaited() {
-            let (message, to) = (awaited.transit.message.0, awaited.transit.to);
+            let message = awaited.transit.message.0;
+            let to = awaited.transit.to;
             assert_eq!(
                 awaited.choices,
                 ["genuine", "withhold", "other-request", "unverifiable"]

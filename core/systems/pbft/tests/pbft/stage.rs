@@ -29,7 +29,8 @@ fn prepares_now(world: &dyn World, node: NodeId) -> bool {
 
 #[test]
 fn a_card_shows_the_votes_slots_and_view() {
-    let (mut counted, mut compared) = (0, 0);
+    let mut counted = 0;
+    let mut compared = 0;
     for preset in [
         "normal-case",
         "crashed-primary",
@@ -38,7 +39,8 @@ fn a_card_shows_the_votes_slots_and_view() {
     ] {
         watch(preset, |world| {
             for node in replicas(world) {
-                let (card, details) = (world.visuals().card(node), world.details(node));
+                let card = world.visuals().card(node);
+                let details = world.details(node);
                 let summary = details.summary;
                 let view = card
                     .tag
@@ -52,9 +54,12 @@ fn a_card_shows_the_votes_slots_and_view() {
                 let counts = world.node_status(node).up && summary.phase != "idle";
                 let votes = summary.votes.filter(|_| counts);
                 let is_fresh = summary.phase == "prepared" && prepares_now(world, node);
-                let expected = votes.map_or((0, 0), |votes| match is_fresh {
-                    true => (votes.needed, votes.needed),
-                    false => (votes.held, votes.needed),
+                let expected = votes.map_or((0, 0), |votes| {
+                    if is_fresh {
+                        (votes.needed, votes.needed)
+                    } else {
+                        (votes.held, votes.needed)
+                    }
                 });
                 assert_eq!((held, of), expected);
                 counted += u32::from(counts);
@@ -90,7 +95,9 @@ fn a_card_shows_the_votes_slots_and_view() {
 fn equivocation_shows_as_different_requests_in_one_slot() {
     let world = at("two-faced-held", 125);
     let first = |node| slots(&world.visuals().card(NodeId(node))).remove(0);
-    let (one, two, three) = (first(1), first(2), first(3));
+    let one = first(1);
+    let two = first(2);
+    let three = first(3);
     assert_eq!(
         [&one.text.full, &two.text.full, &three.text.full],
         ["m1", "m1", "no-op"]
@@ -160,7 +167,8 @@ fn a_vote_for_an_unproposed_request_names_it_and_only_an_invented_digest_is_forg
         let values = world.scenario().spec.values.unwrap();
         let mut names = BTreeSet::new();
         world.in_flight(&mut |flight| {
-            let (kind, label) = (flight.transit.kind, flight.transit.label);
+            let kind = flight.transit.kind;
+            let label = flight.transit.label;
             let value = (values.stated)(world.event_log(), kind, label);
             names.extend(value.map(|value| (values.name)(world.as_ref(), value).1.full));
         });

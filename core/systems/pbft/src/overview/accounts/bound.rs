@@ -64,7 +64,7 @@ fn point(world: &dyn World, at: Time, templates: &[&str], fields: Fields<'_>) ->
         .number("f", byzantine_count(world.scenario()))
         .number("tolerated", world.scenario().votes().f)
         .number("honest", honest(world).len() as u64);
-    let mut point = step(world, at, (bound, &fields), &[]);
+    let mut point = step(world, at, bound, &fields, &[]);
     for template in templates {
         point.sentence.push(' ');
         point.sentence.push_str(&say(template, &fields).text);
@@ -115,7 +115,8 @@ fn stopped(world: &dyn World) -> Option<Step> {
 
 /// Too many traitors have done no harm in this run. It says what they could do.
 fn unguaranteed(world: &dyn World) -> Option<Step> {
-    let (sizes, traitors) = (world.scenario().votes(), byzantine_count(world.scenario()));
+    let sizes = world.scenario().votes();
+    let traitors = byzantine_count(world.scenario());
     let template = if honest(world).len() < 2 {
         text!(
             "No two honest replicas remain to disagree, so agreement proves nothing: the traitors alone decide what is executed."
@@ -163,7 +164,8 @@ fn tolerated(world: &dyn World) -> Option<Step> {
     }
     let slowest =
         issued_requests(world).max_by_key(|request| (latency(request), Reverse(request.at)))?;
-    let (time, views) = (latency(slowest)?, view_changes(world, slowest)?);
+    let time = latency(slowest)?;
+    let views = view_changes(world, slowest)?;
     let (usual, usual_views) = without_faults(world, slowest.op)?;
     let price = match (views, usual_views) {
         _ if time <= usual && views == 0 => return None,

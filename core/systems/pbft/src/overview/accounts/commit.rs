@@ -86,31 +86,33 @@ fn proposal(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
             if messages[1].iter().any(|vote| vote.message == lost.message))
     };
     let is_true = world.event_log().events.iter().any(is_lost);
-    let step = step(world, at, (template, &about(world)?), &messages.concat());
+    let step = step(world, at, template, &about(world)?, &messages.concat());
     is_true.then_some(step)
 }
 
 fn alone(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let (_, own) = lone(world)?;
-    let template = match has_commit(world) {
-        true => text!(
+    let template = if has_commit(world) {
+        text!(
             "Only {who} hears a quorum for {first}. It does not execute yet: it sends COMMIT, and waits for {quorum} of them."
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "Only {who} hears a quorum for {first}. Without COMMIT it executes at once, although nobody else knows of that quorum."
-        ),
+        )
     };
     let commits = sent(world, kinds::COMMIT.name, &|label| label == own);
-    Some(step(world, at, (template, &about(world)?), &commits))
+    Some(step(world, at, template, &about(world)?, &commits))
 }
 
 fn unheard(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
-    let ((node, _), opened) = (lone(world)?, opening(world)?);
+    let (node, _) = lone(world)?;
+    let opened = opening(world)?;
     let reporters = Vec::from_iter(received(world)?.iter().map(|call| call.from));
     let template = text!(
         "{Primary} cannot wait for more than {quorum} reports. None is from {who}, the only one that has prepared {first}."
     );
-    let step = step(world, at, (template, &about(world)?), &[opened]);
+    let step = step(world, at, template, &about(world)?, &[opened]);
     (!reporters.contains(&node) && node != opened.from).then(|| including(step, &reporters))
 }
 
@@ -125,7 +127,8 @@ fn reused(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     Some(step(
         world,
         at,
-        (template, &about(world)?),
+        template,
+        &about(world)?,
         &messages.concat(),
     ))
 }
@@ -140,14 +143,15 @@ pub(super) fn lost_number(world: &dyn World) -> Option<Step> {
             return None;
         }
     }
-    let template = match has_commit(world) {
-        true => text!(
+    let template = if has_commit(world) {
+        text!(
             "All execute {second} at sequence number {slot}. That is safe, since {who} had not executed {first}. Had {quorum} replicas sent COMMIT, the new primary would have heard of {first}."
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "At sequence number {slot}, {who} has executed {first}, but the others execute {second}. With COMMIT it would wait until {quorum} have prepared {first}, and any {quorum} reports include one of those."
-        ),
+        )
     };
-    let point = step(world, settled(world), (template, &about(world)?), &[]);
+    let point = step(world, settled(world), template, &about(world)?, &[]);
     Some(including(point, &servers(world, &|_| true)))
 }

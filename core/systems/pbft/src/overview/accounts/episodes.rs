@@ -39,7 +39,7 @@ pub(super) fn split_read(world: &dyn World) -> Option<Vec<Step>> {
         .text("op", Operations::of(world).name(read.op));
     let mut nodes = servers(world, &|_| true);
     nodes.push(read.op.client);
-    let told = |at, template| including(step(world, at, (template, &fields), &[]), &nodes);
+    let told = |at, template| including(step(world, at, template, &fields, &[]), &nodes);
     let asks = text!(
         "{Client} sends {op} to all replicas as a read-only request, which they answer without ordering it."
     );
@@ -68,7 +68,7 @@ pub(super) fn false_report(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{Who} ignores the VIEW-CHANGE of {traitor}: it reports sequence number {slot} as prepared, but has too few PREPAREs to prove that."
     );
-    let mut told = step(world, event.at, (template, &fields), &[]);
+    let mut told = step(world, event.at, template, &fields, &[]);
     told.messages.push(report.message);
     Some(told)
 }
@@ -94,7 +94,7 @@ pub(super) fn gap(world: &dyn World) -> Option<Vec<Step>> {
     let template = text!(
         "No VIEW-CHANGE reports sequence number {slot} as prepared, so it gets a null request. Number {kept} keeps the prepared {request}."
     );
-    let mut steps = vec![step(world, event.at, (template, &fields), &[])];
+    let mut steps = vec![step(world, event.at, template, &fields, &[])];
     steps.extend(ordered_again(world, null));
     Some(steps)
 }
@@ -113,5 +113,5 @@ fn ordered_again(world: &dyn World, null: Label) -> Option<Step> {
     let template = text!(
         "The old primary had proposed {op} at sequence number {slot}. It is now executed at sequence number {later}."
     );
-    Some(step(world, entry.at, (template, &fields), &[]))
+    Some(step(world, entry.at, template, &fields, &[]))
 }

@@ -28,7 +28,7 @@ pub(super) const CRASH: &[WrittenStep] = &[
         |Moment { world, at, .. }| {
             let fields = fields(world).node("primary", FIRST);
             let template = text!("The primary ({primary}) crashes. No other node is told.");
-            Some(step(world, at, (template, &fields), &[]))
+            Some(step(world, at, template, &fields, &[]))
         },
     ),
     WrittenStep::showing(Trigger::Loss(kinds::REQUEST.name), unanswered).optional(),
@@ -127,24 +127,28 @@ fn about_late(world: &dyn World) -> Option<Fields<'_>> {
 }
 
 fn unanswered(moment: Moment<'_>) -> Option<Step> {
-    let (world, event, at) = (moment.world, moment.event, moment.at);
+    let world = moment.world;
+    let event = moment.event;
+    let at = moment.at;
     let (op, EventKind::Dropped(lost, _)) = (late(world)?.op, &event.kind) else {
         return None;
     };
     let is_first = lost.sent == late(world)?.at && lost.from == op.client;
     let template = text!("The client has no reply: it has sent {request} to the crashed primary.");
-    let step = step(world, at, (template, &about_late(world)?), &[]);
+    let step = step(world, at, template, &about_late(world)?, &[]);
     is_first.then(|| including(step, &[op.client, FIRST]))
 }
 
 fn asks_all(moment: Moment<'_>) -> Option<Step> {
-    let (world, event, at) = (moment.world, moment.event, moment.at);
+    let world = moment.world;
+    let event = moment.event;
+    let at = moment.at;
     let mut copies = sent(world, kinds::REQUEST.name, &|_| true);
     copies.retain(|copy| copy.at == at && copy.from == event.node);
     let template = text!(
         "Timeout. The client sends {request} to all replicas. They give the primary {timeout} to get it executed."
     );
-    let step = step(world, at, (template, &about_late(world)?), &copies);
+    let step = step(world, at, template, &about_late(world)?, &copies);
     let running = servers(world, &|node| node != FIRST);
     (event.node == late(world)?.op.client).then(|| including(step, &running))
 }
@@ -156,7 +160,7 @@ fn complaints(Moment { world, at, .. }: Moment<'_>, template: &str) -> Option<St
     calls.retain(|call| call.at == at || call.at < heard);
     let is_waiting = first_execution(world, late(world)?.op).is_none_or(|entry| entry.at >= at);
     let fields = about_late(world)?.nodes("who", &senders(world, &calls));
-    is_waiting.then(|| step(world, at, (template, &fields), &calls))
+    is_waiting.then(|| step(world, at, template, &fields, &calls))
 }
 
 fn takes_over(moment: Moment<'_>, template: &str) -> Option<Step> {
@@ -166,7 +170,8 @@ fn takes_over(moment: Moment<'_>, template: &str) -> Option<Step> {
     Some(step(
         moment.world,
         moment.at,
-        (template, &fields),
+        template,
+        &fields,
         &[new_view],
     ))
 }
@@ -178,7 +183,7 @@ fn votes_again(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     let template = text!(
         "The {count} running replicas are enough for a quorum, and vote for {request} under the new primary."
     );
-    let step = step(world, votes.first()?.at, (template, &fields), &votes);
+    let step = step(world, votes.first()?.at, template, &fields, &votes);
     Some(including(step, &running))
 }
 
@@ -197,7 +202,7 @@ pub(super) fn late_reply(world: &dyn World) -> Option<Step> {
         "The primary's crash only costs time: after the view change, {request} is answered in {time} instead of {usual}."
     );
     let is_harmless = issued_requests(world).all(|request| request.response.is_some());
-    let point = step(world, request.response?.0, (template, &fields), &[]);
+    let point = step(world, request.response?.0, template, &fields, &[]);
     (is_cause && is_harmless).then_some(point)
 }
 
@@ -220,18 +225,20 @@ pub(super) fn censored(world: &dyn World) -> Option<Step> {
     let template = text!(
         "The primary ignores {client}, so the backups replace it. After {views:a view change|# view changes}, {request} is answered in {time}."
     );
-    let point = step(world, request.response?.0, (template, &fields), &[]);
+    let point = step(world, request.response?.0, template, &fields, &[]);
     (is_cause && is_harmless).then(|| including(point, &servers(world, &|_| true)))
 }
 
 fn healthy_proposal(moment: Moment<'_>) -> Option<Step> {
-    let (world, event, at) = (moment.world, moment.event, moment.at);
+    let world = moment.world;
+    let event = moment.event;
+    let at = moment.at;
     let proposal = Sent::by(event, kinds::PRE_PREPARE.name).filter(|sent| sent.label.view == 0)?;
     let delay = world.scenario().latency.sampled_mean();
     let fields = about_late(world)?.text("delay", duration(delay));
     let template =
         text!("The primary is healthy, and proposes {request}. But a message takes about {delay}.");
-    Some(step(world, at, (template, &fields), &[proposal]))
+    Some(step(world, at, template, &fields, &[proposal]))
 }
 
 fn timed_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
@@ -239,7 +246,7 @@ fn timed_votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "The backups vote, but their timer allows only {timeout} for PREPARE and COMMIT together."
     );
     let votes = for_late(world, "prepare", 0)?;
-    Some(step(world, at, (template, &about_late(world)?), &votes))
+    Some(step(world, at, template, &about_late(world)?, &votes))
 }
 
 /// Nothing is lost and nobody fails, and yet another primary takes over.
@@ -259,5 +266,5 @@ pub(super) fn voted_out(world: &dyn World) -> Option<Step> {
         "The timeout is too short, and a healthy primary is voted out.[ After {views:a view change|# view changes}, {request} is answered in {time}.]"
     );
     let is_replaced = primary(opened.label.view, world.scenario().votes().n) != FIRST;
-    is_replaced.then(|| step(world, at.min(world.now()), (template, &fields), &[]))
+    is_replaced.then(|| step(world, at.min(world.now()), template, &fields, &[]))
 }

@@ -66,7 +66,8 @@ pub(super) fn accepted(world: &dyn World) -> Option<Time> {
 
 /// The VIEW-CHANGEs that the second primary has received when it opens its view.
 pub(super) fn received(world: &dyn World) -> Option<Vec<Transit>> {
-    let (opened, events) = (opening(world)?, world.event_log().events.iter());
+    let opened = opening(world)?;
+    let events = world.event_log().events.iter();
     let before = events.take_while(|event| Sent::by(event, kinds::NEW_VIEW.name).is_none());
     Some(Vec::from_iter(before.filter_map(
         |event| match event.kind {
@@ -99,7 +100,8 @@ impl Stake {
         let holders = servers(world, &|node| {
             all.iter().any(|(event, _)| event.node == node)
         });
-        let (at, opened) = (all.last()?.0.at, opening(world)?);
+        let at = all.last()?.0.at;
+        let opened = opening(world)?;
         let covering = sent(world, kinds::CHECKPOINT.name, &|checkpoint| {
             checkpoint.sequence >= label.sequence
         });
@@ -111,7 +113,8 @@ impl Stake {
 
     /// The honest holders whose reports the second primary has.
     fn witnesses(&self, world: &dyn World) -> Option<Vec<NodeId>> {
-        let (calls, next) = (received(world)?, opening(world)?.from);
+        let calls = received(world)?;
+        let next = opening(world)?.from;
         let mut all = self.holders.clone();
         all.retain(|node| {
             let reports = *node == next || calls.iter().any(|call| call.from == *node);
@@ -137,13 +140,14 @@ fn prepared(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     let template = text!(
         "{count} replicas prepare {request} at sequence number {slot}. That is a quorum, so no later primary may give that number to another request."
     );
-    let step = step(world, stake.at, (template, &about(world)?), &[]);
+    let step = step(world, stake.at, template, &about(world)?, &[]);
     Some(including(step, &stake.holders))
 }
 
 /// The step at which enough replicas call for the second view to make all others join.
 fn calls(Moment { world, .. }: Moment<'_>) -> Option<Step> {
-    let (sizes, opened) = (world.scenario().votes(), opening(world)?);
+    let sizes = world.scenario().votes();
+    let opened = opening(world)?;
     let mut calls = sent(world, kinds::VIEW_CHANGE.name, &|label| label.view == 1);
     calls.retain(|call| call.at <= opened.at);
     let is_enough = |last: &usize| senders(world, &calls[..=*last]).len() >= sizes.weak() as usize;
@@ -152,7 +156,7 @@ fn calls(Moment { world, .. }: Moment<'_>) -> Option<Step> {
         "Replicas time out, and report what they have prepared to the next primary, {primary}: VIEW-CHANGE."
     );
     let fields = fields(world).node("primary", primary(1, sizes.n));
-    Some(step(world, at, (template, &fields), &calls))
+    Some(step(world, at, template, &fields, &calls))
 }
 
 fn hidden(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
@@ -162,7 +166,7 @@ fn hidden(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "{Primary} cannot wait for more than {quorum} reports. One is from the traitor, {who}, which hides {request}."
     );
     let stake = Stake::of(world).filter(|stake| stake.holders.contains(&lie.from))?;
-    let step = step(world, at, (template, &fields), &[]);
+    let step = step(world, at, template, &fields, &[]);
     Some(including(step, &stake.witnesses(world)?))
 }
 
@@ -178,7 +182,7 @@ pub(super) fn kept(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{count} replicas prepared {request}, and the new primary hears from {quorum}. Two quorums always share an honest replica, here {who}. So {request} keeps number {slot}."
     );
-    let point = step(world, accepted(world)?, (template, &fields), &[]);
+    let point = step(world, accepted(world)?, template, &fields, &[]);
     Some(including(point, &servers(world, &|_| true)))
 }
 
@@ -187,13 +191,14 @@ fn bound(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let template = text!(
         "{Primary} has {quorum} reports. Any {quorum} include an honest replica that prepared {request}, so {request} must keep number {slot}."
     );
-    let step = step(world, at, (template, &about(world)?), &[opening(world)?]);
+    let step = step(world, at, template, &about(world)?, &[opening(world)?]);
     Some(including(step, &witnesses))
 }
 
 /// Every honest backup that runs has rejected the NEW-VIEW.
 pub(super) fn rejected(world: &dyn World) -> Option<Step> {
-    let (rejections, mut backups) = (applied(world, rules::REJECT_VIEW, 1), honest(world));
+    let rejections = applied(world, rules::REJECT_VIEW, 1);
+    let mut backups = honest(world);
     backups.retain(|backup| world.node_status(*backup).up);
     let mut at = Time::ZERO;
     for backup in &backups {
@@ -203,6 +208,6 @@ pub(super) fn rejected(world: &dyn World) -> Option<Step> {
     let template = text!(
         "{Primary}, a traitor, omits {request} from its NEW-VIEW. But it must enclose the signed reports, so every honest backup sees the lie, and rejects it."
     );
-    let point = step(world, at, (template, &about(world)?), &[]);
+    let point = step(world, at, template, &about(world)?, &[]);
     Some(including(point, &backups))
 }

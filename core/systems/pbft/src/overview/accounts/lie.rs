@@ -87,7 +87,8 @@ fn naming<'a>(world: &'a dyn World, first: &Rival, second: &Rival) -> Fields<'a>
 
 fn lie(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let [first, second] = rivals(world)?;
-    let (who, peer) = (first.deceived(world), second.deceived(world));
+    let who = first.deceived(world);
+    let peer = second.deceived(world);
     let fields = naming(world, &first, &second)
         .nodes("who", &who)
         .nodes("peer", &peer);
@@ -95,7 +96,7 @@ fn lie(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "The primary lies: for sequence number 1, it proposes {first} to {who}, but {second} to {peer}."
     );
     let proposals = [first.proposals, second.proposals].concat();
-    (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, (template, &fields), &proposals))
+    (!who.is_empty() && !peer.is_empty()).then(|| step(world, at, template, &fields, &proposals))
 }
 
 fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
@@ -111,7 +112,7 @@ fn votes(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     );
     let is_true = traitors.iter().all(backs_both);
     let prepares = [first.prepares, second.prepares].concat();
-    let step = step(world, at, (template, &fields), &prepares);
+    let step = step(world, at, template, &fields, &prepares);
     is_true.then(|| including(step, &traitors))
 }
 
@@ -151,7 +152,7 @@ fn quorum(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
     let fields = naming(world, &first, &second);
     let commits = [first.commits, second.commits].concat();
     let at = commits.iter().map(|sent| sent.at).min().unwrap_or(at);
-    let step = step(world, at, (template, &fields), &commits);
+    let step = step(world, at, template, &fields, &commits);
     Some(including(step, &voters))
 }
 
@@ -179,7 +180,7 @@ fn complaint(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         let template = text!(
             "Replicas time out, and call for a new primary. Once {quorum} have called, this view change makes {who} the primary."
         );
-        return Some(step(world, at, (template, &fields), &calls));
+        return Some(step(world, at, template, &fields, &calls));
     }
     let stuck = lost.deceived(world);
     let has_copied = |node: &NodeId| {
@@ -192,7 +193,7 @@ fn complaint(Moment { world, at, .. }: Moment<'_>) -> Option<Step> {
         "{Who} {who:is|are} stuck with {second}. {who:It calls|They call} for a new primary in vain, and {who:copies|copy} {first} from the others."
     );
     calls.retain(|call| stuck.contains(&call.from) && call.at < other.map_or(at, |entry| entry.at));
-    is_true.then(|| step(world, at, (template, &fields), &calls))
+    is_true.then(|| step(world, at, template, &fields, &calls))
 }
 
 /// The proposal with which a rival is executed, if it had no quorum at first.
@@ -218,7 +219,7 @@ fn next_turn(Moment { world, at, .. }: Moment<'_>, index: usize) -> Option<Step>
         "Request {request} gets another turn: {who} proposes it at sequence number {slot}, for a new vote."
     );
     let messages = messages.concat();
-    Some(step(world, proposal.at, (template, &fields), &messages))
+    Some(step(world, proposal.at, template, &fields, &messages))
 }
 
 /// A later view change replaces an honest primary, which the verdict then names.
@@ -242,7 +243,7 @@ fn honest_replaced(Moment { world, .. }: Moment<'_>) -> Option<Step> {
     // Beyond the bound, the account may end earlier, at the split.
     let is_within = byzantine_count(world.scenario()) <= world.scenario().votes().f;
     let is_shown = is_within && old.from != new.from && new.at <= settled(world);
-    is_shown.then(|| step(world, at, (template, &fields), &calls))
+    is_shown.then(|| step(world, at, template, &fields, &calls))
 }
 
 /// The clients have more requests than the two rivals.
@@ -259,5 +260,5 @@ fn others(Moment { world, .. }: Moment<'_>) -> Option<Step> {
         "Both {first} and {second} are answered. The clients go on with their other requests."
     );
     let fields = naming(world, &first, &second);
-    goes_on.then(|| step(world, at, (template, &fields), &[]))
+    goes_on.then(|| step(world, at, template, &fields, &[]))
 }

@@ -86,7 +86,7 @@ fn phase(Moment { world, at, .. }: Moment<'_>, kind: &str, template: &str) -> Op
         _ => servers(world, &|_| true),
     };
     let messages = sent(world, kind, &|_| true);
-    let step = step(world, at, (template, &fields), &messages);
+    let step = step(world, at, template, &fields, &messages);
     Some(including(step, &recipients))
 }
 

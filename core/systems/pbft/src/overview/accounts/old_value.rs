@@ -51,7 +51,7 @@ const STEPS: &[WrittenStep] = &[
             let run = Reading::of(world)?;
             let replies = sent(world, kinds::REPLY.name, &|label| label.sequence == READ);
             let first = Vec::from_iter(replies.into_iter().filter(|reply| reply.at < run.lie.at));
-            let step = step(world, at, (run.answering()?, &run.fields()), &first);
+            let step = step(world, at, run.answering()?, &run.fields(), &first);
             Some(including(step, &[run.read.client]))
         },
     ),
@@ -235,7 +235,8 @@ impl<'a> Reading<'a> {
     /// the client has waited for a whole quorum, in the write too, and one honest replica is behind.
     fn shares_honest(&self) -> Option<bool> {
         let scenario = self.world.scenario();
-        let (sizes, behind) = (scenario.votes(), self.behind());
+        let sizes = scenario.votes();
+        let behind = self.behind();
         let waits = scenario.settings.flag(settings::REPLY_QUORUM.name) && self.by == sizes.quorum;
         let is_plain = waits
             && is_read_only(self.world)
@@ -283,19 +284,21 @@ fn fooled(world: &dyn World) -> Option<Step> {
 
 fn overlap(world: &dyn World) -> Option<Step> {
     let run = Reading::of(world)?;
-    let template = match run.shares_honest()? {
-        true => text!(
+    let template = if run.shares_honest()? {
+        text!(
             "Two quorums of {quorum} among {n} share an honest replica, so {old} cannot get {quorum} equal replies. The client ends with {new}."
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "The quorums of the write and the read, {quorum} among {n}, share only the traitor. So the client accepts the old value {old}."
-        ),
+        )
     };
     Some(run.step(run.accepted_at, template))
 }
 
 fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
-    let (few, enough) = (Reading::of(worlds[0])?, Reading::of(worlds[1])?);
+    let few = Reading::of(worlds[0])?;
+    let enough = Reading::of(worlds[1])?;
     let sizes = worlds.map(|world| world.scenario().votes());
     let is_pair = sizes.map(|sizes| (sizes.n, sizes.quorum)) == [(3, 2), (4, 3)]
         && !few.shares_honest()?
@@ -306,7 +309,8 @@ fn three_and_four(worlds: [&dyn World; 2]) -> Option<Twins> {
     }
     let mut overwriting = few.overwriting();
     overwriting.at = few.overwritten_at.max(enough.overwritten_at);
-    let (sent, arrived) = (few.lie.transit.sent, few.lie.at);
+    let sent = few.lie.transit.sent;
+    let arrived = few.lie.at;
     let mut answering = few.step(sent, few.answering()?);
     answering.clearest = Some(sent + Span(arrived.since(sent).0 / 2));
     let counting = text!(

@@ -95,7 +95,8 @@ pub(super) fn is_textbook(scenario: &Scenario) -> bool {
 
 /// The same, with or without COMMIT.
 pub(super) fn is_textbook_up_to_commit(scenario: &Scenario) -> bool {
-    let (settings, broken) = (spec::settings(&scenario.settings), flaw::SETTING.name);
+    let settings = spec::settings(&scenario.settings);
+    let broken = flaw::SETTING.name;
     scenario.votes() == Quorums::byzantine(scenario.servers().into())
         && scenario.settings.0.get(broken) == scenario.spec.defaults().0.get(broken)
         && !(settings.without_pre_prepare || settings.tentative || settings.read_only)
@@ -205,7 +206,8 @@ pub(super) fn fields(world: &dyn World) -> Fields<'_> {
 pub(super) fn step(
     world: &dyn World,
     at: Time,
-    (template, fields): (&str, &Fields<'_>),
+    template: &str,
+    fields: &Fields<'_>,
     messages: &[Sent],
 ) -> Step {
     let rendered = say(template, fields);

@@ -62,13 +62,11 @@ fn the_digest_depends_on_each_key_and_value() {
 
 #[test]
 fn the_digest_depends_on_the_order_of_last_replies() {
-    let (early, late) = (
-        LastReply::default(),
-        LastReply {
-            number: 1,
-            result: 9,
-        },
-    );
+    let early = LastReply::default();
+    let late = LastReply {
+        number: 1,
+        result: 9,
+    };
     let image = |records: [LastReply; 2]| Snapshot {
         sequence: 2,
         state: 5,
@@ -169,7 +167,8 @@ fn a_stable_checkpoint_moves_the_window_and_leaves_the_later_ones() {
     for sequence in 1..=4 {
         execute(&mut replica, sequence, &batch(sequence as u32));
     }
-    let (first, second) = (own(&replica, 2), own(&replica, 4));
+    let first = own(&replica, 2);
+    let second = own(&replica, 4);
     receive_checkpoint(&mut replica, 2, 8, 7);
     receive_checkpoint(&mut replica, 2, 4, second);
     receive_checkpoint(&mut replica, 2, 2, first);

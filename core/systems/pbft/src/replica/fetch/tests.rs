@@ -36,7 +36,8 @@ fn a_missing_request_is_fetched_and_checked_before_it_executes() {
         tentative: true,
         ..Settings::default()
     };
-    let (mut backup, mut holder) = (replica_with(3, settings), replica(2));
+    let mut backup = replica_with(3, settings);
+    let mut holder = replica(2);
     propose(&mut holder, 1, &batch(1));
     receive_new_view(&mut holder, &view_one());
     assert_eq!(enter(&mut backup).kinds(), ["prepare", "state-request"]);
@@ -68,7 +69,8 @@ fn a_request_from_the_client_or_an_earlier_view_is_not_fetched() {
 
 #[test]
 fn a_state_reply_omits_the_requests_that_the_requester_holds() {
-    let (mut behind, mut ahead) = (replica(3), replica(2));
+    let mut behind = replica(3);
+    let mut ahead = replica(2);
     propose(&mut behind, 1, &batch(1));
     execute(&mut ahead, 1, &batch(1));
     execute(&mut ahead, 2, &batch(2));

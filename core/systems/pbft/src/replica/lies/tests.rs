@@ -60,7 +60,8 @@ fn conflicting_proposals_are_sent_in_random_order() {
             .map(|msg| msg.label().digest)
             .collect::<Vec<_>>()
     };
-    let (genuine, null) = (digest(&batch(1)), NULL);
+    let genuine = digest(&batch(1));
+    let null = NULL;
     assert_eq!(digests(0), [genuine, null]);
     assert_eq!(digests(1), [null, genuine]);
     assert_eq!(digests(2), [genuine, null]);
@@ -139,7 +140,8 @@ fn equivocates(replica: &mut Replica, from: AuthenticatedSender, msg: &Msg) -> b
 
 #[test]
 fn a_twin_primary_equivocates_once_per_view() {
-    let (request, relay) = (Msg::Request(op(1)), Msg::Relay(op(1)));
+    let request = Msg::Request(op(1));
+    let relay = Msg::Relay(op(1));
     let mut leader = replica(0);
     assert!(
         !equivocates(&mut leader, sender(2), &votes()[0]),
@@ -180,7 +182,8 @@ fn unaffected_messages_pass_unchanged() {
 
 #[test]
 fn byzantine_replicas_send_the_same_false_checkpoint() {
-    let (sequence, digest) = (10, 7);
+    let sequence = 10;
+    let digest = 7;
     let msg = Msg::Checkpoint { sequence, digest };
     let sent = |liar, bits| {
         let sent = lie(&replica(liar), "lying-checkpoint", &msg, bits);

@@ -24,7 +24,8 @@ fn change(by: u16, stable: u64, prepared: Vec<Prepared>) -> Signed<ViewChange> {
 
 #[test]
 fn the_highest_view_certificate_carries_over_in_any_order() {
-    let (old, new) = (prepared(3, 1, 1), prepared(5, 1, 2));
+    let old = prepared(3, 1, 1);
+    let new = prepared(5, 1, 2);
     for pair in [[old.clone(), new.clone()], [new, old]] {
         let [a, b] = pair.map(|certificate| vec![certificate]);
         let (low, proposals) = compute_pre_prepares(&[change(0, 0, a), change(1, 0, b)]);
@@ -37,7 +38,8 @@ fn the_highest_view_certificate_carries_over_in_any_order() {
 /// them must still be deterministic.
 #[test]
 fn of_two_certificates_of_one_view_that_contradict_each_other_the_first_carries_over() {
-    let (one, other) = (prepared(3, 1, 1), prepared(3, 1, 2));
+    let one = prepared(3, 1, 1);
+    let other = prepared(3, 1, 2);
     let changes = [change(0, 0, vec![one]), change(1, 0, vec![other])];
     let (_, proposals) = compute_pre_prepares(&changes);
     assert_eq!((proposals.len(), &proposals[0].batch), (1, &batch(1)));
@@ -86,7 +88,9 @@ fn a_stale_or_wrongly_signed_new_view_is_ignored() {
 /// Each set of VIEW-CHANGEs here has one defect.
 #[test]
 fn a_new_view_must_follow_from_q_valid_view_changes_of_its_own() {
-    let (a, b, c) = (changed(0, 1), changed(1, 1), changed(2, 1));
+    let a = changed(0, 1);
+    let b = changed(1, 1);
+    let c = changed(2, 1);
     let unproved = context(2, Settings::default()).sign(ViewChange {
         view: 1,
         stable: CheckpointProof::default(),

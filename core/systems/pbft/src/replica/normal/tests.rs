@@ -82,7 +82,8 @@ fn a_prepare_of_the_primary_counts_for_nothing() {
 #[test]
 fn commits_for_another_digest_commit_nothing() {
     let mut backup = replica(1);
-    let (mine, other) = (label(0, 1, &batch(1)), label(0, 1, &batch(2)));
+    let mine = label(0, 1, &batch(1));
+    let other = label(0, 1, &batch(2));
     propose(&mut backup, 1, &batch(1));
     receive(&mut backup, 2, &Msg::Prepare(mine));
     for from in others(&backup) {
@@ -168,7 +169,8 @@ fn tentative() -> Replica {
 #[test]
 fn a_request_without_a_tentative_reply_gets_one_on_execution() {
     let mut backup = tentative();
-    let (first, second) = (label(0, 1, &batch(1)), label(0, 2, &batch(2)));
+    let first = label(0, 1, &batch(1));
+    let second = label(0, 2, &batch(2));
     propose(&mut backup, 2, &batch(2));
     let early = receive(&mut backup, 2, &Msg::Prepare(second));
     assert_eq!(early.kinds(), ["commit"], "1 is not executed");
@@ -278,7 +280,8 @@ fn a_retransmitted_request_triggers_a_state_request() {
 /// and a timeout.
 #[test]
 fn the_fast_path_matches_the_full_handler() {
-    let (rng, mut absorbed) = (Rng::new(1, Stream::Nodes), 0);
+    let rng = Rng::new(1, Stream::Nodes);
+    let mut absorbed = 0;
     for run in 0..400 {
         let mut backup = replica(1);
         for turn in 0..24 {
@@ -294,7 +297,8 @@ fn the_fast_path_matches_the_full_handler() {
                 4..12 => (one_of(3, 5) as u16, Msg::Prepare(label)),
                 _ => (one_of(3, 5) as u16, Msg::Commit(label)),
             };
-            let (before, mut offered) = (backup.clone(), backup.clone());
+            let before = backup.clone();
+            let mut offered = backup.clone();
             let took = offered.absorb(sender(from), &msg);
             assert!(
                 receive(&mut backup, from, &msg).is_empty() || !took,

@@ -22,7 +22,8 @@ fn with(certificate: Prepared) -> ViewChange {
 #[test]
 fn every_certificate_of_a_view_change_must_hold() {
     let replica = replica_with(1, short_checkpoints());
-    let (quorums, window) = (replica.context.quorums, replica.context.settings.window);
+    let quorums = replica.context.quorums;
+    let window = replica.context.settings.window;
     let valid = |certificate| is_valid_view_change(&with(certificate), quorums, window);
     assert!(valid(prepared(2, 3, 3)));
     assert!(valid(prepared(2, 6, 6)), "the end of the window");
@@ -40,9 +41,11 @@ fn every_certificate_of_a_view_change_must_hold() {
 fn the_stable_checkpoint_of_a_view_change_must_be_proved() {
     let replica = replica_with(1, short_checkpoints());
     let mut change = with(prepared(2, 3, 3));
-    let (digest, few) = (image(2).digest(), voters(&[0, 2]));
+    let digest = image(2).digest();
+    let few = voters(&[0, 2]);
     change.stable = CheckpointProof::new(2, digest, &few);
-    let (quorums, window) = (replica.context.quorums, replica.context.settings.window);
+    let quorums = replica.context.quorums;
+    let window = replica.context.settings.window;
     assert!(!is_valid_view_change(&change, quorums, window));
 }
 

@@ -25,16 +25,20 @@ pub(super) const READS: Declared<Property> = Property::builder(text!("reads"))
         ClaimFilter::Applied,
         ClaimFilter::Answered,
     ])
-    .checker(|scenario| match scenario.stores_keys() {
-        // A read then returns a value, and no state digest.
-        true => (ATOMIC.checker)(scenario),
-        false => Box::new(Reads::default()),
+    .checker(|scenario| {
+        if scenario.stores_keys() {
+            // A read then returns a value, and no state digest.
+            (ATOMIC.checker)(scenario)
+        } else {
+            Box::new(Reads::default())
+        }
     })
     .violation(text!("Stale read"));
 
 /// The replies to a request and the quorum that answers a later read must share an honest replica.
 fn given(assumptions: &FaultAssumptions) -> Guarantee {
-    let (quorums, settings) = (assumptions.quorums, &assumptions.settings);
+    let quorums = assumptions.quorums;
+    let settings = &assumptions.settings;
     let safe = match assumptions.agreement() {
         // Traitors that can convince a client by themselves can give it an old value.
         Guarantee::Promised => assumptions.reply_guarantee(),
@@ -176,12 +180,9 @@ impl Reads {
             if before.result != result {
                 self.deferred_checks.push((read, observed, before));
             } else if observed < place {
-                context.breaks.push(stale(
-                    read,
-                    before,
-                    (place, context.now),
-                    &context.membership,
-                ));
+                context
+                    .breaks
+                    .push(stale(read, before, place, context.now, &context.membership));
             }
         }
     }
@@ -195,7 +196,8 @@ impl Reads {
                 context.breaks.push(stale(
                     response,
                     before,
-                    (place, context.now),
+                    place,
+                    context.now,
                     &context.membership,
                 ));
             }
@@ -245,7 +247,8 @@ fn raise_floor(floor: &mut Option<(Position, Response)>, place: Position, respon
 fn stale(
     read: Response,
     before: Response,
-    (place, now): (Position, Time),
+    place: Position,
+    now: Time,
     membership: &Membership,
 ) -> Witness {
     let values = vec![
