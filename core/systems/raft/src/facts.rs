@@ -49,7 +49,9 @@ const fn term_of(claim: &Claim) -> Option<u32> {
 
 fn of_election(violation: &Violation<'_>) -> Option<Facts> {
     let (node, claim) = violation.cause()?;
-    let (round, first, second) = (term_of(claim)?, violation.node(0)?, violation.node(1)?);
+    let round = term_of(claim)?;
+    let first = violation.node(0)?;
+    let second = violation.node(1)?;
     let led = |leader| fact(leader, t!("leader of term {round}", round)).or(t!("leader"));
     let voted = |candidate: NodeId| {
         let who = violation.name(candidate);

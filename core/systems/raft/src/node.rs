@@ -62,12 +62,13 @@ impl Protocol for Raft {
     }
 
     fn new(context: NodeContext) -> Self {
-        match context.serves() {
-            true => Self::Server(Rc::new(Server::new(context))),
-            false => Self::Client(Rc::new(Identities::new(
+        if context.serves() {
+            Self::Server(Rc::new(Server::new(context)))
+        } else {
+            Self::Client(Rc::new(Identities::new(
                 context.concurrency(),
                 Client::new(context),
-            ))),
+            )))
         }
     }
 

@@ -38,12 +38,13 @@ pub(crate) const TIMEOUTS: &[Timeout] = &[
 /// Each configuration in use; during joint consensus there are two.
 pub(crate) fn electorates(world: &dyn World) -> Vec<Electorate> {
     let groups = Raft::configurations(world.node_states().unwrap_or_default());
-    match groups.is_empty() {
-        true => all_servers(world),
-        false => (groups
+    if groups.is_empty() {
+        all_servers(world)
+    } else {
+        (groups
             .into_iter()
             .map(|(group, size)| (group.to_vec(), size)))
-        .collect(),
+        .collect()
     }
 }
 
@@ -58,7 +59,8 @@ fn awaited(world: &dyn World) -> Option<String> {
         .max()?;
     let mut servers = (0..scenario.servers()).map(NodeId);
     let leader = servers.find(|node| {
-        let (status, sketch) = (world.node_status(*node), world.summary(*node));
+        let status = world.node_status(*node);
+        let sketch = world.summary(*node);
         // A traitor of an earlier term has prevented no election.
         status.up && sketch.leads && (status.honest || sketch.round >= term)
     });
@@ -112,8 +114,10 @@ async fn two_leaders(
     leaders: [NodeId; 2],
 ) -> Option<VoteTable> {
     // Each vote is a term, a voter and a candidate.
-    let (mut granted, mut counted) = (BTreeSet::new(), Vec::new());
-    let (mut quorums, mut term) = ([None, None], 0);
+    let mut granted = BTreeSet::new();
+    let mut counted = Vec::new();
+    let mut quorums = [None, None];
+    let mut term = 0;
     read_until_violated(world, property, |event| match event.kind {
         EventKind::Claimed(Claim::Voted { round, candidate }) if leaders.contains(&candidate) => {
             granted.insert((round, event.node, candidate));
@@ -144,10 +148,8 @@ async fn two_leaders(
         );
         Some(VoteRow::unanimous(heading, voters, side, result))
     };
-    let (heading, rows) = (
-        t!("Votes in term {term}, from", term),
-        vec![row(0)?, row(1)?],
-    );
+    let heading = t!("Votes in term {term}, from", term);
+    let rows = vec![row(0)?, row(1)?];
     Some(VoteTable::new(world, heading, names.into(), rows))
 }
 
@@ -181,9 +183,10 @@ async fn two_entries(
             if label.sequence == index && appliers.contains(&event.node) =>
         {
             let holders = stored.iter().filter(|it| it.0 == label.digest);
-            let name = match ops.is_empty() {
-                true => t!("no-op").into(),
-                false => Operations::of(world).compact(&value_name(ops)),
+            let name = if ops.is_empty() {
+                t!("no-op").into()
+            } else {
+                Operations::of(world).compact(&value_name(ops))
             };
             applied.push((
                 event.node,
@@ -208,10 +211,8 @@ async fn two_entries(
         let result = t!("{count:# vote|# votes}: {node} applies it", count, node);
         VoteRow::unanimous(heading, holders, side, result)
     };
-    let (heading, rows) = (
-        t!("Index {index}, stored or acknowledged by", index),
-        vec![row(0), row(1)],
-    );
+    let heading = t!("Index {index}, stored or acknowledged by", index);
+    let rows = vec![row(0), row(1)];
     Some(VoteTable::new(
         world,
         heading,

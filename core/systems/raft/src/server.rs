@@ -151,13 +151,7 @@ impl Server {
                     snapshot,
                     number,
                 } => {
-                    self.on_install_snapshot(
-                        from.sender(),
-                        (*term, *number),
-                        snapshot,
-                        moment,
-                        out,
-                    );
+                    self.on_install_snapshot(from.sender(), *term, *number, snapshot, moment, out);
                 }
                 Msg::TimeoutNow { term } if *term == self.term => {
                     self.start_election(true, moment, out);

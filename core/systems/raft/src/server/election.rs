@@ -15,9 +15,10 @@ use quorumscope_engine::skips;
 
 impl Server {
     pub(crate) fn on_election_timeout(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        match self.context.settings.pre_vote && !self.is_leader() {
-            true => self.start_pre_vote(moment, out),
-            false => self.start_election(false, moment, out),
+        if self.context.settings.pre_vote && !self.is_leader() {
+            self.start_pre_vote(moment, out)
+        } else {
+            self.start_election(false, moment, out)
         }
     }
 
@@ -30,7 +31,8 @@ impl Server {
     fn broadcast_request_vote(
         &self,
         term: u32,
-        (pre_vote, is_transfer): (bool, bool),
+        pre_vote: bool,
+        is_transfer: bool,
         out: &mut Out<Raft>,
     ) {
         let request = RequestVote {
@@ -53,7 +55,7 @@ impl Server {
         let wins_alone = self.is_quorum(&own_vote);
         self.role = Role::PreCandidate(own_vote);
         out.because(rules::PRE_VOTE, term_label(self.term.saturating_add(1)));
-        self.broadcast_request_vote(self.term.saturating_add(1), (true, false), out);
+        self.broadcast_request_vote(self.term.saturating_add(1), true, false, out);
         if wins_alone {
             self.start_election(false, moment, out);
         }
@@ -89,7 +91,7 @@ impl Server {
         let own_vote = self.own_vote();
         let wins_alone = self.is_quorum(&own_vote);
         self.role = Role::Candidate(own_vote);
-        self.broadcast_request_vote(self.term, (false, is_transfer), out);
+        self.broadcast_request_vote(self.term, false, is_transfer, out);
         if wins_alone {
             self.become_leader(moment, out);
         }
@@ -177,7 +179,8 @@ impl Server {
 
     /// The election restriction: whether the candidate's log is at least as up to date [3].
     fn is_up_to_date(&self, from: NodeId, request: &RequestVote) -> bool {
-        let (last, term) = (self.log.last_index(), self.log.last_term());
+        let last = self.log.last_index();
+        let term = self.log.last_term();
         let by_length = skips!(
             self.context,
             flaw::LONGER_WINS,

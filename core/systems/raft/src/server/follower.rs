@@ -126,11 +126,9 @@ impl Server {
     /// Stores and commits what a consistent message brings. Returns the index to acknowledge.
     fn accept_entries(&mut self, from: NodeId, append: &AppendEntries, out: &mut Out<Raft>) -> u64 {
         self.merge_entries(append, out);
-        let (length, covered, commit) = (
-            self.log.last_index(),
-            append.log.last_index(),
-            append.leader_commit,
-        );
+        let length = self.log.last_index();
+        let covered = append.log.last_index();
+        let commit = append.leader_commit;
         let matched = |rule, matters| {
             let is_skipped = skips!(
                 self.context,
@@ -180,9 +178,10 @@ impl Server {
                 old = self.log.term(last + 1).unwrap_or(0)
             ]
         );
-        let tail = match keeps_tail {
-            true => self.log.upto(self.log.last_index()),
-            false => self.log.upto(0),
+        let tail = if keeps_tail {
+            self.log.upto(self.log.last_index())
+        } else {
+            self.log.upto(0)
         };
         if self.log.last_index() >= first {
             self.truncate_from(first, out);
@@ -226,7 +225,8 @@ impl Server {
             let Some(entry) = self.log.get(index) else {
                 break;
             };
-            let (term, ops) = (entry.term, Rc::clone(&entry.ops));
+            let term = entry.term;
+            let ops = Rc::clone(&entry.ops);
             let label = Label {
                 view: term,
                 sequence: index,

@@ -64,7 +64,8 @@ impl Server {
     /// Takes over as leader after winning an election [4]. With the setting `no_op` it appends a
     /// no-op entry, which is the first of its term to commit [15].
     pub(crate) fn become_leader(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        let (me, now) = (self.context.id(), moment.monotonic());
+        let me = self.context.id();
+        let now = moment.monotonic();
         debug_assert!(
             matches!(self.role, Role::Candidate(_)) && self.voted_for == Some(me),
             "only a candidate that voted for itself becomes leader"
@@ -212,13 +213,16 @@ impl Server {
         moment: &Moment,
         out: &mut Out<Raft>,
     ) {
-        let (all, extent) = (self.broadcast_target(), self.extent());
+        let all = self.broadcast_target();
+        let extent = self.extent();
         let Role::Leader(leader_state) = &mut self.role else {
             return;
         };
         leader_state.last_rpc += 1;
-        let (term, number) = (leader_state.term, leader_state.last_rpc);
-        let (rpc, settings) = ((number, moment.monotonic()), &self.context.settings);
+        let term = leader_state.term;
+        let number = leader_state.last_rpc;
+        let rpc = (number, moment.monotonic());
+        let settings = &self.context.settings;
         let send =
             |node: &NodeId| leader_state.peers[node.index()].send(occasion, extent, rpc, settings);
         let payloads: Vec<Payload> = to.iter().map(send).collect();
@@ -245,9 +249,10 @@ impl Server {
         if let [first @ Payload::Entries { .. }, rest @ ..] = &payloads[..]
             && rest.iter().all(|payload| payload == first)
         {
-            let recipients = match to.len() == leader_state.others.len() {
-                true => all,
-                false => To::These(to),
+            let recipients = if to.len() == leader_state.others.len() {
+                all
+            } else {
+                To::These(to)
             };
             return out.send_to(recipients, message(*first));
         }
@@ -264,7 +269,8 @@ impl Server {
         let Role::Leader(leader_state) = &self.role else {
             return;
         };
-        let (settings, now) = (Rc::clone(&self.context.settings), moment.monotonic());
+        let settings = Rc::clone(&self.context.settings);
+        let now = moment.monotonic();
         let peer = |node: &NodeId| &leader_state.peers[node.index()];
         // Include deadlines within `MIN_TIMER`: on a fast clock, a shorter timer may round to zero.
         let soon = now.saturating_add_unsigned(MIN_TIMER.0);
@@ -311,7 +317,8 @@ impl Server {
         out: &mut Out<Raft>,
     ) {
         self.observe_term(reply.term, moment, out);
-        let (settings, extent) = (&self.context.settings, self.extent());
+        let settings = &self.context.settings;
+        let extent = self.extent();
         let Role::Leader(leader_state) = &mut self.role else {
             return;
         };
@@ -383,10 +390,14 @@ impl Server {
         let Role::Leader(leader_state) = &self.role else {
             return;
         };
-        let (me, last) = (self.context.id(), self.log.last_index());
-        let match_index = |node: NodeId| match node == me {
-            true => last,
-            false => leader_state.peers[node.index()].match_index,
+        let me = self.context.id();
+        let last = self.log.last_index();
+        let match_index = |node: NodeId| {
+            if node == me {
+                last
+            } else {
+                leader_state.peers[node.index()].match_index
+            }
         };
         let half_is_enough = self.context.flawed(flaw::HALF_IS_ENOUGH);
         let is_past_commit = |node| match_index(node) > self.commit_index;

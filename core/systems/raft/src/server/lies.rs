@@ -67,9 +67,10 @@ fn equivocate(append: &AppendEntries, to: NodeId) -> AppendEntries {
     let other = to.0 % 2 == 1 && last > append.prev_log_index;
     let term = append.log.get(last).map_or(0, |entry| entry.term);
     AppendEntries {
-        log: match other {
-            true => append.log.forged(last - 1, term, Rc::new([])),
-            false => append.log.clone(),
+        log: if other {
+            append.log.forged(last - 1, term, Rc::new([]))
+        } else {
+            append.log.clone()
         },
         leader_commit: last,
         ..append.clone()

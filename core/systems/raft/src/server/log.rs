@@ -40,7 +40,7 @@ impl Log {
     }
 
     /// An empty log that follows a snapshot with this last index, term and digest.
-    pub(crate) fn after_snapshot(index: u64, (term, digest): (u32, u64)) -> Self {
+    pub(crate) fn after_snapshot(index: u64, term: u32, digest: u64) -> Self {
         let entry = Entry {
             term,
             digest,

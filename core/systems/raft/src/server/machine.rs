@@ -41,9 +41,10 @@ impl StateMachine {
 
     /// Executes a command and returns its result.
     pub(crate) fn execute(&mut self, op: Op) -> u64 {
-        let result = match op.read {
-            true => self.read(op.key),
-            false => write_id(op.client, op.number),
+        let result = if op.read {
+            self.read(op.key)
+        } else {
+            write_id(op.client, op.number)
         };
         if !op.read {
             self.values.insert(op.key, result);

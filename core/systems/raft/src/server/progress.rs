@@ -122,7 +122,8 @@ impl FollowerProgress {
         } else {
             self.sent_index
         };
-        let (unsent, is_compacted) = (log.last_index - before, before < log.snapshot_index);
+        let unsent = log.last_index - before;
+        let is_compacted = before < log.snapshot_index;
         let is_silent = now.abs_diff(self.last_reply_at) > settings.election.0.0;
         let is_paused = is_silent || self.is_backtracking && !is_compacted;
         let entries = match occasion {
@@ -191,9 +192,10 @@ impl FollowerProgress {
         };
         let round_trip = now.abs_diff(batch.sent_at);
         self.fastest_batch = self.fastest_batch.min(round_trip);
-        self.batch_limit = match round_trip - self.fastest_batch > settings.election.0.0 / 4 {
-            true => self.batch_limit.div_ceil(2),
-            false => (2 * batch.entries).clamp(self.batch_limit, MAX_BATCH),
+        self.batch_limit = if round_trip - self.fastest_batch > settings.election.0.0 / 4 {
+            self.batch_limit.div_ceil(2)
+        } else {
+            (2 * batch.entries).clamp(self.batch_limit, MAX_BATCH)
         };
     }
 

@@ -75,16 +75,20 @@ impl Server {
     /// Replies to the reads for which a quorum has confirmed leadership.
     pub(crate) fn serve_reads(&mut self, moment: &Moment, out: &mut Out<Raft>) {
         self.confirm_leadership(moment, out);
-        let (me, members) = (self.context.id(), self.members().clone());
+        let me = self.context.id();
+        let members = self.members().clone();
         let Role::Leader(leader_state) = &mut self.role else {
             return;
         };
         if leader_state.reads.is_empty() {
             return;
         }
-        let acked_rpc = members.quorum_value(|node| match node == me {
-            true => leader_state.last_rpc.into(),
-            false => leader_state.peers[node.index()].acked_rpc.into(),
+        let acked_rpc = members.quorum_value(|node| {
+            if node == me {
+                leader_state.last_rpc.into()
+            } else {
+                leader_state.peers[node.index()].acked_rpc.into()
+            }
         });
         let is_confirmed = |read: &PendingRead| {
             read.confirming_rpc

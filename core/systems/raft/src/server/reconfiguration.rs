@@ -78,18 +78,19 @@ impl Server {
             out.because(rules::NO_CHANGE, term_label(self.term));
             return;
         }
-        let members = match self.context.settings.joint {
-            true => Configuration {
+        let members = if self.context.settings.joint {
+            Configuration {
                 next: Some(Rc::clone(nodes)),
                 ..(*now).clone()
-            },
-            false => match single_server_change(&now, nodes) {
+            }
+        } else {
+            match single_server_change(&now, nodes) {
                 Some(next) => next,
                 None => {
                     out.because(rules::ONE_BY_ONE, term_label(self.term));
                     return;
                 }
-            },
+            }
         };
         self.append_configuration(members, moment, out);
     }
@@ -143,7 +144,8 @@ impl Server {
     /// CheckQuorum: steps down, keeping term and vote, if no quorum has replied within the minimum
     /// election timeout [36].
     pub(crate) fn check_quorum(&mut self, moment: &Moment, out: &mut Out<Raft>) {
-        let (me, now) = (self.context.id(), moment.monotonic());
+        let me = self.context.id();
+        let now = moment.monotonic();
         let timeout = self.context.settings.election.0;
         let Role::Leader(leader_state) = &self.role else {
             return;
@@ -151,9 +153,12 @@ impl Server {
         let members = self.members();
         // For a follower that has never replied, this counts from the election.
         let silence = |node: NodeId| now.abs_diff(leader_state.peers[node.index()].last_reply_at);
-        let remaining = members.quorum_value(|node| match node == me {
-            true => timeout.0,
-            false => timeout.0.saturating_sub(silence(node)),
+        let remaining = members.quorum_value(|node| {
+            if node == me {
+                timeout.0
+            } else {
+                timeout.0.saturating_sub(silence(node))
+            }
         });
         if remaining == 0 {
             out.because(rules::CHECK_QUORUM, term_label(self.term));

@@ -84,7 +84,8 @@ impl Server {
     pub(crate) fn on_install_snapshot(
         &mut self,
         from: NodeId,
-        (term, number): (u32, u32),
+        term: u32,
+        number: u32,
         snapshot: &Rc<Snapshot>,
         moment: &Moment,
         out: &mut Out<Raft>,
@@ -125,7 +126,7 @@ impl Server {
                 let label = self.log.label(last + 1);
                 out.claim(Claim::Truncated { label });
             }
-            self.log = Log::after_snapshot(last, (snapshot.term, snapshot.digest));
+            self.log = Log::after_snapshot(last, snapshot.term, snapshot.digest);
             self.configurations.clear();
         }
         self.configurations.retain(|(index, _)| *index > last);

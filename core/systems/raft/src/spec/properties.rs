@@ -97,18 +97,17 @@ fn safety_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
 /// Guaranteed unless a server has lost persistent state.
 fn if_state_persists(assumptions: &FaultAssumptions) -> Guarantee {
     let why = "A server has lost persistent state.";
-    match assumptions.lost {
-        false => Guarantee::Promised,
-        true => Guarantee::NotNow(t(why).into()),
+    if assumptions.lost {
+        Guarantee::NotNow(t(why).into())
+    } else {
+        Guarantee::Promised
     }
 }
 
 /// Liveness needs safety, a connected quorum, and elections that terminate.
 fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let (safe, quorate) = (
-        safety_guarantee(assumptions),
-        assumptions.liveness_guarantee(),
-    );
+    let safe = safety_guarantee(assumptions);
+    let quorate = assumptions.liveness_guarantee();
     if !safe.is_guaranteed() {
         return safe;
     }
@@ -119,12 +118,13 @@ fn liveness_guarantee(assumptions: &FaultAssumptions) -> Guarantee {
     let (min, max) = settings.election;
     let servers = u32::from(assumptions.membership.servers());
     // After a membership change, any unreachable server may be needed for a quorum.
-    let spare = match assumptions.changed {
-        true => 0,
-        false => assumptions
+    let spare = if assumptions.changed {
+        0
+    } else {
+        assumptions
             .quorums
             .n
-            .saturating_sub(assumptions.quorums.quorum),
+            .saturating_sub(assumptions.quorums.quorum)
     };
     let why = if assumptions.largest_connected + spare < servers {
         "Some servers are unavailable, and the current configuration may need them for a quorum."

@@ -373,10 +373,8 @@ const MIN_PERIOD: Span = Span::from_ms(1);
 
 /// Validates the settings.
 pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
-    let (min, max) = (
-        args.span(ELECTION_MIN_MS.name),
-        args.span(ELECTION_MAX_MS.name),
-    );
+    let min = args.span(ELECTION_MIN_MS.name);
+    let max = args.span(ELECTION_MAX_MS.name);
     if max < min {
         return Err(ValidationError::new(
             ELECTION_MAX_MS.name,

@@ -58,7 +58,8 @@ fn role(server: &Server) -> Text {
 
 /// The log: each entry shows its term, and is solid once it is committed.
 fn log(run: &Run<'_>, server: &Server) -> Row {
-    let (base, last) = (server.log.snapshot_index(), server.log.last_index());
+    let base = server.log.snapshot_index();
+    let last = server.log.last_index();
     let hidden = last.saturating_sub(SHOWN).max(base);
     let mut cells = Vec::new();
     if base > 0 && hidden == base {
@@ -97,9 +98,10 @@ fn entry_cell(run: &Run<'_>, index: u64, entry: &Entry, committed: bool) -> Cell
         None if entry.members.is_some() => t!("configuration").into(),
         None => t!("no command").into(),
     };
-    let (fill, state) = match committed {
-        true => (Fill::Solid, t!("committed")),
-        false => (Fill::Tentative, t!("not committed")),
+    let (fill, state) = if committed {
+        (Fill::Solid, t!("committed"))
+    } else {
+        (Fill::Tentative, t!("not committed"))
     };
     let what = t!("entry {index}, term {term}", index, term);
     let description = format!("{what}, {command}, {state}");

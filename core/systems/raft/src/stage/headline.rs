@@ -42,7 +42,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 /// The quorum; during joint consensus, that of each configuration.
 fn quorum(members: &Configuration) -> Figure {
     let of = |group: &[NodeId]| {
-        let (needed, all) = (members.quorum_size(group), group.len());
+        let needed = members.quorum_size(group);
+        let all = group.len();
         t!("{needed} of {all}", needed, all)
     };
     match &members.next {

@@ -55,13 +55,15 @@ fn vote_label(vote: RequestVoteReply) -> MessageLabel {
 }
 
 fn append_label(append: &AppendEntries) -> MessageLabel {
-    let (first, last) = (append.prev_log_index + 1, append.log.last_index());
+    let first = append.prev_log_index + 1;
+    let last = append.log.last_index();
     let Some(entry) = append.log.get(last).filter(|_| last >= first) else {
         return MessageLabel::faint(t!("heartbeat"));
     };
-    let range = match first == last {
-        true => last.to_string(),
-        false => format!("{first}–{last}"),
+    let range = if first == last {
+        last.to_string()
+    } else {
+        format!("{first}–{last}")
     };
     let text = Text::from(format!("AppendEntries {range}")).or(format!("Append {range}"));
     MessageLabel {
@@ -85,7 +87,8 @@ pub(super) fn outcome(run: &Run<'_>, op: Op, result: u64) -> String {
         return names.name(op);
     }
     let write = value_of(result);
-    let (client, number) = (write >> 32, write as u32);
+    let client = write >> 32;
+    let number = write as u32;
     let exists = client < run.membership().total().into()
         && number as usize <= run.world.request_count(NodeId(client as u16));
     let value = match number {

@@ -22,7 +22,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
 }
 
 fn server_state(run: &Run<'_>, server: &Server) -> Value {
-    let (log, members) = (&server.log, server.members());
+    let log = &server.log;
+    let members = server.members();
     let first = log
         .last_index()
         .saturating_sub(LISTED)

@@ -17,8 +17,10 @@ fn a_card_shows_the_log_role_and_term() {
     ] {
         watch(preset, |world| {
             for node in replicas(world) {
-                let (card, details) = (card(world, node.0), world.details(node));
-                let (cells, summary) = (slots(&card), details.summary);
+                let card = card(world, node.0);
+                let details = world.details(node);
+                let cells = slots(&card);
+                let summary = details.summary;
                 assert_eq!(cells.len(), details.log.len().min(16));
                 for (cell, entry) in cells.iter().rev().zip(details.log.iter().rev()) {
                     assert_eq!(cell.key, Some(entry.slot));

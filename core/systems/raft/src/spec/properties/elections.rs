@@ -42,14 +42,16 @@ impl Checker for ElectionSafety {
         };
         if first != node {
             let template = "{first} and {second} are both leader of term {round}";
-            report_violation(template, (*round, first, node), context);
+            report_violation(template, *round, first, node, context);
         }
     }
 }
 
 fn report_violation(
     template: &'static str,
-    (round, first, second): (u32, NodeId, NodeId),
+    round: u32,
+    first: NodeId,
+    second: NodeId,
     context: &mut CheckContext<'_>,
 ) {
     let fields = Fields::new(&context.membership)
@@ -104,7 +106,7 @@ impl Checker for OneVotePerTerm {
             .get_or_insert_with((*round, context.node.0), || *candidate);
         if first != *candidate {
             let template = "{who} votes for {first} and for {second} in term {round}";
-            report_violation(template, (*round, first, *candidate), context);
+            report_violation(template, *round, first, *candidate, context);
         }
     }
 }
@@ -152,7 +154,9 @@ impl Checker for MonotonicTerms {
         if std::mem::replace(term, *round) > *round {
             report_violation(
                 "{who} goes back to term {round}",
-                (*round, node, node),
+                *round,
+                node,
+                node,
                 context,
             );
         }

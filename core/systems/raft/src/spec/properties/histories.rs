@@ -167,7 +167,8 @@ mod tests {
 
     #[test]
     fn equal_prefixes_share_a_path() {
-        let (one, two) = (NodeId(0), NodeId(1));
+        let one = NodeId(0);
+        let two = NodeId(1);
         let mut logs = Histories::new(2);
         for index in 1..=200 {
             assert_eq!(logs.append(one, label(1, index, index)), None);

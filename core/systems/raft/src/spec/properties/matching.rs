@@ -54,14 +54,11 @@ impl Matching {
             .number("slot", label.sequence)
             .number("round", label.view)
             .number("before", before.view);
-        let template = match term_decreases {
-            true => {
-                "{who} has an entry of term {round} at index {slot}, after one of term {before}"
-            }
-            false => {
-                "{who} has an entry of term {round} at index {slot}, but its log up to there differs from \
+        let template = if term_decreases {
+            "{who} has an entry of term {round} at index {slot}, after one of term {before}"
+        } else {
+            "{who} has an entry of term {round} at index {slot}, but its log up to there differs from \
                     another log with that index and term"
-            }
         };
         context.breaks.push(Witness {
             at: context.now,
