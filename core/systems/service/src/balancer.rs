@@ -167,7 +167,7 @@ impl Balancer {
                 sequence,
             } if self.dedup.receive(from, sequence) => {
                 self.autoscaler.record_arrival();
-                self.on_request(from, (op, attempt), now, out);
+                self.on_request(from, op, attempt, now, out);
             }
             Msg::Result { job, op, degraded } => self.on_result(job, op, degraded, out),
             Msg::Rejection { name, .. } => self.on_rejection(name, out),
@@ -187,7 +187,8 @@ impl Balancer {
     fn on_request(
         &mut self,
         client: NodeId,
-        (op, attempt): (Op, u32),
+        op: Op,
+        attempt: u32,
         now: i64,
         out: &mut Out<Service>,
     ) {
@@ -225,7 +226,7 @@ impl Balancer {
             Policy::FanOut => {
                 out.because(rules::CHOOSE, label(op));
                 for server in self.pool.ready.clone() {
-                    self.dispatch(number, &mut request, (server, server), now, out);
+                    self.dispatch(number, &mut request, server, server, now, out);
                 }
                 self.requests.insert(number, request);
             }
@@ -233,7 +234,7 @@ impl Balancer {
                 out.because(rules::CHOOSE, label(op));
                 let salt = (attempt, self.context.id().0);
                 if let Some(server) = self.pool.choose(&self.context.settings, op, salt, None) {
-                    self.dispatch(number, &mut request, (server, server), now, out);
+                    self.dispatch(number, &mut request, server, server, now, out);
                 }
                 self.requests.insert(number, request);
             }
@@ -256,7 +257,7 @@ impl Balancer {
                 continue;
             }
             out.because(rules::CHOOSE, label(request.op));
-            self.dispatch(number, &mut request, (server, server), now, out);
+            self.dispatch(number, &mut request, server, server, now, out);
             self.requests.insert(number, request);
         }
     }
@@ -266,13 +267,15 @@ impl Balancer {
         &mut self,
         number: u32,
         request: &mut PendingRequest,
-        (server, part): (u16, u16),
+        server: u16,
+        part: u16,
         now: i64,
         out: &mut Out<Service>,
     ) {
         let job = self.next_job;
         self.next_job += 1;
-        let (op, settings) = (request.op, &self.context.settings);
+        let op = request.op;
+        let settings = &self.context.settings;
         // If several servers process one request, each gets an independent service time [16].
         let first = server == part;
         let work = match settings.policy {
@@ -330,7 +333,7 @@ impl Balancer {
         if let Some(other) = other {
             self.stats.hedges += 1;
             out.because(rules::HEDGE, label(request.op));
-            self.dispatch(job.request, &mut request, (other, job.part), now, out);
+            self.dispatch(job.request, &mut request, other, job.part, now, out);
         }
         self.requests.insert(job.request, request);
     }
@@ -367,7 +370,8 @@ impl Balancer {
             }
             return;
         }
-        let (client, degraded) = (request.client, request.degraded);
+        let client = request.client;
+        let degraded = request.degraded;
         self.requests.remove(job.request);
         self.stats.answered += 1;
         out.because(rules::PASS_ON, label(op));
@@ -421,9 +425,10 @@ impl Balancer {
         let first_out = (0..self.context.membership.count(SERVERS))
             .find(|index| self.probes.is_unhealthy(*index));
         NodeSummary {
-            phase: match self.queue.is_empty() && self.pool.outstanding.iter().all(|n| *n == 0) {
-                true => text!("idle"),
-                false => text!("waiting"),
+            phase: if self.queue.is_empty() && self.pool.outstanding.iter().all(|n| *n == 0) {
+                text!("idle")
+            } else {
+                text!("waiting")
             },
             done: self.stats.answered,
             suspects: first_out

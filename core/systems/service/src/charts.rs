@@ -68,7 +68,8 @@ const KEYS: [Key; 2] = [
 fn queues(world: &dyn World) -> Plot {
     let membership = &world.scenario().membership;
     let row = |node: NodeId| {
-        let (status, summary) = (world.node_status(node), world.summary(node));
+        let status = world.node_status(node);
+        let summary = world.summary(node);
         let head = Head {
             name: membership.short(node),
             node: Some(node),
@@ -76,10 +77,12 @@ fn queues(world: &dyn World) -> Plot {
             note: if status.up { "" } else { t!("down") }.into(),
             is_lost: false,
         };
-        let (busy, queued) = (f64::from(status.load.0), f64::from(summary.waiting));
-        match status.up {
-            true => (head, vec![busy, queued]),
-            false => (head, vec![0.0, 0.0]),
+        let busy = f64::from(status.load.0);
+        let queued = f64::from(summary.waiting);
+        if status.up {
+            (head, vec![busy, queued])
+        } else {
+            (head, vec![0.0, 0.0])
         }
     };
     let rows: Vec<_> = (0..membership.servers()).map(NodeId).map(row).collect();
@@ -154,10 +157,8 @@ struct QueueModel {
 impl QueueModel {
     /// The scenario's M/M/c model, if one applies.
     fn of(scenario: &Scenario) -> Option<Self> {
-        let (membership, settings) = (
-            &scenario.membership,
-            settings(&scenario.settings, &scenario.membership),
-        );
+        let membership = &scenario.membership;
+        let settings = settings(&scenario.settings, &scenario.membership);
         let Latency::Constant(hop) = scenario.latency else {
             return None;
         };
@@ -178,7 +179,8 @@ impl QueueModel {
         let servers = usize::from(membership.count(SERVERS));
         let speed = settings.speed(0);
         let homogeneous = (1..servers).all(|index| settings.speed(index) == speed);
-        let (n, cores) = (servers as f64, f64::from(settings.cores));
+        let n = servers as f64;
+        let cores = f64::from(settings.cores);
         // Without a balancer, the model needs equally many clients at each server.
         let even = !settings.by_name || clients.is_multiple_of(servers as u32);
         let work = scenario.workload.span("work_ms")?.ms();
@@ -222,15 +224,15 @@ impl QueueModel {
     /// The probability that a request takes longer than `ms`. The service time is exponential, and
     /// so is the queueing delay of a request that has to wait.
     fn tail_probability(&self, ms: f64) -> f64 {
-        let (time, service_rate) = ((ms - self.round_trip).max(0.0), self.service_rate);
+        let time = (ms - self.round_trip).max(0.0);
+        let service_rate = self.service_rate;
         let drain_rate = self.cores * service_rate - self.arrival_rate;
         let decay = |rate: f64| libm::exp(-rate * time);
         let difference = drain_rate - service_rate;
-        let both = match libm::fabs(difference) < 1e-9 * service_rate {
-            true => decay(service_rate) * (1.0 + service_rate * time),
-            false => {
-                (drain_rate * decay(service_rate) - service_rate * decay(drain_rate)) / difference
-            }
+        let both = if libm::fabs(difference) < 1e-9 * service_rate {
+            decay(service_rate) * (1.0 + service_rate * time)
+        } else {
+            (drain_rate * decay(service_rate) - service_rate * decay(drain_rate)) / difference
         };
         let p_wait = self.wait_probability();
         (1.0 - p_wait) * decay(service_rate) + p_wait * both

@@ -58,9 +58,10 @@ struct Outstanding {
 impl Client {
     pub(super) fn new(context: NodeContext) -> Self {
         let index = context.id().0 - context.membership.servers();
-        let role = match context.settings.by_name {
-            true => SERVERS,
-            false => BALANCERS,
+        let role = if context.settings.by_name {
+            SERVERS
+        } else {
+            BALANCERS
         };
         // Client i sends to target i mod n [10].
         let targets = context.membership.nodes_of(role);

@@ -10,7 +10,8 @@ use quorumscope_engine::t;
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::ONCE => {
-            let (node, op) = (violation.node(0)?, violation.op_name(violation.op(0)?));
+            let node = violation.node(0)?;
+            let op = violation.op_name(violation.op(0)?);
             let again = fact(node, t!("completed it again")).or(t!("again"));
             Some(fact(node, t!("completed {op}", op)).or(op).and(again))
         }
@@ -32,7 +33,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
 
 /// With fan-out every server processes a request, so the same server's earlier work comes first.
 fn processed_twice(violation: &Violation<'_>) -> Option<Facts> {
-    let (node, wanted) = (violation.node(0)?, violation.op(0)?);
+    let node = violation.node(0)?;
+    let wanted = violation.op(0)?;
     let earlier = violation.claims().filter(|(_, claim)| {
         matches!(claim, Claim::Worked { op } if (op.client, op.number) == (wanted.client, wanted.number))
     });

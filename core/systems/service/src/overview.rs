@@ -31,13 +31,14 @@ pub(super) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
         let has_duplicates = scenario.settings.number(settings::ATTEMPTS.name) > Some(1)
             || actions.any(|action| action.fault.name == DUPLICATE);
         return Some(Opening {
-            settings: match has_duplicates {
-                true => &[
+            settings: if has_duplicates {
+                &[
                     settings::ATTEMPTS.name,
                     settings::DUPLICATE_TABLE.name,
                     settings::TIMEOUT_MS.name,
-                ],
-                false => &[settings::ATTEMPTS.name, settings::TIMEOUT_MS.name],
+                ]
+            } else {
+                &[settings::ATTEMPTS.name, settings::TIMEOUT_MS.name]
             },
             ..Opening::DEFAULT
         });

@@ -317,13 +317,14 @@ impl Server {
         let Job {
             requester, id, op, ..
         } = *job;
-        let msg = match self.context.membership.is_client(requester) {
-            true => Msg::Response { op, degraded },
-            false => Msg::Result {
+        let msg = if self.context.membership.is_client(requester) {
+            Msg::Response { op, degraded }
+        } else {
+            Msg::Result {
                 job: id,
                 op,
                 degraded,
-            },
+            }
         };
         out.send(requester, msg);
     }

@@ -135,9 +135,10 @@ fn machine(scenario: &Scenario, node: NodeId) -> Machine {
     let index = node.0.wrapping_sub(servers.start);
     Machine {
         cores: settings.cores,
-        speed_per_mille: match servers.contains(&node.0) {
-            true => settings.speed(index.into()),
-            false => 1000,
+        speed_per_mille: if servers.contains(&node.0) {
+            settings.speed(index.into())
+        } else {
+            1000
         },
     }
 }

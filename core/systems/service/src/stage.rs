@@ -95,9 +95,11 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
         return Arrangement::new(Flow::Across, tiers.map(|tier| vec![tier]).into());
     }
     // The clients of one server share a card beside it.
-    let (mut client_group, mut links) = (Group::default(), Vec::new());
+    let mut client_group = Group::default();
+    let mut links = Vec::new();
     let mut link = |from, to| {
-        let (ends, label) = ((NodeId(from), NodeId(to)), String::new());
+        let ends = (NodeId(from), NodeId(to));
+        let label = String::new();
         links.push(Link { ends, label });
     };
     for (index, server) in membership.nodes_of(SERVERS).enumerate() {

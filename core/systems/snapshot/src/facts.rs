@@ -15,16 +15,15 @@ use quorumscope_engine::trace::{EventKind, Recipients};
 pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     match violation.property {
         properties::name::CONSISTENT_CUT => {
-            let (sender, some) = (violation.node(0)?, violation.value(0)?);
+            let sender = violation.node(0)?;
+            let some = violation.value(0)?;
             let received = fact(violation.node(1)?, t!("received it before recording"));
             Some(sent_late(sender, some).but(received.or(t!("received"))))
         }
         properties::name::CONSERVATION => miscounted(violation).or_else(|| {
-            let (node, some, last) = (
-                violation.cause()?.0,
-                violation.value(0)?,
-                violation.value(1)?,
-            );
+            let node = violation.cause()?.0;
+            let some = violation.value(0)?;
+            let last = violation.value(1)?;
             let total = fact(node, t!("all began with {value}", value = last)).or(last);
             Some(total.but(fact(node, t!("the snapshot has {some}", some)).or(some)))
         }),
@@ -56,7 +55,8 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
     );
     let mut has_recorded = vec![false; violation.world.nodes()];
     // By sender and serial number. The claim of a channel directly follows that of the receipt.
-    let (mut transfers, mut received) = (LiteMap::<(NodeId, u64), Transfer>::new(), None);
+    let mut transfers = LiteMap::<(NodeId, u64), Transfer>::new();
+    let mut received = None;
     for event in violation.events() {
         let has_recorded = &mut has_recorded[event.node.index()];
         let claim = match &event.kind {
@@ -65,7 +65,9 @@ fn miscounted(violation: &Violation<'_>) -> Option<Facts> {
                 to: Recipients::One(to),
                 ..
             } if transfers_in(label) > 0 => {
-                let (amount, is_debited, credits) = (amount_in(label), !*has_recorded, 0);
+                let amount = amount_in(label);
+                let is_debited = !*has_recorded;
+                let credits = 0;
                 let transfer = Transfer {
                     to,
                     amount,

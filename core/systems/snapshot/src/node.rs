@@ -283,9 +283,10 @@ impl Node {
             flaw::LATE_MARKER,
             [balance = self.balance(), delay = LATE]
         );
-        match is_late {
-            true => out.set_timer(Timer::Marker(id), LATE),
-            false => self.send_markers(id, out),
+        if is_late {
+            out.set_timer(Timer::Marker(id), LATE)
+        } else {
+            self.send_markers(id, out)
         }
     }
 
@@ -294,7 +295,8 @@ impl Node {
             self.recordings.contains_key(&id),
             "a node records its state before it sends markers"
         );
-        let (recipients, marker) = (self.recipients(), Msg::Marker(id));
+        let recipients = self.recipients();
+        let marker = Msg::Marker(id);
         if self.context.settings.is_ring {
             recipients.iter().for_each(|to| out.send(*to, marker));
         } else if recipients.len() + 1 == usize::from(self.context.membership.total()) {

@@ -57,10 +57,8 @@ fn state(run: &Run<'_>, node: NodeId) -> Value {
 }
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
-    let (nodes, settings) = (
-        0..run.membership().total(),
-        &run.node(NodeId(0)).context.settings,
-    );
+    let nodes = 0..run.membership().total();
+    let settings = &run.node(NodeId(0)).context.settings;
     let mut all = Arrangement::new(Flow::Ring, vec![vec![Group::each(nodes.clone(), 200)]]);
     let link = |ends| Link {
         ends,
@@ -78,9 +76,10 @@ fn shown(run: &Run<'_>) -> Option<u32> {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let title = match run.node(NodeId(0)).context.settings.is_naive {
-        true => t!("Naive snapshot"),
-        false => t!("Chandy-Lamport snapshot"),
+    let title = if run.node(NodeId(0)).context.settings.is_naive {
+        t!("Naive snapshot")
+    } else {
+        t!("Chandy-Lamport snapshot")
     };
     let mut present: u64 = run.nodes.iter().map(Node::balance).sum();
     run.world
@@ -89,7 +88,8 @@ fn headline(run: &Run<'_>) -> Headline {
     let snapshot = observer
         .and_then(|observer| Some((observer.snapshots.get(&observer.latest?)?, observer.total)));
     let [mut recorded, mut in_channels] = ["–", "–"].map(Text::from);
-    let (mut some, all) = (0, run.nodes.len());
+    let mut some = 0;
+    let all = run.nodes.len();
     if let Some((snapshot, total)) = snapshot {
         let sum = snapshot.in_balances + snapshot.in_channels;
         recorded = Text::from(money(sum)).toned(match snapshot.ended {
@@ -122,7 +122,8 @@ fn headline(run: &Run<'_>) -> Headline {
 }
 
 fn card(run: &Run<'_>, id: NodeId) -> Card {
-    let (node, mut card) = (run.node(id), run.card(id));
+    let node = run.node(id);
+    let mut card = run.card(id);
     let recording = shown(run)
         .and_then(|it| node.recordings.get(&it))
         .map(Rc::as_ref);
@@ -166,10 +167,8 @@ fn channel(run: &Run<'_>, recording: Option<&Recording>, from: NodeId) -> Cell {
     } else {
         listed.join(" ")
     };
-    let (sender, content) = (
-        run.membership().name(from),
-        Text::from(some.as_str()).or(sum),
-    );
+    let sender = run.membership().name(from);
+    let content = Text::from(some.as_str()).or(sum);
     let (text, fill, description) = match (
         recording.map(|recording| recording.is_open(from)),
         amounts.is_empty(),

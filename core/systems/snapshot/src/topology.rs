@@ -11,7 +11,8 @@ pub(super) struct Topology(Vec<Vec<NodeId>>);
 
 impl Topology {
     pub(super) fn of(args: &Args, membership: &Membership) -> Self {
-        let (paths, nodes) = (args.groups("channels"), membership.total());
+        let paths = args.groups("channels");
+        let nodes = membership.total();
         let reach = if is_ring(args) { 1 } else { nodes - 1 };
         let is_listed = |channel: [NodeId; 2]| {
             let mut listed = paths.iter().flat_map(|path| path.windows(2));
@@ -45,7 +46,8 @@ impl Topology {
 
     /// A node to which no path leads from this one.
     fn unreachable_from(&self, start: NodeId) -> Option<NodeId> {
-        let (mut reached, mut next) = (Vec::new(), vec![start]);
+        let mut reached = Vec::new();
+        let mut next = vec![start];
         while let Some(node) = next.pop() {
             if !reached.contains(&node) {
                 reached.push(node);

@@ -94,10 +94,8 @@ impl Autoscaler {
     /// The number of servers needed for the arrival rate of the last interval.
     fn recommendation(&self, interval: Span, target: u32) -> u16 {
         // The request rate divided by the target rate per server, as an exact fraction.
-        let (numer, denom) = (
-            u128::from(self.arrivals) * 1_000_000,
-            u128::from(interval.0.max(1)) * u128::from(target),
-        );
+        let numer = u128::from(self.arrivals) * 1_000_000;
+        let denom = u128::from(interval.0.max(1)) * u128::from(target);
         let current = u128::from(self.provisioned);
         // Tolerance: no change within 10 % of the current size.
         if numer * 10 >= denom * current * 9 && numer * 10 <= denom * current * 11 {
@@ -174,11 +172,10 @@ impl Balancer {
     /// Rents as many servers as are wanted, the healthy ones first, so that a spare replaces one
     /// that is out of rotation. A released server finishes its requests.
     fn choose_servers(&mut self, out: &mut Out<Service>) {
-        let (servers, scale) = (
-            self.context.membership.nodes_of(SERVERS),
-            &mut self.autoscaler,
-        );
-        let (before, mut wanted) = (scale.rented.clone(), scale.provisioned);
+        let servers = self.context.membership.nodes_of(SERVERS);
+        let scale = &mut self.autoscaler;
+        let before = scale.rented.clone();
+        let mut wanted = scale.provisioned;
         for (is_healthy, was_rented) in [(true, true), (true, false), (false, true), (false, false)]
         {
             for (index, node) in servers.clone().enumerate() {

@@ -91,7 +91,8 @@ impl Pool {
             ready: &self.ready,
             skip: exclude.and_then(|exclude| self.ready.iter().position(|index| *index == exclude)),
         };
-        let (count, stream) = (candidates.count(), if exclude.is_some() { 2 } else { 0 });
+        let count = candidates.count();
+        let stream = if exclude.is_some() { 2 } else { 0 };
         if count == 0 {
             return None;
         }
@@ -108,10 +109,12 @@ impl Pool {
                 let first = draw(stream, count);
                 let second = draw(stream + 1, count - 1);
                 let second = second + usize::from(second >= first);
-                let (first, second) = (candidates.get(first), candidates.get(second));
-                match outstanding(second) < outstanding(first) {
-                    true => second,
-                    false => first,
+                let first = candidates.get(first);
+                let second = candidates.get(second);
+                if outstanding(second) < outstanding(first) {
+                    second
+                } else {
+                    first
                 }
             }
             Policy::LeastLoaded | Policy::Central => {

@@ -66,7 +66,8 @@ fn switch(network: &Connectivity<'_>, running: &[NodeId]) -> Part {
 }
 
 fn layers(world: &dyn World) -> Plot {
-    let (scenario, network) = (world.scenario(), Connectivity::of(world));
+    let scenario = world.scenario();
+    let network = Connectivity::of(world);
     let membership = &scenario.membership;
     let nodes = |role| membership.nodes_of(role).map(NodeId);
     let is_up = |node: &NodeId| world.node_status(*node).up;
@@ -134,11 +135,12 @@ fn describe(view: Part, switch: Part, drawn: usize, all: usize) -> String {
         }
         _ => t!("Clients see one system, but no load balancer can reach a server."),
     };
-    match drawn < all {
-        true => format!(
+    if drawn < all {
+        format!(
             "{says} {}",
             t!("The first {drawn} of {all} machines are shown.", drawn, all)
-        ),
-        false => says.into(),
+        )
+    } else {
+        says.into()
     }
 }

@@ -62,7 +62,8 @@ fn latency(world: &dyn World) -> Plot {
         ),
         None => t!("No response has arrived yet.").into(),
     };
-    let (title, unit) = (text!("milliseconds"), Unit::Ms);
+    let title = text!("milliseconds");
+    let unit = Unit::Ms;
     let points = responses().map(|(latency, at)| (at.ms(), latency.ms()));
     let shape = curve(
         text!("slowest"),
@@ -87,7 +88,8 @@ fn rented(world: &dyn World) -> Plot {
     let points = sizes
         .iter()
         .map(|(at, size)| (now.min(*at).ms(), f64::from(*size)));
-    let (title, unit) = (text!("servers"), Unit::Count);
+    let title = text!("servers");
+    let unit = Unit::Count;
     let billed = (RENTED.measure)(world).unwrap_or_default();
     Plot {
         caption: t!(

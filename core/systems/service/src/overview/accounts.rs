@@ -81,15 +81,16 @@ fn image(world: &dyn World) -> Option<Step> {
     let scenario = world.scenario();
     let requests = Requests::of(world);
     let machines = scenario.membership.count(SERVERS) + scenario.membership.count(BALANCERS);
-    let sentence = match settings(&scenario.settings, &scenario.membership).by_name {
-        true => t!(
+    let sentence = if settings(&scenario.settings, &scenario.membership).by_name {
+        t!(
             "Under a network operating system, users see {machines} machines, and each runs its own system.",
             machines
-        ),
-        false => t!(
+        )
+    } else {
+        t!(
             "Under a distributed operating system, users see a single system image: one system spans all {machines} machines.",
             machines
-        ),
+        )
     };
     let is_apt =
         (requests.asked, requests.answered) == (1, 1) && scenario.membership.count(SERVERS) > 2;
@@ -207,9 +208,10 @@ impl Record {
 
 /// Claims that the availabilities are within a percentage point, and one server crashes far less often.
 fn contrast(first: &Record, second: &Record) -> Option<String> {
-    let (steady, shaky) = match first.crashes < second.crashes {
-        true => (first, second),
-        false => (second, first),
+    let (steady, shaky) = if first.crashes < second.crashes {
+        (first, second)
+    } else {
+        (second, first)
     };
     let are_equally_available = (first.percent_up - second.percent_up).abs() < 1.0;
     (are_equally_available && 2 * steady.crashes < shaky.crashes).then(|| {

@@ -112,8 +112,10 @@ fn short_timeout(world: &dyn World) -> Option<String> {
 
 /// What a fault of the load balancer, or of servers, has done to the requests.
 fn after_fault(world: &dyn World, struck: &Struck<'_>) -> Option<String> {
-    let (requests, n) = (Requests::of(world), struck.healthy(SERVERS));
-    let (asked, failed) = (requests.asked, requests.failed - requests.degraded);
+    let requests = Requests::of(world);
+    let n = struck.healthy(SERVERS);
+    let asked = requests.asked;
+    let failed = requests.failed - requests.degraded;
     let mut script = world.scenario().script.iter();
     let has_wear = script.any(|action| action.fault.name == names::WEAR);
     if struck.has(BALANCERS) && !lost_servers_first(world, struck) {

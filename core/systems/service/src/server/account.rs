@@ -117,7 +117,8 @@ impl Account {
             DiskState::AllBut(writes) => writes as usize,
             DiskState::Nothing => return Self::default(),
         };
-        let (mut current, mut log) = (self.checkpoint.clone(), self.log.clone());
+        let mut current = self.checkpoint.clone();
+        let mut log = self.log.clone();
         log.truncate(log.len().saturating_sub(lost));
         for write in &log {
             current.apply(*write);

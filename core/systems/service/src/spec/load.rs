@@ -195,22 +195,21 @@ impl Load {
     pub(super) fn readmission_time(&self) -> Span {
         let settings = &self.settings;
         let interval = settings.probe.unwrap_or_default();
-        let breaker = match self.membership.count(PROVIDERS) > 0 && settings.breaker > 0 {
-            true => settings.call_timeout + settings.open,
-            false => Span::ZERO,
+        let breaker = if self.membership.count(PROVIDERS) > 0 && settings.breaker > 0 {
+            settings.call_timeout + settings.open
+        } else {
+            Span::ZERO
         };
         interval.times(u64::from(settings.rise) + 1) + breaker
     }
 
     /// Three standard deviations of a drain time with this mean, as in an M/M/1 queue.
     pub(super) fn drain_margin(&self, drain: Span) -> Span {
-        match self.deterministic {
-            true => Span::ZERO,
-            false => {
-                let deviation =
-                    libm::sqrt(drain.0 as f64 * 2e6 * self.work) / self.spare_capacity();
-                Span((3.0 * deviation) as u64)
-            }
+        if self.deterministic {
+            Span::ZERO
+        } else {
+            let deviation = libm::sqrt(drain.0 as f64 * 2e6 * self.work) / self.spare_capacity();
+            Span((3.0 * deviation) as u64)
         }
     }
 

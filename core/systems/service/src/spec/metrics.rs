@@ -80,7 +80,8 @@ const REFUSED: Metric = Metric::new("refused", Unit::Count, |world| {
 .description("Attempts that a server or a load balancer rejected, including queue timeouts.");
 
 const IN_SYSTEM: Metric = Metric::new("in_system", Unit::Count, |world| {
-    let (now, all) = (world.now(), world.now().0);
+    let now = world.now();
+    let all = world.now().0;
     let residence = |request: &quorumscope_engine::trace::event_log::RequestRecord| {
         let ends = [
             request.response.map(|end| end.0),

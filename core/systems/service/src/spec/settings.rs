@@ -392,9 +392,10 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
         by_name: policy == Policy::ByName || membership.count(BALANCERS) == 0,
         wait_for: limit(WAIT_FOR.name).map(|servers| servers as u16),
         cores: count(CORES.name).max(1) as u16,
-        speeds: match speeds.is_empty() {
-            true => Rc::new([1000]),
-            false => speeds,
+        speeds: if speeds.is_empty() {
+            Rc::new([1000])
+        } else {
+            speeds
         },
         timeout: span(TIMEOUT_MS.name),
         attempts: count(ATTEMPTS.name).max(1),
@@ -450,15 +451,16 @@ const PRECONDITIONS: &[Precondition] = &[
     (
         &[PROBE_MS.name, HEDGE_MS.name, SCALE_EVERY_MS.name],
         |args, membership| {
-            match read(args, membership).by_name {
-            true => Some(
+            if read(args, membership).by_name {
+                Some(
                 t!(
                     "needs a load balancer: set cast.balancers to 1 or 2, and policy to anything but \"by-name\""
                 )
                 .into(),
-            ),
-            false => None,
-        }
+            )
+            } else {
+                None
+            }
         },
     ),
     (&[SHARE_MS.name], |args, _| match args.name(SHARE.name) {

@@ -12,7 +12,8 @@ use quorumscope_engine::{t, text};
 const MAX_NAMED: u16 = 4;
 
 pub(super) fn card(run: &Run<'_>, node: NodeId, balancer: &Balancer) -> Card {
-    let (settings, mut card) = (settings(run), run.card(node));
+    let settings = settings(run);
+    let mut card = run.card(node);
     if run.membership().count(BALANCERS) == 1 {
         card.title.full = t!("Load balancer").into();
     }
@@ -88,7 +89,8 @@ fn rotation(run: &Run<'_>, balancer: &Balancer) -> Cells {
 }
 
 fn health(run: &Run<'_>, balancer: &Balancer) -> Text {
-    let (settings, all) = (settings(run), run.membership().count(SERVERS));
+    let settings = settings(run);
+    let all = run.membership().count(SERVERS);
     let count = balancer.in_rotation();
     let text = match (settings.scale_every, settings.probe) {
         (Some(_), _) => Text::from(t!("{count} of {all} running", count, all)),

@@ -14,7 +14,8 @@ const MIN_REQUESTS_FOR_RATES: usize = 20;
 
 /// Whether the workload has too few requests for rates, even with those added so far.
 pub(super) fn has_few_requests(run: &Run<'_>) -> bool {
-    let (membership, workload) = (run.membership(), &run.world.scenario().workload);
+    let membership = run.membership();
+    let workload = &run.world.scenario().workload;
     let planned = workload.number(REQUESTS.name).unwrap_or(0).unsigned_abs() as usize;
     let mut total = 0;
     (membership.servers()..membership.total()).all(|node| {
@@ -84,24 +85,27 @@ pub(super) fn card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
         [node] => run.card(*node),
         _ => run.world.shared_title(nodes),
     };
-    let (settings, traffic) = (settings(run), Traffic::for_display(run, nodes));
+    let settings = settings(run);
+    let traffic = Traffic::for_display(run, nodes);
     if traffic.outstanding > 0 {
         card.tag = waiting(traffic.outstanding);
     }
     if settings.attempts > 1 && settings.procedure.is_none() {
         let shows_counts = has_few_requests(run);
-        let (first, retries) = match shows_counts {
-            true => (traffic.asked as f64, traffic.total.retries as f64),
-            false => (traffic.first, traffic.retries),
+        let (first, retries) = if shows_counts {
+            (traffic.asked as f64, traffic.total.retries as f64)
+        } else {
+            (traffic.first, traffic.retries)
         };
         let all = (first + retries).max(1.0);
         let meter = |label: &str, amount: f64, tone| Row::Meter {
             label: label.into(),
             level: Some((amount / all) as f32),
             tone,
-            note: match shows_counts {
-                true => (amount as u64).to_string().into(),
-                false => per_second(amount).into(),
+            note: if shows_counts {
+                (amount as u64).to_string().into()
+            } else {
+                per_second(amount).into()
             },
         };
         card.rows = vec![

@@ -36,12 +36,11 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
 fn load_headline(run: &Run<'_>) -> Headline {
     let membership = run.membership();
     let clients = Vec::from_iter((membership.servers()..membership.total()).map(NodeId));
-    let title = match settings(run).by_name {
-        true => Text::from(t!("Service without load balancing")).or(t!("No load balancing")),
-        false => {
-            let title = t!("Load balancing: {policy}", policy = policy(run).full);
-            Text::from(title).or(t!("Load balancing"))
-        }
+    let title = if settings(run).by_name {
+        Text::from(t!("Service without load balancing")).or(t!("No load balancing"))
+    } else {
+        let title = t!("Load balancing: {policy}", policy = policy(run).full);
+        Text::from(title).or(t!("Load balancing"))
     };
     Headline {
         title,
@@ -58,7 +57,8 @@ pub(crate) fn recent_rates(world: &dyn World) -> Option<String> {
     if world.now().0 < FIRST_RATE.0 {
         return Some(t!("No rates yet.").into());
     }
-    let (run, membership) = (Run { world, nodes }, &world.scenario().membership);
+    let run = Run { world, nodes };
+    let membership = &world.scenario().membership;
     let clients = Vec::from_iter((membership.servers()..membership.total()).map(NodeId));
     let traffic = Traffic::of(&run, &clients);
     let rates = [
@@ -90,14 +90,16 @@ fn alert(run: &Run<'_>, clients: &[NodeId], traffic: &Traffic) -> Option<Text> {
 
 /// Why no request can get through: the cause, and its short form.
 fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
-    let (membership, settings) = (run.membership(), settings(run));
+    let membership = run.membership();
+    let settings = settings(run);
     let network = Connectivity::of(run.world);
     let working = |role| {
         let mut nodes: Vec<NodeId> = membership.nodes_of(role).map(NodeId).collect();
         nodes.retain(|node| network.connected(*node, *node));
         nodes
     };
-    let (mut balancers, mut servers) = (working(BALANCERS), working(SERVERS));
+    let mut balancers = working(BALANCERS);
+    let mut servers = working(SERVERS);
     let providers = working(PROVIDERS);
     let needs_provider = membership.count(PROVIDERS) > 0 && !settings.fallback;
     if !settings.by_name && balancers.is_empty() {
@@ -116,16 +118,15 @@ fn outage(run: &Run<'_>, clients: &[NodeId]) -> Option<(String, &'static str)> {
         |node, others: &[NodeId]| others.iter().any(|other| network.connected(node, *other));
     balancers.retain(|balancer| reaches(*balancer, clients));
     servers.retain(|server| {
-        let reachable = match settings.by_name {
-            true => {
-                let index = usize::from(server.0 - membership.nodes_of(SERVERS).start);
-                let mut assigned = clients
-                    .iter()
-                    .skip(index)
-                    .step_by(membership.count(SERVERS).into());
-                assigned.any(|client| reaches(*server, &[*client]))
-            }
-            false => reaches(*server, &balancers),
+        let reachable = if settings.by_name {
+            let index = usize::from(server.0 - membership.nodes_of(SERVERS).start);
+            let mut assigned = clients
+                .iter()
+                .skip(index)
+                .step_by(membership.count(SERVERS).into());
+            assigned.any(|client| reaches(*server, &[*client]))
+        } else {
+            reaches(*server, &balancers)
         };
         reachable && (!needs_provider || reaches(*server, &providers))
     });
@@ -163,12 +164,13 @@ fn overload(run: &Run<'_>, traffic: &Traffic) -> Option<(String, &'static str)> 
     if traffic.goodput > 0.0 || traffic.failures == 0.0 || !(0..).zip(run.nodes).any(has_backlog) {
         return None;
     }
-    let (full, short) = match traffic.retries > traffic.first {
-        true => (
+    let (full, short) = if traffic.retries > traffic.first {
+        (
             t!("A retry storm overloads the servers"),
             t!("Stalled: retry storm"),
-        ),
-        false => (t!("The servers are overloaded"), t!("Stalled: overload")),
+        )
+    } else {
+        (t!("The servers are overloaded"), t!("Stalled: overload"))
     };
     Some((full.into(), short))
 }

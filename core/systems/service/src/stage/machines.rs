@@ -13,7 +13,8 @@ use quorumscope_engine::{t, text};
 const LONG_QUEUE: usize = 5;
 
 pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
-    let (settings, mut card) = (settings(run), run.card(node));
+    let settings = settings(run);
+    let mut card = run.card(node);
     let index = node.0 - run.membership().nodes_of(SERVERS).start;
     let speed = u64::from(settings.speed(index.into()));
     let mut note = slowdown_note(run, node, speed);
@@ -34,7 +35,8 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
         card.rows = crashed_rows(note);
         return card;
     }
-    let (length, busy) = (server.cores.waiting.len(), server.cores.busy());
+    let length = server.cores.waiting.len();
+    let busy = server.cores.busy();
     let cells = server.cores.waiting.iter().take(MAX_CELLS);
     let updates = cells
         .clone()
@@ -56,7 +58,7 @@ pub(super) fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Card {
         _ => Tone::Active,
     };
     let work = running.map(|task| server.service_time(task));
-    card.rows = vec![Row::Cells(cells), cpu(run, node, (busy, work), tone, note)];
+    card.rows = vec![Row::Cells(cells), cpu(run, node, busy, work, tone, note)];
     card
 }
 
@@ -70,7 +72,8 @@ pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card
         card.rows = crashed_rows(Text::default());
         return card;
     }
-    let (length, busy) = (provider.cores.waiting.len(), provider.cores.busy());
+    let length = provider.cores.waiting.len();
+    let busy = provider.cores.busy();
     let cells = vec![queue_cell(super::FIRST, t!("provider call")); length.min(MAX_CELLS)];
     let work = (busy > 0).then(|| settings(run).provider_work);
     card.tag = load(length, busy, None);
@@ -79,7 +82,8 @@ pub(super) fn provider(run: &Run<'_>, node: NodeId, provider: &Provider) -> Card
         cpu(
             run,
             node,
-            (busy, work),
+            busy,
+            work,
             Tone::Active,
             slowdown_note(run, node, 1000),
         ),
@@ -143,7 +147,8 @@ fn progress() -> Text {
 fn cpu(
     run: &Run<'_>,
     node: NodeId,
-    (busy, work): (usize, Option<Span>),
+    busy: usize,
+    work: Option<Span>,
     tone: Tone,
     note: Text,
 ) -> Row {
@@ -191,9 +196,10 @@ pub(super) fn tripped_breaker(run: &Run<'_>, server: &Server) -> Option<Text> {
             Breaker::Open(_) => (t!("breaker open"), t!("no calls"), Tone::Bad),
             Breaker::HalfOpen(_) => (t!("breaker half open"), t!("trial call"), Tone::Warn),
         };
-        let full = match several {
-            true => format!("{} {full}", run.membership().short(NodeId(provider))),
-            false => full.into(),
+        let full = if several {
+            format!("{} {full}", run.membership().short(NodeId(provider)))
+        } else {
+            full.into()
         };
         return Some(Text::from(full).or(short).toned(tone));
     }
@@ -209,12 +215,12 @@ pub(super) fn is_provisioned(run: &Run<'_>, index: u16) -> bool {
 }
 
 pub(super) fn activity(run: &Run<'_>, node: NodeId, server: &Server) -> Text {
-    let (settings, index) = (
-        settings(run),
-        node.0 - run.membership().nodes_of(SERVERS).start,
-    );
-    let (length, busy) = (server.cores.waiting.len(), server.cores.busy());
-    let (running, calls) = (server.cores.running().next(), server.calls.pending_count());
+    let settings = settings(run);
+    let index = node.0 - run.membership().nodes_of(SERVERS).start;
+    let length = server.cores.waiting.len();
+    let busy = server.cores.busy();
+    let running = server.cores.running().next();
+    let calls = server.calls.pending_count();
     match running {
         Some(Task::Boot(_)) => Text::from(t!("booting")).toned(Tone::Warn),
         None if !is_provisioned(run, index) => Text::from(t(text!("card" | "off"))).observed(),

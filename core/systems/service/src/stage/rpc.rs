@@ -21,12 +21,14 @@ pub(super) fn call(run: &Run<'_>, op: Op) -> Option<String> {
 
 /// The rows for a server's balance and its duplicate table, if it has them.
 pub(super) fn rows(run: &Run<'_>, node: NodeId, server: &Server) -> Vec<Row> {
-    let (settings, mut rows) = (settings(run), Vec::new());
+    let settings = settings(run);
+    let mut rows = Vec::new();
     let is_down = !run.world.node_status(node).up;
     let on_disk = is_down.then(|| server.account.recovered(DiskState::Everything));
     let contents = &on_disk.as_ref().unwrap_or(&server.account).current;
     if settings.procedure.is_some() {
-        let (balance, count) = (contents.balance, server.counters.processed);
+        let balance = contents.balance;
+        let count = server.counters.processed;
         let executions = Text::from(t!("{count:# execution|# executions}", count));
         rows.push(Row::Line(
             Text::from(t!("balance {balance}", balance)).or(balance.to_string()),

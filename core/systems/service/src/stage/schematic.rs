@@ -23,7 +23,8 @@ const MAX_CLIENTS: u16 = 64;
 /// Remote procedure calls keep their cards, since their subject is the server's state.
 pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
     let run = &Run::of(world)?;
-    let (membership, settings) = (run.membership(), settings(run));
+    let membership = run.membership();
+    let settings = settings(run);
     if settings.procedure.is_some()
         || settings.duplicate_table.is_some()
         || settings.cores > MAX_CORES
@@ -81,7 +82,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Queues> {
 
 /// Whether the run is about a provider, and only a fault can make a request wait for a core.
 fn needs_no_queue(run: &Run<'_>) -> bool {
-    let (workload, settings) = (&run.world.scenario().workload, settings(run));
+    let workload = &run.world.scenario().workload;
+    let settings = settings(run);
     let is_regular =
         workload.name("arrivals") == Some("even") && workload.name("work") == Some("constant");
     let (Some(rate), Some(work)) = (workload.number("rate_per_s"), workload.span("work_ms")) else {
@@ -125,7 +127,8 @@ fn request_hue(run: &Run<'_>, op: Op, is_repeated: bool) -> Hue {
 }
 
 fn balancer(run: &Run<'_>, balancer: &Balancer) -> Machine {
-    let (settings, mut machine) = (settings(run), Machine::default());
+    let settings = settings(run);
+    let mut machine = Machine::default();
     if settings.by_name {
         machine.note = t!("bypassed").into();
     } else if settings.policy == Policy::Central {
@@ -154,10 +157,8 @@ fn server(run: &Run<'_>, node: NodeId, server: &Server) -> Machine {
     let mut machine = working(run, node, &server.cores, |task| {
         (hue(task), server.service_time(task))
     });
-    let (settings, index) = (
-        settings(run),
-        node.0 - run.membership().nodes_of(SERVERS).start,
-    );
+    let settings = settings(run);
+    let index = node.0 - run.membership().nodes_of(SERVERS).start;
     machine.capacity = settings.queue.map(|places| places as usize);
     machine.calls = server.calls.pending_count();
     let is_booting = server
@@ -199,7 +200,8 @@ fn working<T>(
 }
 
 fn results(run: &Run<'_>, node: NodeId, client: &Client) -> Results {
-    let (requests, stats) = (&run.world.event_log().requests[node.index()], client.stats);
+    let requests = &run.world.event_log().requests[node.index()];
+    let stats = client.stats;
     let mut results = Results::default();
     results.count = (stats.answered + stats.degraded + stats.failed) as usize;
     results.latest = Vec::from_iter(client.recent.completed().filter_map(|number| {

@@ -116,7 +116,8 @@ fn shares(settings: &Value, script: &Value) -> [u64; 3] {
         world.run_until(Time::ZERO + Span::from_ms(at), u64::MAX);
         [1, 2, 3].map(|server| world.summary(NodeId(server)).done)
     };
-    let (before, after) = (done(4100), done(7100));
+    let before = done(4100);
+    let after = done(7100);
     [0, 1, 2].map(|index| after[index] - before[index])
 }
 

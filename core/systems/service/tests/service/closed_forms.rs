@@ -36,10 +36,8 @@ fn mean_latency(membership: Value, settings: Value, servers: u32) -> f64 {
     assert_eq!(metric(&*world, "answered"), f64::from(SAMPLES));
     assert_eq!(quorumscope_testkit::broken(&*world), [""; 0]);
     // Little's law: L = λW.
-    let (in_system, latency) = (
-        metric(&*world, "in_system"),
-        metric(&*world, "latency_mean_ms"),
-    );
+    let in_system = metric(&*world, "in_system");
+    let latency = metric(&*world, "latency_mean_ms");
     let arrivals = f64::from(SAMPLES) / world.now().ms();
     assert!(near(in_system, arrivals * latency, 1e-9));
     assert!(near(
@@ -115,7 +113,8 @@ fn equal_shares_are_limited_by_the_slowest_server() {
         ]);
         metric(&*world, "answered_per_s")
     };
-    let (equal, by_speed) = (throughput("round-robin"), throughput("fastest"));
+    let equal = throughput("round-robin");
+    let by_speed = throughput("fastest");
     assert!(near(equal, 4.0 * 50.0, 0.03), "{equal}");
     assert!(near(by_speed, 400.0, 0.03), "{by_speed}");
 }
@@ -133,7 +132,8 @@ fn sharing_throughput(share: &str, servers: u32) -> f64 {
 
 #[test]
 fn coordination_limits_and_then_reverses_scaling() {
-    let (work, update) = (0.016, 0.001);
+    let work = 0.016;
+    let update = 0.001;
     for n in [1, 2, 4, 8, 12] {
         let servers = f64::from(n);
         let one_to_all = servers / (work + (servers - 1.0) * update);
@@ -171,7 +171,8 @@ fn fan_out_has_the_latency_of_its_slowest_part() {
         let all = latencies(&*world);
         all.iter().filter(|ms| **ms > 90.0).count() as f64 / all.len() as f64
     };
-    let (plain, hedged) = (slow(0), slow(10));
+    let plain = slow(0);
+    let hedged = slow(10);
     assert!(near(plain, 0.634, 0.05), "{plain}");
     // A part and its hedge are both slow in 1 of 10,000 cases; equally often, the hedge queues
     // behind another slow part.
@@ -269,7 +270,8 @@ fn joint_availability_is_the_product_of_availabilities() {
             all_up += u32::from(all);
         }
         let up = 1000.0 / f64::from(1000 + mttr);
-        let (actual, expected) = (f64::from(all_up) / 4000.0, libm::pow(up, n.into()));
+        let actual = f64::from(all_up) / 4000.0;
+        let expected = libm::pow(up, n.into());
         assert!(
             near(actual, expected, 0.06),
             "{n}: {actual}, not {expected}"
@@ -289,7 +291,8 @@ fn the_mean_time_to_the_first_of_n_failures_is_mttf_over_n() {
         (0..400).map(at).sum::<f64>() / 400.0
     };
     for n in [1, 10, 30] {
-        let (actual, expected) = (first(n), 1000.0 / f64::from(n));
+        let actual = first(n);
+        let expected = 1000.0 / f64::from(n);
         assert!(
             near(actual, expected, 0.15),
             "{n}: {actual}, not {expected}"

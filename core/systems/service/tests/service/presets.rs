@@ -65,11 +65,9 @@ fn shows_expected_effect(name: &str, world: &dyn World) -> bool {
         }
         "short-queue" => success_rate(world, 5.0, 19.0) > 0.99,
         "rush-hour" => {
-            let (before, during, after) = (
-                latency(world, 5.0, 10.0),
-                latency(world, 10.0, 14.0),
-                latency(world, 20.0, 30.0),
-            );
+            let before = latency(world, 5.0, 10.0);
+            let during = latency(world, 10.0, 14.0);
+            let after = latency(world, 20.0, 30.0);
             let always_on = 10.0 * world.now().ms();
             before < 30.0 && during > 100.0 && after < 60.0 && value("rented_ms") < 0.5 * always_on
         }
@@ -155,8 +153,10 @@ fn without_done_once(names: &[&'static str]) -> Vec<&'static str> {
 
 fn unmet_expectation(preset: &Preset) -> Option<String> {
     let world = run(&preset.scenario());
-    let (world, expects) = (world.as_ref(), &preset.expects);
-    let (violated, answered) = (broken(world), metric(world, "answered") as usize);
+    let world = world.as_ref();
+    let expects = &preset.expects;
+    let violated = broken(world);
+    let answered = metric(world, "answered") as usize;
     let (min, max) = expects.answered;
     let never_dropped = |reason: &&DropReason| world.stats().dropped[**reason as usize] == 0;
     if violated != expects.breaks {
@@ -206,10 +206,13 @@ fn presets_are_found_by_name_and_have_counterparts() {
             continue;
         };
         let other = find(name).unwrap_or_else(|| panic!("no {name}"));
-        let violated = |preset: &Preset| match preset.name.starts_with("rpc-") {
-            // Duplicate work is the subject of these presets.
-            true => preset.expects.breaks.len(),
-            false => without_done_once(preset.expects.breaks).len(),
+        let violated = |preset: &Preset| {
+            if preset.name.starts_with("rpc-") {
+                // Duplicate work is the subject of these presets.
+                preset.expects.breaks.len()
+            } else {
+                without_done_once(preset.expects.breaks).len()
+            }
         };
         assert_ne!(
             violated(preset),

@@ -293,7 +293,8 @@ fn scaling_out_is_immediate_and_scaling_in_delayed() {
             "start_servers": 2 },
         "script": [{ "at_ms": 5000, "until_ms": 10_000, "do": "surge", "per_mille": 3200 }] }));
     // 57 requests per second need six servers, from the first full second of the spike on.
-    let (grown, shrunk) = (rule_times(&*world, "grow"), rule_times(&*world, "shrink"));
+    let grown = rule_times(&*world, "grow");
+    let shrunk = rule_times(&*world, "shrink");
     assert!(
         (6000.0..=7000.0).contains(&grown[grown.len() - 1]),
         "{grown:?}"
@@ -304,7 +305,8 @@ fn scaling_out_is_immediate_and_scaling_in_delayed() {
     assert!((13_000.0..=15_000.0).contains(&shrunk[0]), "{shrunk:?}");
     let max = shrunk[shrunk.len() - 1] - grown[0];
     let min = shrunk[0] - grown[grown.len() - 1];
-    let (base, billed) = (2.0 * 30_000.0, metric(&*world, "rented_ms"));
+    let base = 2.0 * 30_000.0;
+    let billed = metric(&*world, "rented_ms");
     assert!(
         (base + 4.0 * min..=base + 4.0 * max).contains(&billed),
         "{billed}"
@@ -367,7 +369,8 @@ fn a_breaker_opens_after_consecutive_timeouts_and_one_reply_closes_it() {
         "script": [{ "at_ms": 1000, "do": "crash", "node": 2 },
             { "at_ms": 4000, "do": "restart", "node": 2 }] }),
     );
-    let (opened, closed) = (rule_times(&*world, "open"), rule_times(&*world, "close"));
+    let opened = rule_times(&*world, "open");
+    let closed = rule_times(&*world, "close");
     // The third timeout opens the breaker; each trial then times out, until 4 s.
     assert!(near(opened[0], 1212.0, 0.05), "{opened:?}");
     assert_eq!((opened.len(), closed.len()), (3, 1));
@@ -414,7 +417,8 @@ fn a_stalled_server_causes_rejections_with_least_loaded_and_round_robin() {
         );
         metric(&*world, "refused")
     };
-    let (least_loaded, round_robin) = (rejected("least-loaded"), rejected("round-robin"));
+    let least_loaded = rejected("least-loaded");
+    let round_robin = rejected("round-robin");
     assert!(
         least_loaded > 0.0 && round_robin > 0.0,
         "{least_loaded} and {round_robin}"

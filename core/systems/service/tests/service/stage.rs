@@ -57,7 +57,8 @@ fn queues_have_the_length_that_the_nodes_report() {
         ("four-machines-one-queue", 0..1),
         ("four-are-best", 1..5),
     ] {
-        let (mut world, mut longest) = (at(preset, 0), 0);
+        let mut world = at(preset, 0);
+        let mut longest = 0;
         for ms in (250..5000).step_by(250) {
             advance(world.as_mut(), ms);
             for node in nodes.clone() {
@@ -137,7 +138,8 @@ fn the_latency_figure_includes_slow_responses_and_nothing_of_the_future() {
     let mut world = at("one-door", 3000);
     let p99 = Span((metric(world.as_ref(), "latency_p99_ms") * 1000.0).round() as u64);
     assert_eq!(figure(world.as_ref(), "recent p99"), duration(p99));
-    let (snapshot, shown) = (world.save(), world.visuals().headline());
+    let snapshot = world.save();
+    let shown = world.visuals().headline();
     finish(world.as_mut());
     world.load(&snapshot);
     assert_eq!(world.visuals().headline(), shown);
@@ -238,7 +240,8 @@ fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
         let later = curve.unwrap().points.iter().filter(|(ms, _)| *ms > 1000.0);
         later.map(|(_, rate)| *rate).collect::<Vec<_>>()
     };
-    let (offered, answered) = (rates("offered"), rates("goodput"));
+    let offered = rates("offered");
+    let answered = rates("goodput");
     assert!(offered.len() > 10 && offered.iter().all(|rate| (rate - 30.0).abs() < 1.5));
     assert!(answered.iter().sum::<f64>() < 0.93 * offered.iter().sum::<f64>());
 }
@@ -246,7 +249,8 @@ fn the_default_chart_shows_a_steady_load_and_responses_that_fall_short_of_it() {
 #[test]
 fn one_slow_server_shows_a_queue_retries_and_abandoned_requests_within_ten_seconds() {
     let opening = Opening::of("service");
-    let (preset, ms) = ("one-slow-server", opening.speed.unwrap() as u64 * 10);
+    let preset = "one-slow-server";
+    let ms = opening.speed.unwrap() as u64 * 10;
     let world = at(preset, ms);
     let slow = card(world.as_ref(), 3);
     assert!(cells(&slow).cells.len() >= 5 && slow.spoken().contains("abandoned"));

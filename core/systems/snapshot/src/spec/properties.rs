@@ -119,9 +119,10 @@ impl Checker for ConsistentCut {
                 let mut sent = (self.open.remove(&snapshot_in(label)))
                     .unwrap_or_else(|| vec![None; context.membership.total().into()]);
                 sent[node.index()].get_or_insert(transfers_in(label));
-                match sent.contains(&None) {
-                    true => drop(self.open.insert(snapshot_in(label), sent)),
-                    false => drop(self.closed.insert(snapshot_in(label), ())),
+                if sent.contains(&None) {
+                    drop(self.open.insert(snapshot_in(label), sent))
+                } else {
+                    drop(self.closed.insert(snapshot_in(label), ()))
                 }
             }
             Some((RECEIVED, label)) => {
@@ -132,10 +133,8 @@ impl Checker for ConsistentCut {
                 };
                 if let Some((id, _)) = self.open.iter().find(is_from_future) {
                     let nodes = [sender, node];
-                    let ([by, node], some) = (
-                        nodes.map(|node| context.membership.name(node)),
-                        money(amount_in(label)),
-                    );
+                    let [by, node] = nodes.map(|node| context.membership.name(node));
+                    let some = money(amount_in(label));
                     let says = t!(
                         "{by} sent {some} after it had recorded snapshot {id}, and {node} received it before recording",
                         by,
@@ -222,7 +221,8 @@ impl Checker for Conservation {
         snapshot.ended = Some(context.now);
         let recorded = snapshot.in_balances + snapshot.in_channels;
         if recorded != self.total {
-            let (some, last) = (money(recorded), money(self.total));
+            let some = money(recorded);
+            let last = money(self.total);
             let says = t!(
                 "snapshot {id} records {some}, but the nodes started with {last}",
                 id,
@@ -313,11 +313,10 @@ impl Checker for Termination {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        Some(match self.complete.is_empty() {
-            true => t!("No snapshot has begun.").into(),
-            false => {
-                t!("It is checked at the end of the run, if no message is in flight then.").into()
-            }
+        Some(if self.complete.is_empty() {
+            t!("No snapshot has begun.").into()
+        } else {
+            t!("It is checked at the end of the run, if no message is in flight then.").into()
         })
     }
 }

@@ -127,11 +127,12 @@ pub(crate) fn read(args: &Args, membership: &Membership) -> Settings {
 
 pub(crate) fn check(args: &Args, membership: &Membership) -> Result<(), ValidationError> {
     let count = usize::from(membership.total());
-    match [1, count].contains(&args.numbers(BALANCES.name).len()) {
-        true => topology::check(args, membership),
-        false => Err(ValidationError::new(
+    if [1, count].contains(&args.numbers(BALANCES.name).len()) {
+        topology::check(args, membership)
+    } else {
+        Err(ValidationError::new(
             BALANCES.name,
             t!("must be one number, or one for each node: {count}", count),
-        )),
+        ))
     }
 }

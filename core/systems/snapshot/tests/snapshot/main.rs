@@ -35,7 +35,8 @@ fn transfer(ms: u64, from: u16, to: u16, amount: u64) -> Value {
 
 /// The balances that the nodes recorded for their first snapshot, and the channel states that are not empty.
 fn recording(world: &dyn World) -> String {
-    let (mut balances, mut channels) = (Vec::new(), Vec::new());
+    let mut balances = Vec::new();
+    let mut channels = Vec::new();
     for node in replicas(world) {
         let first = &world.visuals().state(node)["snapshots"][0];
         balances.push(first["balance"].to_string());

@@ -68,11 +68,9 @@ fn the_verdicts_the_states_and_the_crossings_agree() {
                 .map(|state| sum(&state["snapshots"][0][name]))
                 .sum::<u64>()
         };
-        let (balances, channels, total) = (
-            part("balance"),
-            part("channels"),
-            100 * world.nodes() as u64,
-        );
+        let balances = part("balance");
+        let channels = part("channels");
+        let total = 100 * world.nodes() as u64;
         assert_eq!(states().map(|it| sum(&it["balance"])).sum::<u64>(), total);
         assert_eq!(
             metric(&*world, "recorded_total"),

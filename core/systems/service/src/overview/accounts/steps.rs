@@ -38,9 +38,10 @@ pub(super) const ROUND_TRIP: &[WrittenStep] = &[
 ];
 
 pub(super) const IMAGE: &[WrittenStep] = &[WrittenStep::at(REQUEST, |Moment { world, .. }| {
-    let sentence = match is_by_name(world) {
-        true => t!("The user must know the machines, and name the one that is to do the work."),
-        false => t!("The user hands the work to the system, and does not learn where it runs."),
+    let sentence = if is_by_name(world) {
+        t!("The user must know the machines, and name the one that is to do the work.")
+    } else {
+        t!("The user hands the work to the system, and does not learn where it runs.")
     };
     Some(sentence.into())
 })
@@ -48,9 +49,10 @@ pub(super) const IMAGE: &[WrittenStep] = &[WrittenStep::at(REQUEST, |Moment { wo
 
 pub(super) const ONE_USER: &[WrittenStep] = &[
     WrittenStep::showing(REQUEST, |Moment { world, at, .. }| {
-        let sentence = match is_by_name(world) {
-            true => t!("One user sends all work to one server, by its name."),
-            false => t!("One user sends all work to the system, and names no server."),
+        let sentence = if is_by_name(world) {
+            t!("One user sends all work to one server, by its name.")
+        } else {
+            t!("One user sends all work to the system, and names no server.")
         };
         Some(Step::new(at, sentence))
     })
@@ -118,7 +120,8 @@ fn first_outage(world: &dyn World, index: usize) -> Option<Step> {
                 .at,
         )
     };
-    let (down, up) = (first(Annotation::Down)?, first(Annotation::Up)?);
+    let down = first(Annotation::Down)?;
+    let up = first(Annotation::Up)?;
     let sentence = t!(
         "Server {number} first crashes after {time}, and its repair takes {repair}.",
         number = server.0,

@@ -102,9 +102,10 @@ fn conclusion(world: &dyn World) -> Option<String> {
         after_fault(world, &struck)
     } else if has_provider {
         let mut events = world.event_log().events.iter();
-        let text = match events.any(|event| applies_rule(event, "open")) {
-            true => t!("The circuit breaker skips the faulty provider, and no request fails"),
-            false => t!("The other provider carries on, and no request fails"),
+        let text = if events.any(|event| applies_rule(event, "open")) {
+            t!("The circuit breaker skips the faulty provider, and no request fails")
+        } else {
+            t!("The other provider carries on, and no request fails")
         };
         (struck.has(PROVIDERS) && answered == asked).then(|| text.into())
     } else if failed > degraded && are_providers_down(world) {

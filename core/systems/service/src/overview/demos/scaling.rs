@@ -98,7 +98,8 @@ struct Load {
 impl Load {
     /// `None` unless the rate is set, and equal servers take one mean time for each request.
     fn of(scenario: &Scenario, servers: u16) -> Option<Self> {
-        let (workload, settings) = (&scenario.workload, &scenario.settings);
+        let workload = &scenario.workload;
+        let settings = &scenario.settings;
         let is_plain = workload.name("arrivals") != Some("closed")
             && workload.name("work") != Some("two-point")
             && settings
@@ -138,7 +139,8 @@ pub(crate) fn capacity_bound(scenario: &Scenario) -> Option<Bound> {
 }
 
 fn conclusion(world: &dyn World) -> Option<String> {
-    let (scenario, struck) = (world.scenario(), Struck::of(world));
+    let scenario = world.scenario();
+    let struck = Struck::of(world);
     let Requests {
         asked,
         failed,
@@ -153,9 +155,10 @@ fn conclusion(world: &dyn World) -> Option<String> {
     } else if struck.has(BALANCERS) {
         after_fault(world, &struck)
     } else if !struck.has(SERVERS) && answered == asked {
-        match is_overloaded {
-            true => only_queues(scenario, &load),
-            false => Some(keeps_up(scenario, n)),
+        if is_overloaded {
+            only_queues(scenario, &load)
+        } else {
+            Some(keeps_up(scenario, n))
         }
     } else if !struck.has(SERVERS) {
         // A fault that is over may have caused the failures.
@@ -219,7 +222,8 @@ fn is_partial(action: &FaultInjection) -> bool {
 
 /// What a fault of a server shows about capacity, if `n` are left.
 fn with_fewer_servers(world: &dyn World, n: u16, is_overloaded: bool) -> Option<String> {
-    let (scenario, Requests { asked, failed, .. }) = (world.scenario(), Requests::of(world));
+    let scenario = world.scenario();
+    let Requests { asked, failed, .. } = Requests::of(world);
     let cores = scenario
         .settings
         .number(settings::CORES.name)?

@@ -64,9 +64,10 @@ impl DoneOnce {
         let settings = settings::read(&scenario.settings, &scenario.membership);
         let fans_out = settings.policy == Policy::FanOut && !settings.by_name;
         Self {
-            parts: match fans_out {
-                true => scenario.membership.count(SERVERS).into(),
-                false => 1,
+            parts: if fans_out {
+                scenario.membership.count(SERVERS).into()
+            } else {
+                1
             },
             done: vec![SequenceSet::default(); scenario.total_nodes().into()],
             partial: LiteMap::new(),

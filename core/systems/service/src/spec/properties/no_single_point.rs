@@ -38,11 +38,9 @@ const TOO_SLOW: &str =
     "With one server fewer, requests may time out even if the crash is detected.";
 
 fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
-    let (args, workload, membership) = (
-        &assumptions.settings,
-        &assumptions.workload,
-        &assumptions.membership,
-    );
+    let args = &assumptions.settings;
+    let workload = &assumptions.workload;
+    let membership = &assumptions.membership;
     let servers = membership.count(SERVERS);
     let reduced = Load::with_servers(args, workload, membership, servers.saturating_sub(1));
     let single_points = single_points(&reduced);
@@ -90,7 +88,8 @@ fn never(why: &str) -> Guarantee {
 
 /// The guarantee if every role has several machines. `reduced` has one server fewer.
 fn despite_redundancy(assumptions: &FaultAssumptions, reduced: &Load) -> Guarantee {
-    let (settings, membership) = (&reduced.settings, &assumptions.membership);
+    let settings = &reduced.settings;
+    let membership = &assumptions.membership;
     let servers = membership.count(SERVERS);
     if !reduced.uses_balancer() && membership.clients() < 2 {
         return never("No two clients use different servers.");
@@ -153,8 +152,9 @@ struct SinglePoint {
 
 impl SinglePoint {
     fn new(scenario: &Scenario) -> Self {
-        let (args, workload, membership) =
-            (&scenario.settings, &scenario.workload, &scenario.membership);
+        let args = &scenario.settings;
+        let workload = &scenario.workload;
+        let membership = &scenario.membership;
         let servers = membership.count(SERVERS).saturating_sub(1).max(1);
         let load = Load::with_servers(args, workload, membership, servers);
         let interval = load.settings.probe.unwrap_or_default();
@@ -221,11 +221,10 @@ impl Checker for SinglePoint {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        let why = match self.meets_timeouts {
-            true => {
-                "No crash was the only fault for long enough to show its effect on new requests."
-            }
-            false => TOO_SLOW,
+        let why = if self.meets_timeouts {
+            "No crash was the only fault for long enough to show its effect on new requests."
+        } else {
+            TOO_SLOW
         };
         Some(t(why).into())
     }
@@ -261,19 +260,19 @@ impl Checker for SinglePoint {
         }
         let is_to_blame = self.indispensable.contains(&node) && self.has_served && !self.has_failed;
         if is_to_blame && self.outage.is_none() && self.gave_up.iter().all(Option::is_some) {
-            self.outage = Some(witness((node, since), *op, context));
+            self.outage = Some(witness(node, since, *op, context));
         }
         let have_all_failed_again = self.failed_again.iter().all(|failed_again| *failed_again);
         if self.meets_timeouts && have_all_failed_again && !self.reported {
             self.reported = true;
             self.has_violation = true;
-            let witness = witness((node, since), *op, context);
+            let witness = witness(node, since, *op, context);
             context.breaks.push(witness);
         }
     }
 }
 
-fn witness((node, since): (NodeId, Time), op: Op, context: &CheckContext<'_>) -> Witness {
+fn witness(node: NodeId, since: Time, op: Op, context: &CheckContext<'_>) -> Witness {
     let fields = Fields::new(&context.membership).node("node", node);
     let fields = fields.text("since", duration(since.since(Time::ZERO)));
     Witness {

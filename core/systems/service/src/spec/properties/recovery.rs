@@ -210,7 +210,8 @@ impl Checker for Recovery {
 
 fn witness((from, tally): (Time, Tally), is_storm: bool) -> Option<Witness> {
     let op = tally.first_failed?;
-    let (failed, answered) = (tally.failed, tally.answered);
+    let failed = tally.failed;
+    let answered = tally.answered;
     let drained = duration(from.since(Time::ZERO));
     let says = if is_storm {
         t!(

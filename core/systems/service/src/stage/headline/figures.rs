@@ -33,7 +33,8 @@ enum Measure {
 
 /// The two measures that a scenario is about.
 fn topic(run: &Run<'_>) -> [Measure; 2] {
-    let (scenario, settings) = (run.world.scenario(), settings(run));
+    let scenario = run.world.scenario();
+    let settings = settings(run);
     let is_passing_slowdown =
         |action: &FaultInjection| action.fault.name == names::WEAKEN && action.until.is_some();
     if scenario.settings.name(demo::SETTING).is_some() {
@@ -89,9 +90,12 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Figure)
         let asked = Figure::new(t!("requests"), traffic.asked.to_string());
         return vec![(Measure::Offered, asked)];
     }
-    let rate = |rate| match run.now().0 < FIRST_RATE.0 && !ended {
-        true => Text::from("–"),
-        false => per_second(rate).into(),
+    let rate = |rate| {
+        if run.now().0 < FIRST_RATE.0 && !ended {
+            Text::from("–")
+        } else {
+            per_second(rate).into()
+        }
     };
     // The label says when retries are included, because the throughput chart counts each request
     // only once.
@@ -122,9 +126,10 @@ fn rates(run: &Run<'_>, traffic: &Traffic, ended: bool) -> Vec<(Measure, Figure)
 
 /// The mean and the tail of the latency.
 fn latencies(run: &Run<'_>, clients: &[NodeId], ended: bool) -> [(Measure, Figure); 2] {
-    let all = match ended {
-        true => response_times(run.world).map(|span| span.0).collect(),
-        false => recent_latencies(run, clients),
+    let all = if ended {
+        response_times(run.world).map(|span| span.0).collect()
+    } else {
+        recent_latencies(run, clients)
     };
     let mean = all.iter().sum::<u64>().checked_div(all.len() as u64);
     let sorted = Vec::from_iter(few_ascending(all.into_iter()).into_iter().map(Span));
