@@ -159,9 +159,10 @@ impl Client {
             Input::Timer(Timer::Deadline) => {
                 let now = self.deadlines.fired(now);
                 while let Some((number, hint_deadline)) = self.deadlines.due(now) {
-                    match hint_deadline {
-                        true => self.use_fallbacks(number, now, out),
-                        false => self.time_out(number, out),
+                    if hint_deadline {
+                        self.use_fallbacks(number, now, out)
+                    } else {
+                        self.time_out(number, out)
                     }
                 }
             }
@@ -317,9 +318,10 @@ impl Client {
             (settings.r..settings.replicas).contains(&(count as u16)),
             [op = &op, count, all = settings.replicas]
         );
-        let quorum = match waits_for_all {
-            true => settings.replicas,
-            false => settings.r,
+        let quorum = if waits_for_all {
+            settings.replicas
+        } else {
+            settings.r
         };
         if pending.responses.len() < usize::from(quorum) {
             return;
@@ -329,9 +331,10 @@ impl Client {
         out.because(rules::NEWEST, label(op));
         let newest = self.newest(op, &replies);
         let counter = newest.map_or(0, |stored| stored.version.counter);
-        self.max_counter = match self.context.flawed(flaw::NUMBER_AGAIN) {
-            true => counter,
-            false => self.max_counter.max(counter),
+        self.max_counter = if self.context.flawed(flaw::NUMBER_AGAIN) {
+            counter
+        } else {
+            self.max_counter.max(counter)
         };
         if !op.read {
             let stored = self.next_version(op);
@@ -409,9 +412,10 @@ impl Client {
     /// Handles a write acknowledgement from a replica or its fallback.
     fn on_ack(&mut self, home: NodeId, op: Op, out: &mut Out<Store>) {
         let settings = &self.context.settings;
-        let quorum = match settings.primary {
-            true => 1,
-            false => usize::from(settings.w),
+        let quorum = if settings.primary {
+            1
+        } else {
+            usize::from(settings.w)
         };
         let Some(pending) = self
             .pending
@@ -423,7 +427,8 @@ impl Client {
         if !pending.responses.iter().any(|(node, _)| *node == home) {
             pending.responses.push((home, None));
         }
-        let (count, all) = (pending.responses.len(), usize::from(settings.replicas));
+        let count = pending.responses.len();
+        let all = usize::from(settings.replicas);
         let skips = |rule, matters: bool| {
             skips!(
                 self.context,
@@ -438,7 +443,8 @@ impl Client {
             some => some,
         };
         if pending.responses.len() >= quorum {
-            let (stored, by) = (pending.stored, pending.responses.len() as u32);
+            let stored = pending.stored;
+            let by = pending.responses.len() as u32;
             out.because(rules::ENOUGH, label(op));
             self.complete(op, stored, by, out);
         }
@@ -522,9 +528,10 @@ impl Client {
             })
         };
         let [read, write, earlier] = self.quorums;
-        self.quorums = match op.read {
-            true => [quorum(pending.read_from), write, earlier],
-            false => [read, quorum(members(&pending.responses)), write],
+        self.quorums = if op.read {
+            [quorum(pending.read_from), write, earlier]
+        } else {
+            [read, quorum(members(&pending.responses)), write]
         };
         self.last = Some((pending, Outcome::Done(stored)));
         let result = match (op.read, stored) {

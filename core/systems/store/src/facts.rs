@@ -10,7 +10,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
     let lacks = |node| fact(node, t!("does not store it")).or(t!("missing"));
     match violation.property {
         properties::name::KEPT => {
-            let (world, write) = (violation.world, violation.op(0)?);
+            let world = violation.world;
+            let write = violation.op(0)?;
             // Only the replicas of the highest epoch count.
             let replicas = (0..world.scenario().servers()).rev().map(NodeId);
             let current = replicas.max_by_key(|replica| world.summary(*replica).round)?;
@@ -19,7 +20,8 @@ pub(crate) fn of(violation: &Violation<'_>) -> Option<Facts> {
             Some(written.but(lacks(current)))
         }
         properties::name::CONVERGES => {
-            let (write, mut nodes) = (violation.op(0)?, [violation.node(0)?, violation.node(1)?]);
+            let write = violation.op(0)?;
+            let mut nodes = [violation.node(0)?, violation.node(1)?];
             if !stores(violation.world, nodes[0], (write.client, write.number))? {
                 nodes.reverse();
             }

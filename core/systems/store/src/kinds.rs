@@ -68,16 +68,15 @@ declare!(
     .with_article("an ack")
     .purpose(|scenario| {
         let settings = spec::settings(&scenario.settings, &scenario.membership);
-        match settings.primary {
-            true => {
-                t!("The primary has ordered the write, and replicates it to the backups.").into()
-            }
-            false => t!(
+        if settings.primary {
+            t!("The primary has ordered the write, and replicates it to the backups.").into()
+        } else {
+            t!(
                 "A write succeeds once a write quorum stores it: {w} of {all} replicas. If R + W > \
                  N, every read quorum includes one of them.",
                 w = settings.w,
                 all = settings.replicas
-            ),
+            )
         }
     });
 

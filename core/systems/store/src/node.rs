@@ -63,9 +63,10 @@ impl Protocol for Store {
     }
 
     fn new(context: NodeContext) -> Self {
-        match context.serves() {
-            true => Self::Replica(Rc::new(Replica::new(context))),
-            false => Self::Client(Rc::new(Client::new(context))),
+        if context.serves() {
+            Self::Replica(Rc::new(Replica::new(context)))
+        } else {
+            Self::Client(Rc::new(Client::new(context)))
         }
     }
 

@@ -62,7 +62,8 @@ pub(crate) fn precede_writes(log: &EventLog, replies: &[&Event]) -> bool {
 
 /// The last replica to which a message is in flight, of those that the script leaves alone.
 fn asked_replica(world: &dyn World) -> Option<NodeId> {
-    let (scenario, mut last) = (world.scenario(), None);
+    let scenario = world.scenario();
+    let mut last = None;
     world.in_flight(&mut |it| {
         let to = it.transit.to;
         if to.0 < scenario.servers() && !is_named(scenario, to) {

@@ -185,9 +185,10 @@ impl Replica {
         let epoch = self.replication.epoch;
         for node in self.peers() {
             let backup = &mut self.replication.backups[node.index()];
-            backup.unacked_heartbeats = match backup.acked < backup.sent {
-                true => backup.unacked_heartbeats + 1,
-                false => 0,
+            backup.unacked_heartbeats = if backup.acked < backup.sent {
+                backup.unacked_heartbeats + 1
+            } else {
+                0
             };
             if backup.unacked_heartbeats > RETRANSMIT_HEARTBEATS {
                 backup.sent = backup.acked;
@@ -231,7 +232,8 @@ impl Replica {
 
     /// Sends each backup the writes that it has not been sent.
     fn replicate(&mut self, out: &mut Out<Store>) {
-        let (epoch, upto) = (self.replication.epoch, self.replication.position.1);
+        let epoch = self.replication.epoch;
+        let upto = self.replication.position.1;
         // Most backups need the same updates, so share them.
         let mut last: Option<(u32, Updates)> = None;
         for node in self.peers() {
@@ -295,7 +297,7 @@ impl Replica {
                 upto,
                 updates,
             } if self.accept_primary(from, *epoch, out) => {
-                self.append((*sequence, *upto), updates, out);
+                self.append(*sequence, *upto, updates, out);
             }
             Msg::Heartbeat { epoch }
                 if self.accept_primary(from, *epoch, out) && !self.has_data_of(*epoch) =>
@@ -305,7 +307,8 @@ impl Replica {
             Msg::Appended { epoch, upto } => self.on_replication_ack(from, *epoch, *upto, out),
             Msg::TakeOver { epoch } if *epoch > self.replication.epoch => {
                 self.observe_epoch(*epoch, from, out);
-                let (position, table) = (self.replication.position, Rc::clone(&self.disk.table));
+                let position = self.replication.position;
+                let table = Rc::clone(&self.disk.table);
                 let epoch = *epoch;
                 out.send(
                     from,
@@ -365,7 +368,7 @@ impl Replica {
     }
 
     /// Applies replicated writes, unless that would leave a gap.
-    fn append(&mut self, (from, upto): (u32, u32), updates: &Updates, out: &mut Out<Store>) {
+    fn append(&mut self, from: u32, upto: u32, updates: &Updates, out: &mut Out<Store>) {
         let epoch = self.replication.epoch;
         if !self.has_data_of(epoch) {
             if from > 0 {
@@ -458,7 +461,8 @@ impl Replica {
 
     /// Sends the whole table, even an empty one, to a backup that is new in this epoch.
     fn send_full_state(&mut self, to: NodeId, out: &mut Out<Store>) {
-        let (epoch, upto) = (self.replication.epoch, self.replication.position.1);
+        let epoch = self.replication.epoch;
+        let upto = self.replication.position.1;
         self.replication.backups[to.index()].sent = upto;
         let updates = self.updates_since(0);
         let from = 0;

@@ -157,7 +157,9 @@ impl Replica {
                     .versions()
                     .first()
                     .map(|(_, sibling)| sibling.clock.clone());
-                let (home, op, stored) = (*home, *op, *stored);
+                let home = *home;
+                let op = *op;
+                let stored = *stored;
                 self.store_hint(
                     from,
                     Hint {

@@ -49,9 +49,10 @@ pub(super) const STAGING: Staging<Store> = Staging {
 pub(crate) fn focus(world: &dyn World) -> Focus {
     let has_read =
         |node: &Store| matches!(node, Store::Client(client) if client.quorums[0].is_some());
-    match Run::of(world).is_some_and(|run| run.nodes.iter().any(has_read)) {
-        true => Focus::Property(properties::FRESH.name),
-        false => Focus::Gravest,
+    if Run::of(world).is_some_and(|run| run.nodes.iter().any(has_read)) {
+        Focus::Property(properties::FRESH.name)
+    } else {
+        Focus::Gravest
     }
 }
 
@@ -80,7 +81,8 @@ pub(crate) fn scenario_opening(scenario: &Scenario) -> Option<Opening> {
 const SEPARATE_CLIENTS: u16 = 4;
 
 fn arrangement(run: &Run<'_>) -> Arrangement {
-    let (membership, settings) = (run.membership(), settings(run));
+    let membership = run.membership();
+    let settings = settings(run);
     let clients = membership.servers()..membership.total();
     let clients = match membership.clients() {
         ..SEPARATE_CLIENTS => Group::each(clients, 180),
@@ -102,7 +104,8 @@ fn arrangement(run: &Run<'_>) -> Arrangement {
 }
 
 fn headline(run: &Run<'_>) -> Headline {
-    let (settings, recent) = (settings(run), Recent::for_headline(run));
+    let settings = settings(run);
+    let recent = Recent::for_headline(run);
     let count = |count: usize| Text::from(count.to_string()).bad_if(count > 0).observed();
     let mut figures = Vec::new();
     if settings.primary {
@@ -111,9 +114,10 @@ fn headline(run: &Run<'_>) -> Headline {
         let label = lost_label(run, lost.unwrap_or(0), recent.complete);
         figures.push(Figure::new(label, lost.map_or_else(|| "–".into(), count)));
     }
-    let label = match recent.complete {
-        true => t!("stale reads"),
-        false => t!("recent stale reads"),
+    let label = if recent.complete {
+        t!("stale reads")
+    } else {
+        t!("recent stale reads")
     };
     let stale = recent.stale_reads().len();
     let place = match figures.get(1) {

@@ -120,12 +120,11 @@ impl Protocol for Node {
     }
 
     fn new(context: NodeContext<Settings>) -> Self {
-        match context.serves() {
-            true => Self::Validator(Rc::new(Validator::new(context))),
-            false => {
-                let client = Client::new(&context, context.settings.client_timeout);
-                Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
-            }
+        if context.serves() {
+            Self::Validator(Rc::new(Validator::new(context)))
+        } else {
+            let client = Client::new(&context, context.settings.client_timeout);
+            Self::Client(Rc::new(Identities::new(context.concurrency(), client)))
         }
     }
 

@@ -52,7 +52,8 @@ pub(crate) fn summary(validator: &Validator) -> NodeSummary {
 
 /// The full state shown in the inspector.
 pub(crate) fn details(validator: &Validator) -> NodeDetails {
-    let (quorum, n) = (validator.quorum(), validator.context.quorums.n);
+    let quorum = validator.quorum();
+    let n = validator.context.quorums.n;
     let round = |polka: &Option<Polka>| {
         polka
             .as_ref()

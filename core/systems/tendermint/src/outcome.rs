@@ -93,10 +93,8 @@ fn awaited(world: &dyn World) -> Option<String> {
     let is_split = locks
         .next()
         .is_some_and(|first| locks.any(|lock| lock != first));
-    let (status, step) = (
-        world.node_status(foremost.proposer()),
-        foremost.context.settings.timeout_step,
-    );
+    let status = world.node_status(foremost.proposer());
+    let step = foremost.context.settings.timeout_step;
     let template = if is_split {
         "The validators are locked on different values, and up to round {round} no proposal has \
             united a quorum."

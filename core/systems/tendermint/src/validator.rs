@@ -159,7 +159,8 @@ impl Validator {
 
     fn on_proposal(&mut self, signed: &Signed<Proposal>, out: &mut Out<Node>) {
         let proposal = signed.body();
-        let (height, round) = (proposal.height, proposal.round);
+        let height = proposal.height;
+        let round = proposal.round;
         if !self.is_in_turn(signed) {
             return out.because(rules::OUT_OF_TURN, proposal.label());
         }

@@ -13,24 +13,21 @@ impl Client {
             version: Version::default(),
             write: (op.client, op.number),
         };
-        match op.read {
-            true => {
-                out.because(rules::ASK, label(op));
-                out.send(to, Msg::Read { op }.into());
-            }
-            false => {
-                let sequence = self.dedup.next(to);
-                out.because(rules::WRITE, label(op));
-                out.send(
-                    to,
-                    Msg::Write {
-                        op,
-                        stored,
-                        sequence,
-                    }
-                    .into(),
-                );
-            }
+        if op.read {
+            out.because(rules::ASK, label(op));
+            out.send(to, Msg::Read { op }.into());
+        } else {
+            let sequence = self.dedup.next(to);
+            out.because(rules::WRITE, label(op));
+            out.send(
+                to,
+                Msg::Write {
+                    op,
+                    stored,
+                    sequence,
+                }
+                .into(),
+            );
         }
         if let Some(pending) = self.pending.get_mut(op.number) {
             pending.targets = Rc::new([to]);

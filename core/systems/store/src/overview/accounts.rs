@@ -107,7 +107,8 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
         .script
         .iter()
         .filter(|action| !action.is_in_baseline());
-    let (crash, restart) = (faults.next()?, faults.next()?);
+    let crash = faults.next()?;
+    let restart = faults.next()?;
     let mut reads = issued_requests(world).filter(|request| request.op.read);
     let read = reads.next()?;
     let writes = issued_requests(world).filter(|request| !request.op.read);
@@ -134,13 +135,14 @@ fn read_after_restart(world: &dyn World) -> Option<Step> {
     let mut properties = world.properties().iter();
     let fresh = properties
         .find(|status| status.promise.name == properties::FRESH.name && status.checked)?;
-    let template = match fresh.holds() {
-        true => text!(
+    let template = if fresh.holds() {
+        text!(
             "{Node} was down during the last write. A read from {who} returns the latest value, {value}."
-        ),
-        false => text!(
+        )
+    } else {
+        text!(
             "{Node} was down during the last write. A read from {who} returns a stale value, {value}."
-        ),
+        )
     };
     let mut point = Step::naming(at, say(template, &fields));
     point.nodes.push(read.op.client);

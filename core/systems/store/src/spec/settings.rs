@@ -398,18 +398,17 @@ pub(super) fn check(args: &Args, membership: &Membership) -> Result<(), Validati
         let default = parameter.and_then(|parameter| parameter.default(args));
         args.0.get(**name).is_some() && args.0.get(**name) != default.as_ref()
     };
-    let (unused, mode) = match settings.primary {
-        true => (QUORUM_ONLY, "quorum"),
-        false => (PRIMARY_ONLY, "primary"),
+    let (unused, mode) = if settings.primary {
+        (QUORUM_ONLY, "quorum")
+    } else {
+        (PRIMARY_ONLY, "primary")
     };
     if let Some(name) = unused.iter().find(is_set) {
         let message = t!("applies only to mode {mode}", mode = format!("{mode:?}"));
         return Err(ValidationError::new(name, message));
     }
-    let (replicas, nodes) = (
-        i64::from(settings.replicas),
-        i64::from(membership.servers()),
-    );
+    let replicas = i64::from(settings.replicas);
+    let nodes = i64::from(membership.servers());
     let fallbacks = args.number(SLOPPY.name).unwrap_or(0);
     if fallbacks >= nodes {
         let message = t!(

@@ -19,11 +19,9 @@ pub(super) fn card(run: &Run<'_>, node: NodeId, client: &Client) -> Card {
         card.rows = vec![Row::value(""), Row::Cells(Cells::default())];
         return card;
     };
-    let (op, text, mut note) = (
-        pending.op,
-        operation(run, pending, outcome),
-        Text::default(),
-    );
+    let op = pending.op;
+    let text = operation(run, pending, outcome);
+    let mut note = Text::default();
     if op.read
         && matches!(outcome, Some(Outcome::Done(_)))
         && Recent::of(run).stale_reads().contains(&(node, op.number))
@@ -77,7 +75,8 @@ fn progress(run: &Run<'_>, settings: &Settings, pending: &Pending) -> (usize, Te
         };
         return (1, Text::from(text).or(primary));
     }
-    let (r, w) = (settings.r, settings.w);
+    let r = settings.r;
+    let w = settings.w;
     let (needed, text) = match pending.stored {
         Some(_) => (w, t!("{held} of {w} acks", held = received, w)),
         None => (r, t!("{held} of {r} replies", held = received, r)),
@@ -145,7 +144,8 @@ fn quorum(run: &Run<'_>, pending: &Pending) -> Row {
 
 /// How many reads and writes are in progress, and how many operations have completed.
 pub(super) fn shared_card(run: &Run<'_>, nodes: &[NodeId]) -> Card {
-    let (mut reads, mut writes) = (0, 0);
+    let mut reads = 0;
+    let mut writes = 0;
     for node in nodes {
         if let Store::Client(client) = run.node(*node) {
             let reading = client

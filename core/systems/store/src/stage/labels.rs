@@ -42,12 +42,13 @@ fn uncoloured(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel
             stored: Some(stored),
         } => {
             let version = version(run, *stored);
-            match op.read {
-                true => with_short(
+            if op.read {
+                with_short(
                     format!("{} ({version})", entry(run, op.key, *stored)),
                     version,
-                ),
-                false => MessageLabel::new(version),
+                )
+            } else {
+                MessageLabel::new(version)
             }
         }
         Msg::Write { op, stored, .. } => {
@@ -60,7 +61,8 @@ fn uncoloured(run: &Run<'_>, transit: &Transit, packet: &Packet) -> MessageLabel
             with_short(text, entry)
         }
         Msg::Hint { op, stored, home } => {
-            let (entry, home) = (entry(run, op.key, *stored), run.membership().short(*home));
+            let entry = entry(run, op.key, *stored);
+            let home = run.membership().short(*home);
             with_short(t!("{entry} for {home}", entry, home), entry)
         }
         Msg::Repair { updates } | Msg::Append { updates, .. } if !updates.is_empty() => {

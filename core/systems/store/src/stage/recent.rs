@@ -37,7 +37,8 @@ impl Recent {
     fn within(run: &Run<'_>, window: usize) -> Self {
         let membership = run.membership();
         let per_client = (window / usize::from(membership.clients().max(1))).max(2);
-        let (mut history, mut complete) = (Vec::new(), true);
+        let mut history = Vec::new();
+        let mut complete = true;
         for client in (membership.servers()..membership.total()).map(NodeId) {
             let record = issued(run, client);
             let first = record.len().saturating_sub(per_client);
@@ -51,7 +52,8 @@ impl Recent {
         }
         let mut earlier: Vec<Operation> = Vec::new();
         for read in history.iter().filter(|op| !op.writes && !complete) {
-            let (client, number) = (NodeId((read.value >> 32) as u16), read.value as u32);
+            let client = NodeId((read.value >> 32) as u16);
+            let number = read.value as u32;
             let in_window = number as usize + per_client > issued(run, client).len();
             if !in_window && !earlier.iter().any(|write| write.value == read.value) {
                 earlier.extend(write(run, (client, number)));

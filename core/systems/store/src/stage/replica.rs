@@ -136,7 +136,8 @@ fn one_key(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
 
 /// The display cell of one key, such as `x=7`, with the version as its heading.
 pub(super) fn key_cell(run: &Run<'_>, replica: &Replica, key: u32) -> Cell {
-    let (stored, name) = (replica.get(key), key_name(key));
+    let stored = replica.get(key);
+    let name = key_name(key);
     let text = match stored {
         Some(stored) => format!("{name}={}", value(run, stored)),
         None => format!("{name}={}", empty(run)),
@@ -195,10 +196,8 @@ fn many_keys(run: &Run<'_>, replica: &Replica) -> Vec<Row> {
 fn hints(run: &Run<'_>, replica: &Replica) -> Row {
     let more = replica.hints.len().saturating_sub(MAX_SHOWN);
     let cells = replica.hints[more..].iter().map(|hint| {
-        let (home, entry) = (
-            run.membership().short(hint.home),
-            entry(run, hint.op.key, hint.stored),
-        );
+        let home = run.membership().short(hint.home);
+        let entry = entry(run, hint.op.key, hint.stored);
         let hue = hue(run, hint.stored);
         let description = t!("{entry} for {home}", entry, home);
         Cell {

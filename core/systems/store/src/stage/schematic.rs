@@ -28,7 +28,8 @@ pub(crate) fn build(world: &dyn World, _: &[InFlight]) -> Option<Quorums> {
             .map(NodeId)
             .collect()
     };
-    let (mut picture, mut latest) = (Quorums::default(), last(run, |_| true));
+    let mut picture = Quorums::default();
+    let mut latest = last(run, |_| true);
     let key = latest.map_or(0, |(request, _)| request.op.key);
     if let Some((read, quorum)) = latest.filter(|(request, _)| request.op.read) {
         (picture.read, picture.reader) = (members(quorum), read.op.client);

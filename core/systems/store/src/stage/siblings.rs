@@ -72,7 +72,8 @@ pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
             Row::Value(Text::from(text).or(short), flag)
         }
         _ => {
-            let (count, conflicts) = (table.len(), conflicting.len());
+            let count = table.len();
+            let conflicts = conflicting.len();
             let text = t!(
                 "{count:# key|# keys}, {conflicts} with siblings",
                 count,
@@ -87,7 +88,8 @@ pub(super) fn rows(run: &Run<'_>, replica: &Replica, keys: u32) -> Vec<Row> {
 
 fn cell(run: &Run<'_>, key: u32, version: &Sibling) -> Cell {
     let stored = version.stored;
-    let (entry, clock) = (entry(run, key, stored), clock(run, &version.clock));
+    let entry = entry(run, key, stored);
+    let clock = clock(run, &version.clock);
     let description = format!("{entry}, {}", clock.full);
     let text = entry.replace(' ', "");
     Cell {

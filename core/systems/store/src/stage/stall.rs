@@ -21,11 +21,13 @@ pub(super) fn alert(run: &Run<'_>) -> Option<Text> {
         Store::Client(client) if is_up(run, node) => Some((node, demand(run, node, client)?)),
         _ => None,
     });
-    let (mut alert, mut all) = (None, true);
+    let mut alert = None;
+    let mut all = true;
     for (node, demand) in active.take(MAX_EXAMINED) {
-        let cause = match settings(run).primary {
-            true => primary_stall(run, node, demand),
-            false => quorum_stall(run, node, demand),
+        let cause = if settings(run).primary {
+            primary_stall(run, node, demand)
+        } else {
+            quorum_stall(run, node, demand)
         };
         all &= cause.is_some();
         alert = alert.or(cause.map(|cause| (node, cause)));
@@ -84,7 +86,8 @@ fn demand(run: &Run<'_>, node: NodeId, client: &Client) -> Option<Demand> {
 
 /// Whether a request from one node gets a response from another.
 fn reaches(run: &Run<'_>, from: NodeId, to: NodeId) -> bool {
-    let (world, status) = (run.world, run.world.node_status(to));
+    let world = run.world;
+    let status = run.world.node_status(to);
     let cut = world.is_link_down(from, to) || world.is_link_down(to, from);
     status.up && !world.is_paused(to) && (from == to || !(status.silent || cut))
 }
@@ -119,20 +122,20 @@ fn no_quorum(stalled: Stalled, reachable: u16, needed: u16) -> Cause {
 }
 
 fn quorum_stall(run: &Run<'_>, client: NodeId, demand: Demand) -> Option<Cause> {
-    let (settings, count) = (settings(run), reachable_replicas(run, client));
+    let settings = settings(run);
+    let count = reachable_replicas(run, client);
     let mut fallbacks = (settings.replicas..run.membership().servers()).map(NodeId);
-    let to_store = match fallbacks.any(|node| reaches(run, client, node)) {
-        true => 0,
-        false => settings.w,
+    let to_store = if fallbacks.any(|node| reaches(run, client, node)) {
+        0
+    } else {
+        settings.w
     };
     let to_read = settings
         .r
         .max(if settings.write_back { to_store } else { 0 });
     let to_write = to_store.max(settings.quorums(false).0);
-    let (reads, writes) = (
-        demand.reads && count < to_read,
-        demand.writes && count < to_write,
-    );
+    let reads = demand.reads && count < to_read;
+    let writes = demand.writes && count < to_write;
     let (stalled, needed) = match (reads, writes) {
         (true, true) => (Stalled::Both, to_read.min(to_write)),
         (true, false) => (Stalled::Reads, to_read),

@@ -21,7 +21,8 @@ pub(super) fn state(run: &Run<'_>, node: NodeId) -> Value {
 /// A stored value as JSON, with the operation that wrote it and its counter, timestamp or vector
 /// clock.
 fn version(run: &Run<'_>, stored: Stored, clock: Option<&Clock>) -> Value {
-    let (writer, write) = (stored.write.0, stored.op(0).to_string());
+    let writer = stored.write.0;
+    let write = stored.op(0).to_string();
     let mut fields =
         object!({ "value": Value::from(value(run, stored)), "write": write, "writer": writer });
     let counter = stored.version.counter;
@@ -56,7 +57,8 @@ fn replica_state(run: &Run<'_>, replica: &Replica) -> Value {
     };
     let keys: Vec<Value> = replica.disk.table.iter().map(key).collect();
     let hints: Vec<Value> = replica.hints.iter().map(hint).collect();
-    let (replication, has_primary) = (&replica.replication, settings(run).primary);
+    let replication = &replica.replication;
+    let has_primary = settings(run).primary;
     let role = match has_primary {
         true if replica.is_primary() => "primary",
         true if replication.primary == replica.context.id() => "candidate",
@@ -84,7 +86,8 @@ fn client_state(run: &Run<'_>, client: &Client) -> Value {
                 .map(|one| value(run, one.stored).into())
                 .collect(),
         };
-        let (op, completed) = (pending.op, *outcome != Outcome::TimedOut);
+        let op = pending.op;
+        let completed = *outcome != Outcome::TimedOut;
         object!({ "op": op.to_string(), "read": op.read, "key": op.key, "completed": completed, "values": values })
     };
     let counters = client.counters;

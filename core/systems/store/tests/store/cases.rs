@@ -270,7 +270,8 @@ fn siblings_spread_by_anti_entropy_read_repair_and_hinted_handoff() {
         settings["stamp"] = "vector".into();
         let cut =
             |from: u16, to: u16| json!({ "do": "cut", "from": from, "to": to, "until_ms": 200 });
-        let (one, other) = (nodes, nodes + 1);
+        let one = nodes;
+        let other = nodes + 1;
         let script = [
             cut(one, 2),
             cut(other, 0),

@@ -76,7 +76,8 @@ fn a_client_shows_its_operation_and_its_quorum() {
             for node in (3..6).filter(|node| world.request_count(NodeId(*node)) > 0) {
                 let request = world.event_log().requests[usize::from(node)]
                     [world.request_count(NodeId(node)) - 1];
-                let (names, text) = (Operations::of(world), card_text(world, node));
+                let names = Operations::of(world);
+                let text = card_text(world, node);
                 assert!(text.contains(&names.name(request.op)), "{text}");
                 let cells = cells(world, node, 1).cells;
                 let held = cells.iter().filter(|cell| cell.fill == Fill::Solid).count();

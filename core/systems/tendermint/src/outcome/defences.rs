@@ -90,7 +90,8 @@ pub(super) async fn explain(world: &dyn World) -> Option<Reason> {
         let reason = by_locks(world, fact, fields(world).nodes("who", &amnesic));
         return Some(reason.about_traitors(amnesic));
     }
-    let (scenario, now) = (world.scenario(), world.now());
+    let scenario = world.scenario();
+    let now = world.now();
     let mut traitors = scenario.byzantine_by(now);
     let has_liar = traitors.any(|node| scenario.behaviour_of(node, now) != Some(SILENT.name));
     if !has_liar && highest_round(world)? == 0 {

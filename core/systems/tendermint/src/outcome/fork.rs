@@ -48,10 +48,8 @@ pub(super) async fn explain(
         .rfind(|decision| digest(decision) != digest(second))?;
     let kind = KINDS[usize::from(first.1.kind.index().min(second.1.kind.index()))].title;
     let mut both = [first, second].map(|it| {
-        let ((rank, name), voters) = (
-            named(past.as_ref(), digest(it)),
-            it.1.voters.iter().collect(),
-        );
+        let (rank, name) = named(past.as_ref(), digest(it));
+        let voters = it.1.voters.iter().collect();
         (it.0, Side { rank, name, voters })
     });
     if both[1].1.rank < both[0].1.rank {

@@ -52,9 +52,12 @@ pub(crate) fn highest_round(world: &dyn World) -> Option<u32> {
 
 pub(crate) const CLOSED_FORMS: &[ClosedForm] = &[
     ClosedForm::new(MESSAGES_PER_ANSWER.name, messages).written(|_| "2n² + n − 1"),
-    ClosedForm::new(LATENCY_MEAN.name, latency).written(|it| match it.script.is_empty() {
-        true => "5d",
-        false => "5d + Σ (P + W + 2rS + 2d)",
+    ClosedForm::new(LATENCY_MEAN.name, latency).written(|it| {
+        if it.script.is_empty() {
+            "5d"
+        } else {
+            "5d + Σ (P + W + 2rS + 2d)"
+        }
     }),
 ];
 
@@ -74,7 +77,8 @@ fn messages(scenario: &Scenario) -> Option<f64> {
 fn latency(scenario: &Scenario) -> Option<f64> {
     /// Sweeps evaluate this for every point.
     const MAX_REQUESTS: u64 = 100_000;
-    let (own, sizes) = (settings::read(&scenario.settings), scenario.votes());
+    let own = settings::read(&scenario.settings);
+    let sizes = scenario.votes();
     let Latency::Constant(delay) = scenario.latency else {
         return None;
     };

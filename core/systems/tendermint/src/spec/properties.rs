@@ -68,7 +68,8 @@ fn progress(assumptions: &FaultAssumptions) -> Guarantee {
 /// rounds of each height that a request may have to wait for.
 pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
     let settings = settings::read(&scenario.settings);
-    let (gossip, latency) = (settings.gossip?, &scenario.latency);
+    let gossip = settings.gossip?;
+    let latency = &scenario.latency;
     if scenario
         .script
         .iter()
@@ -91,7 +92,8 @@ pub(super) fn answers_within(scenario: &Scenario) -> Option<Span> {
         (timeouts + settings.timeout_step.times(3).times(rounds) + spread.times(4)).times(rounds)
     };
     // A lock that only its holder knows blocks every round until that validator proposes.
-    let (n, f) = (u64::from(scenario.servers()), u64::from(scenario.votes().f));
+    let n = u64::from(scenario.servers());
+    let f = u64::from(scenario.votes().f);
     let contested = height(hasty + n + f + 2);
     let later = if hasty > 0 || has_traitor {
         contested

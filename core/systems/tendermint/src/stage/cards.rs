@@ -18,14 +18,13 @@ pub(super) fn card(run: &Run<'_>, node: NodeId) -> Card {
     let Some(validator) = run.node(node).validator() else {
         return client_card(run.world, node);
     };
-    let (up, slot, round) = (
-        run.world.node_status(node).up,
-        validator.height,
-        validator.round,
-    );
-    let tone = match validator.is_proposer() {
-        true => Tone::Good,
-        false => Tone::Plain,
+    let up = run.world.node_status(node).up;
+    let slot = validator.height;
+    let round = validator.round;
+    let tone = if validator.is_proposer() {
+        Tone::Good
+    } else {
+        Tone::Plain
     };
     let tag = Text::from(t!("height {slot}, round {round}", slot, round));
     let brief = match round {
@@ -121,10 +120,8 @@ pub(super) fn values(run: &Run<'_>, validator: &Validator, count: usize) -> Row 
 }
 
 fn cell(run: &Run<'_>, height: u64, value: &Value, fill: Fill, status: &str) -> Cell {
-    let (name, hue) = (
-        batch_name(run.world, &value.batch),
-        batch_hue(run.world, &value.batch),
-    );
+    let name = batch_name(run.world, &value.batch);
+    let hue = batch_hue(run.world, &value.batch);
     let requests = Operations::of(run.world).resolve(&value.name());
     let text = Text::from(format!("{height}: {name}")).or(name);
     Cell {
@@ -147,10 +144,8 @@ fn conflict(run: &Run<'_>, node: NodeId, own: &Proposal) -> Option<String> {
             .value;
         let id = other.context.id();
         (value.digest != own.value.digest && is_correct(id) && is_correct(node)).then(|| {
-            let (name, request) = (
-                run.membership().short(id),
-                batch_name(run.world, &value.batch),
-            );
+            let name = run.membership().short(id);
+            let request = batch_name(run.world, &value.batch);
             t!("{name} executed {request} here", name, request)
         })
     })

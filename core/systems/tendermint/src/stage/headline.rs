@@ -13,7 +13,8 @@ pub(super) fn headline(run: &Run<'_>) -> Headline {
     let Some(shown) = typical(run) else {
         return run.world.default_headline();
     };
-    let (needed, all) = (shown.quorum(), shown.context.quorums.n);
+    let needed = shown.quorum();
+    let all = shown.context.quorums.n;
     let tone = if shown.round > 0 {
         Tone::Warn
     } else {
@@ -53,7 +54,8 @@ fn typical<'a>(run: &Run<'a>) -> Option<&'a Validator> {
 
 /// The cause of a stall in this validator's round.
 fn stall(run: &Run<'_>, validator: &Validator) -> Option<Text> {
-    let (world, membership) = (run.world, run.membership());
+    let world = run.world;
+    let membership = run.membership();
     let members = Vec::from_iter((0..membership.servers()).map(NodeId));
     let needed = validator.quorum() as usize;
     if let Some(alert) = no_quorum(world, needed) {

@@ -22,8 +22,10 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
         .filter_map(|candidate| nodes.get(candidate.index())?.validator());
     let refuses = |validator: &&Validator| last_refusal(Height::shown(validator).log).is_some();
     let validator = all.clone().find(refuses).or_else(|| all.next())?;
-    let (mut table, id) = (VoteTable::default(), validator.context.id());
-    let (membership, reader) = (&world.scenario().membership, Reader { world, validator });
+    let mut table = VoteTable::default();
+    let id = validator.context.id();
+    let membership = &world.scenario().membership;
+    let reader = Reader { world, validator };
     table.title = Text::from(t!("Votes held by {node}", node = membership.name(id)))
         .or(t!("Votes held by {node}", node = membership.short(id)));
     (table.node, table.quorum) = (id, validator.quorum());
@@ -32,7 +34,8 @@ pub(crate) fn vote_table(world: &dyn World, candidates: &[NodeId]) -> Option<Vot
         node = membership.name(id)
     )];
     if let Some(Polka { value, round }) = &validator.locked {
-        let (named, value) = (named(world, value), batch_name(world, &value.batch));
+        let named = named(world, value);
+        let value = batch_name(world, &value.batch);
         let words = Text::from(t!("locked on {value} since round {round}", value, round));
         table.lock = Some((named, words.or(t!("{value}, round {round}", value, round))));
         (table.description).push(t!(
@@ -120,7 +123,8 @@ fn last_refusal(log: &Rounds) -> Option<u32> {
 /// The rounds of the table, and whether each is pinned: the latest, and the one that explains it.
 /// A height with one round has its neighbour beside it.
 fn rounds(validator: &Validator) -> Vec<(Height<'_>, u32, bool)> {
-    let (shown, lock) = (Height::shown(validator), validator.locked.as_ref());
+    let shown = Height::shown(validator);
+    let lock = validator.locked.as_ref();
     let cause = lock.map(|lock| lock.round).filter(|it| *it < shown.round);
     let cause = cause.or_else(|| last_refusal(shown.log).filter(|it| *it < shown.round));
     let first = (shown.round + 1).saturating_sub(VoteTable::ROUNDS as u32 - 1);
@@ -151,11 +155,11 @@ impl Reader<'_> {
     }
 
     fn round(&self, height: Height<'_>, round: u32) -> VoteRound {
-        let (mut shown, slot, empty) = (VoteRound::default(), height.number, Round::default());
-        let (held, node) = (
-            height.log.get(round).unwrap_or(&empty),
-            self.proposer(slot, round),
-        );
+        let mut shown = VoteRound::default();
+        let slot = height.number;
+        let empty = Round::default();
+        let held = height.log.get(round).unwrap_or(&empty);
+        let node = self.proposer(slot, round);
         shown.title = Text::from(t!("height {slot}, round {round}", slot, round)).or(t!(
             "h{slot}, round {round}",
             slot,
@@ -167,13 +171,15 @@ impl Reader<'_> {
             .map(|proposal| named(self.world, &proposal.value))
             .collect();
         for kind in [VoteKind::Prevote, VoteKind::Precommit] {
-            shown.tallies.push(self.tally(height, (round, held), kind));
+            shown.tallies.push(self.tally(height, round, held, kind));
         }
         shown
     }
 
-    fn tally(&self, height: Height<'_>, (number, round): (u32, &Round), kind: VoteKind) -> Tally {
-        let (mut tally, votes, validator) = (Tally::default(), round.votes(kind), self.validator);
+    fn tally(&self, height: Height<'_>, number: u32, round: &Round, kind: VoteKind) -> Tally {
+        let mut tally = Tally::default();
+        let votes = round.votes(kind);
+        let validator = self.validator;
         for (digest, voters) in votes.iter() {
             let value = (digest != NIL).then(|| self.value(height.log, number, digest));
             let voters = Vec::from_iter(voters.iter());
@@ -182,7 +188,9 @@ impl Reader<'_> {
                 .partition_point(|vote| vote.1.len() >= voters.len());
             tally.votes.insert(place, (value, voters));
         }
-        let (held, nil, needed) = (votes.best(), votes.count(NIL), validator.quorum());
+        let held = votes.best();
+        let nil = votes.count(NIL);
+        let needed = validator.quorum();
         let is_current = height.number == validator.height;
         let is_prevote = kind == VoteKind::Prevote;
         tally.title = match kind {
@@ -218,14 +226,14 @@ impl Reader<'_> {
 
     /// What the validator did last, and why.
     fn note(&self) -> Text {
-        let (validator, world) = (self.validator, self.world);
-        let (round, lock) = (validator.current(), validator.locked.as_ref());
+        let validator = self.validator;
+        let world = self.world;
+        let round = validator.current();
+        let lock = validator.locked.as_ref();
         let name = |value: &Value| batch_name(world, &value.batch);
         let proposal = round.and_then(|round| round.proposals().next());
-        let (node, needed) = (
-            self.proposer(validator.height, validator.round),
-            validator.quorum(),
-        );
+        let node = self.proposer(validator.height, validator.round);
+        let needed = validator.quorum();
         if let Some(lock) = lock.filter(|lock| lock.round == validator.round) {
             let value = name(&lock.value);
             return Text::from(t!("On a polka, it locked and precommitted {value}.", value))
@@ -250,10 +258,8 @@ impl Reader<'_> {
                 Text::from(t!("Invalid block: it prevoted nil.")).toned(Tone::Warn)
             }
             (_, Some(WhyNil::Locked(lock))) => {
-                let (value, own) = (
-                    proposal.map_or_else(String::new, |proposal| name(&proposal.value)),
-                    name(&lock.value),
-                );
+                let value = proposal.map_or_else(String::new, |proposal| name(&proposal.value));
+                let own = name(&lock.value);
                 Text::from(t!(
                     "Its lock on {own} forbids {value}, so it prevoted nil.",
                     own,
@@ -280,7 +286,8 @@ impl Reader<'_> {
             return t!("It waits for a request.").into();
         };
         let proposal = decided.proposal.body();
-        let (slot, round) = (proposal.height, proposal.round);
+        let slot = proposal.height;
+        let round = proposal.round;
         let value = batch_name(self.world, &proposal.value.batch);
         Text::from(t!(
             "It decided {value} at height {slot}, in round {round}.",
@@ -293,7 +300,8 @@ impl Reader<'_> {
 
     /// A round in sentences.
     fn describe(&self, shown: &VoteRound, height: Height<'_>, round: u32) -> Vec<String> {
-        let (slot, node) = (height.number, self.proposer(height.number, round));
+        let slot = height.number;
+        let node = self.proposer(height.number, round);
         let proposed = Vec::from_iter(
             shown
                 .proposals

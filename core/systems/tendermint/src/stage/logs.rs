@@ -11,7 +11,9 @@ pub(crate) const LOG_FORMAT: LogFormat = LogFormat {
     // A value keeps its colour through all rounds of a height.
     topic: |it| [it.sequence, 0, u64::from(it.view) << 8 | u64::from(it.kind)],
     heading: |audit, it| {
-        let (kind, slot, round) = (audit.kind(it).title, it.sequence, it.view);
+        let kind = audit.kind(it).title;
+        let slot = it.sequence;
+        let round = it.view;
         t!("{kind}, height {slot}, round {round}", kind, slot, round)
     },
     value: |world, audit, it| {

@@ -30,7 +30,8 @@ pub(crate) const VALUES: Values = Values {
 /// What one of two validators decided at the height of a violation.
 fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDecision> {
     let executed = execution(world.event_log(), witness, index)?;
-    let (slot, request) = (executed.sequence, batch_name(world, &executed.ops));
+    let slot = executed.sequence;
+    let request = batch_name(world, &executed.ops);
     Some(NodeDecision {
         value: executed.digest,
         text: t!("position {slot}: {request}", slot, request),
@@ -42,8 +43,10 @@ fn decision(world: &dyn World, witness: &Witness, index: usize) -> Option<NodeDe
 fn quorum_behind(world: &dyn World, node: NodeId, executed: &Executed) -> Option<Row> {
     let validator = world.node_states::<Node>()?[node.index()].validator()?;
     let decided = validator.decisions.get(executed.sequence as usize - 1)?;
-    let (kind, needed) = (decided.kind.index(), validator.quorum());
-    let (title, held) = (KINDS[usize::from(kind)].title, needed);
+    let kind = decided.kind.index();
+    let needed = validator.quorum();
+    let title = KINDS[usize::from(kind)].title;
+    let held = needed;
     let text = Text::from(t!("{title} {held} of {needed}", title, held, needed));
     (decided.proposal.body().value.digest == executed.digest).then(|| Row::Arc {
         held,

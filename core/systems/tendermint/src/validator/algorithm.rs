@@ -124,14 +124,16 @@ impl Validator {
 
     /// `getValue`: the oldest pending requests, perhaps none.
     pub(super) fn new_value(&mut self) -> Value {
-        let count = match self.strategy.proposes_nothing {
-            true => 0,
-            false => self.pending.len().min(self.context.settings.batch),
+        let count = if self.strategy.proposes_nothing {
+            0
+        } else {
+            self.pending.len().min(self.context.settings.batch)
         };
         let requests = &self.pending[..count];
-        match count > 0 && self.strategy.deviates(Deviation::InvalidBlock) {
-            true => Value::new(altered(requests)),
-            false => Value::new(requests.into()),
+        if count > 0 && self.strategy.deviates(Deviation::InvalidBlock) {
+            Value::new(altered(requests))
+        } else {
+            Value::new(requests.into())
         }
     }
 
@@ -176,8 +178,10 @@ impl Validator {
             out.because(rules::PREVOTE, self.label(digest));
             return self.vote(VoteKind::Prevote, digest, out);
         };
-        let (slot, round) = (self.height, lock.round);
-        let (value, own) = (Fact::Digest(digest), Fact::Digest(lock.value.digest));
+        let slot = self.height;
+        let round = lock.round;
+        let value = Fact::Digest(digest);
+        let own = Fact::Digest(lock.value.digest);
         if let Some(polka) = valid_round.filter(|it| lock.round <= *it)
             && !skips!(
                 self.context,
@@ -198,7 +202,8 @@ impl Validator {
 
     /// The value becomes the valid one, and is locked unless that is too late (lines 36 to 43) [7].
     fn on_polka(&mut self, value: Value, votes: u32, out: &mut Out<Node>) {
-        let (label, round) = (self.label(value.digest), self.round);
+        let label = self.label(value.digest);
+        let round = self.round;
         let polka = Polka { value, round };
         if self.step == Step::Prevote {
             self.locked = Some(polka.clone());
@@ -257,8 +262,10 @@ impl Validator {
     fn flawed_decision_in(&self, round: &Round) -> Option<Decided> {
         let (kind, (proposal, voters)) = if self.context.flawed(flaw::DECIDES_ON_POLKA) {
             let polka = round.backed(VoteKind::Prevote, self.quorum())?;
-            let (digest, slot) = (polka.0.body().value.digest, self.height);
-            let (value, count) = (Fact::Digest(digest), round.precommits.count(digest));
+            let digest = polka.0.body().value.digest;
+            let slot = self.height;
+            let value = Fact::Digest(digest);
+            let count = round.precommits.count(digest);
             skips!(self.context, flaw::DECIDES_ON_POLKA, [value, slot, count])
                 .then_some((VoteKind::Prevote, polka))?
         } else if self.context.flawed(flaw::IGNORES_VALUES) {
@@ -277,7 +284,9 @@ impl Validator {
     /// Executes the decided value, and moves to the next height (lines 50 to 54) [10].
     fn decide(&mut self, decided: Decided, out: &mut Out<Node>) {
         let proposal = decided.proposal.body();
-        let (stage, label, votes) = (DECIDED, proposal.label(), decided.voters.count());
+        let stage = DECIDED;
+        let label = proposal.label();
+        let votes = decided.voters.count();
         debug_assert_eq!(label.sequence, self.height);
         out.because(rules::DECIDE, label);
         out.claim(Claim::Reached {
@@ -362,12 +371,14 @@ impl Validator {
     pub(super) fn on_timeout(&mut self, timer: Timer, out: &mut Out<Node>) {
         match (timer, self.step) {
             (Timer::Propose, Step::Propose) => {
-                let (node, view) = (self.proposer(), self.round);
+                let node = self.proposer();
+                let view = self.round;
                 out.inform(&Suspects { node, view });
                 let round = self.log.entry(self.round);
-                round.why_nil = Some(match round.proposals.is_empty() {
-                    true => WhyNil::Timeout,
-                    false => WhyNil::FalsePolka,
+                round.why_nil = Some(if round.proposals.is_empty() {
+                    WhyNil::Timeout
+                } else {
+                    WhyNil::FalsePolka
                 });
                 self.vote_nil(VoteKind::Prevote, rules::PROPOSE_TIMEOUT, out);
             }

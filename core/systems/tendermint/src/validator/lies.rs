@@ -94,7 +94,8 @@ impl Validator {
         {
             value = Value::new([].into());
         }
-        let (digest, mut voters) = (value.digest, Voters::default());
+        let digest = value.digest;
+        let mut voters = Voters::default();
         voters.insert(self.context.sender());
         self.send_proposal(value, Some((self.round - 1, voters)), out);
         self.vote(VoteKind::Prevote, digest, out);

@@ -38,7 +38,8 @@ fn within_the_bound_every_behaviour_acts_and_is_tolerated() {
         .filter(|it| *it != "puppet")
     {
         for (n, f, ms) in [(4, 1, 1), (4, 1, 40), (4, 1, 120), (7, 2, 40), (10, 3, 40)] {
-            let (min, max) = (Span(ms * 500), Span(ms * 1500));
+            let min = Span(ms * 500);
+            let max = Span(ms * 1500);
             let latency = Latency::Uniform { min, max };
             let report = report_on(
                 &Scenario {

@@ -45,7 +45,8 @@ fn amnesia_is_found_only_by_the_auditor_and_without_a_double_vote() {
     ] {
         assert_eq!(each(&found[list], field), json!([[], []]));
     }
-    let (proof, statements) = (&found["proofs"][0], &found["proofs"][0]["statements"]);
+    let proof = &found["proofs"][0];
+    let statements = &found["proofs"][0]["statements"];
     assert_eq!(each(statements, "kind"), json!(["precommit", "prevote"]));
     assert_eq!(each(statements, "view"), json!([0, 1]));
     assert_eq!(each(statements, "value"), json!([A, B]));

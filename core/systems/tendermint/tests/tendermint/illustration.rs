@@ -77,13 +77,15 @@ fn a_refusal_chooses_the_validator_and_keeps_the_round_of_its_lock() {
 
 #[test]
 fn every_table_agrees_with_the_state_of_its_validator() {
-    let (mut locks, mut framed) = (0, 0);
+    let mut locks = 0;
+    let mut framed = 0;
     for preset in SYSTEM.presets {
         let document = short_runs::preset(preset.name);
         for ms in [25, 35, 45, 420, 735, 1200, 2500] {
             let world = at(&document, ms);
             for node in 0..4 {
-                let (table, state) = (table(&*world, &[node]), world.visuals().state(NodeId(node)));
+                let table = table(&*world, &[node]);
+                let state = world.visuals().state(NodeId(node));
                 let case = format!("{} at {ms}: {node}", preset.name);
                 let since = format!("since round {}", state["locked_round"]);
                 let lock = table

@@ -93,10 +93,8 @@ fn count_in(
         max_shrink_iters: 200,
         ..Config::default()
     };
-    let (rng, count) = (
-        TestRng::deterministic_rng(RngAlgorithm::ChaCha),
-        std::cell::Cell::new(0),
-    );
+    let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);
+    let count = std::cell::Cell::new(0);
     let outcome = TestRunner::new_with_rng(config, rng).run(scenarios, |scenario| {
         count.set(count.get() + u32::from(check(&scenario)));
         Ok(())

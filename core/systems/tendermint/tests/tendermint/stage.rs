@@ -6,7 +6,8 @@ use serde_json::json;
 
 #[test]
 fn a_card_has_height_round_step_and_lock() {
-    let (normal, lock) = (preset("normal"), preset("lock"));
+    let normal = preset("normal");
+    let lock = preset("lock");
     assert_card(
         &normal,
         15,

@@ -57,7 +57,8 @@ fn first_sides(world: &dyn World) -> Option<[Side<'_>; 2]> {
             .filter(|node| !scenario.membership.is_client(**node));
         Some(Vec::from_iter(replicas.copied())).filter(|all| !all.is_empty() && !write.op.read)
     };
-    let (one, other) = (side(first)?, side(second)?);
+    let one = side(first)?;
+    let other = side(second)?;
     let is_plain = partition.until.is_none()
         && partition.at <= first.at
         && first.op.key == second.op.key

@@ -52,21 +52,21 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         let why = "The round trips of an operation may take longer than the client timeout.";
         return Guarantee::Never(t(why).into());
     }
-    let needed = match settings.primary {
-        true => u32::from(settings.replicas),
-        false => settings.r.max(settings.w).into(),
+    let needed = if settings.primary {
+        u32::from(settings.replicas)
+    } else {
+        settings.r.max(settings.w).into()
     };
     let left = assumptions.largest_connected;
     if left < needed {
-        let why = match settings.primary {
-            true => t!("Some replica is unreachable, and it may be the primary.").into(),
-            false => {
-                t!(
-                    "Too few replicas can reach each other for R = {r} and W = {w}.",
-                    r = settings.r,
-                    w = settings.w
-                )
-            }
+        let why = if settings.primary {
+            t!("Some replica is unreachable, and it may be the primary.").into()
+        } else {
+            t!(
+                "Too few replicas can reach each other for R = {r} and W = {w}.",
+                r = settings.r,
+                w = settings.w
+            )
         };
         return Guarantee::NotNow(why);
     }
@@ -142,7 +142,8 @@ impl AvailabilityChecker {
     /// The reason that excuses the timeout of an operation started at `began`, or `None` if the
     /// timeout violates availability.
     fn exemption(&self, op: Op, began: Time) -> Option<Exemption> {
-        let (settings, up) = (&self.settings, self.up);
+        let settings = &self.settings;
+        let up = self.up;
         let (replies, acks) = settings.quorums(op.read);
         // A write may wait once for its version, and once for acks.
         let in_time = |hint: Span| hint.times(2) + self.max_latency < settings.timeout;
@@ -155,9 +156,10 @@ impl AvailabilityChecker {
             return Some(Exemption::Down);
         }
         if up < needed {
-            return Some(match !op.read && up >= acks {
-                true => Exemption::VersionRead { up },
-                false => Exemption::Quorum { up, needed },
+            return Some(if !op.read && up >= acks {
+                Exemption::VersionRead { up }
+            } else {
+                Exemption::Quorum { up, needed }
             });
         }
         if self.max_latency >= settings.timeout {

@@ -38,10 +38,11 @@ fn guarantee(assumptions: &FaultAssumptions) -> Guarantee {
         let why = "A primary that lost its disk does not recover its data from the backups.";
         return Guarantee::NotNow(t(why).into());
     }
-    match settings.primary || settings.anti_entropy_interval.is_some() || settings.replicas == 1 {
-        true => Guarantee::Promised,
-        false => Guarantee::Never(t!("Without anti-entropy, a replica that missed a write stays stale until a later write or read \
-            repair reaches it.").into()),
+    if settings.primary || settings.anti_entropy_interval.is_some() || settings.replicas == 1 {
+        Guarantee::Promised
+    } else {
+        Guarantee::Never(t!("Without anti-entropy, a replica that missed a write stays stale until a later write or read \
+            repair reaches it.").into())
     }
 }
 

@@ -149,9 +149,10 @@ impl Checker for Durability {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        let why = match self.newest.is_empty() {
-            true => t!("No write has been acknowledged."),
-            false => t!("The contents of a Byzantine replica cannot be checked."),
+        let why = if self.newest.is_empty() {
+            t!("No write has been acknowledged.")
+        } else {
+            t!("The contents of a Byzantine replica cannot be checked.")
         };
         Some(why.into())
     }

@@ -43,9 +43,10 @@ impl Checker for StaleReadChecker {
             return;
         };
         self.read |= op.read;
-        match has_siblings(*result) {
-            true => self.siblings = true,
-            false => self.register.claim(claim, context),
+        if has_siblings(*result) {
+            self.siblings = true;
+        } else {
+            self.register.claim(claim, context)
         }
     }
 
@@ -57,11 +58,12 @@ impl Checker for StaleReadChecker {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        let why = match self.siblings {
-            true => t!(
+        let why = if self.siblings {
+            t!(
                 "A read returned siblings, and only reads of a single value are checked, none of which was stale."
-            ),
-            false => t!("No read has completed."),
+            )
+        } else {
+            t!("No read has completed.")
         };
         Some(why.into())
     }

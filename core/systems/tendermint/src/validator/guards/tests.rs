@@ -72,7 +72,8 @@ fn gossip(height: u64, proposal: &Signed<Proposal>) -> Msg {
 
 /// The gossip of a peer that holds these proposals, and has received this answer of validator 3.
 fn announcement(height: u64, held: &[Signed<Proposal>], answer: u32) -> Msg {
-    let (mut rounds, mut received) = (Rounds::default(), Answers::default());
+    let mut rounds = Rounds::default();
+    let mut received = Answers::default();
     for proposal in held {
         rounds.add_proposal(proposal);
     }
@@ -143,7 +144,8 @@ fn only_the_proposer_of_a_round_proposes_whoever_passes_it_on() {
 
 #[test]
 fn only_answers_carry_values_and_only_to_a_peer_that_lacks_them() {
-    let (mut driver, held) = (validator(), [signed(0, 1, value())]);
+    let mut driver = validator();
+    let held = [signed(0, 1, value())];
     assert_eq!(driver.receive(1, &announcement(1, &held, 0)).sent(), "");
     driver.receive(0, &Msg::Proposal(held[0].clone()));
     assert_eq!(driver.receive(2, &announcement(1, &[], 0)).sent(), "");
@@ -200,7 +202,8 @@ fn a_lock_yields_only_to_a_proven_polka_that_is_no_older() {
 
 #[test]
 fn an_invalid_value_is_neither_prevoted_nor_locked_nor_decided() {
-    let (mut driver, invalid) = (validator(), Value::new(altered(&[OP])));
+    let mut driver = validator();
+    let invalid = Value::new(altered(&[OP]));
     let reaction = driver.receive(0, &Msg::Proposal(signed(0, 1, invalid.clone())));
     assert!(matches!(reaction.messages().next(), Some(Msg::Vote(Prevote, it)) if it.digest == NIL));
     for kind in [Prevote, Precommit] {
@@ -231,12 +234,11 @@ fn a_request_must_come_from_its_client_with_its_signature() {
 
 #[test]
 fn a_vote_counts_once_and_only_for_its_value_round_and_height() {
-    let (mut driver, digest) = (validator(), value().digest);
+    let mut driver = validator();
+    let digest = value().digest;
     driver.receive(0, &Msg::Proposal(signed(0, 1, value())));
-    let (absorb, client) = (
-        Node::FAST_PATH.unwrap(),
-        AuthenticatedSender::forged(NodeId(CLIENT)),
-    );
+    let absorb = Node::FAST_PATH.unwrap();
+    let client = AuthenticatedSender::forged(NodeId(CLIENT));
     assert!(!absorb(&mut driver.node, client, &vote(Prevote, 0, digest)));
     for (kind, next) in [(Prevote, "precommit"), (Precommit, "reply")] {
         assert_eq!(
