@@ -180,15 +180,14 @@ impl Voter {
         {
             return;
         }
-        let phase_key = match late {
-            true => (self.round, self.proposed),
-            false => (msg.round, msg.proposes),
+        let phase_key = if late {
+            (self.round, self.proposed)
+        } else {
+            (msg.round, msg.proposes)
         };
         let value = msg.value.map_or(2, usize::from);
-        let (own, n) = (
-            self.context.id(),
-            u32::from(self.context.membership.total()),
-        );
+        let own = self.context.id();
+        let n = u32::from(self.context.membership.total());
         let waits_for = n - self.context.settings.f - 1;
         let tally = self.tally_mut(phase_key);
         let has_own = tally.senders.iter().any(|voters| voters.contains(own));
@@ -274,9 +273,12 @@ impl Voter {
 
     /// Proposes the value that a majority of all processes reported, or "?".
     fn propose(&mut self, counts: [u32; 2], n: u32, out: &mut Out<Self>) {
-        let enough = |count: u32| match self.context.flawed(flaw::HALF_IS_ENOUGH) {
-            true => 2 * count >= n - 1,
-            false => 2 * count > n,
+        let enough = |count: u32| {
+            if self.context.flawed(flaw::HALF_IS_ENOUGH) {
+                2 * count >= n - 1
+            } else {
+                2 * count > n
+            }
         };
         let values = [true, false].into_iter();
         let value = values

@@ -95,7 +95,8 @@ fn headline(run: &Run<'_>) -> Headline {
     };
     let round = voters().map(Voter::last_round).max().unwrap_or(0);
     let decided = voters().filter(|voter| voter.decided.is_some());
-    let (some, all) = (decided.count(), voters().count());
+    let some = decided.count();
+    let all = voters().count();
     let tone = if some == all { Tone::Good } else { Tone::Plain };
     let decided = Text::from(t!("{some} of {all}", some, all)).toned(tone);
     Headline {
@@ -135,7 +136,8 @@ fn valence(run: &Run<'_>, round: u32, coin: bool) -> u8 {
 /// An alert if the vote is stuck: a process is undecided and no message is in flight. The protocol
 /// never retransmits.
 fn stall(run: &Run<'_>) -> Option<Text> {
-    let (mut up, mut waiting) = (0, 0);
+    let mut up = 0;
+    let mut waiting = 0;
     for (node, voter) in (0..).map(NodeId).zip(run.nodes) {
         let lost_state = voter.round == u32::MAX && voter.decided.is_none();
         if !Condition::of(run.world, node).takes_part() || lost_state {
@@ -151,25 +153,28 @@ fn stall(run: &Run<'_>) -> Option<Text> {
     if waiting == 0 || run.world.in_flight_count() > 0 {
         return None;
     }
-    let (all, needed) = (run.nodes.len(), run.node(NodeId(0)).quorum());
-    Some(match up < needed {
-        true => Text::from(t!(
+    let all = run.nodes.len();
+    let needed = run.node(NodeId(0)).quorum();
+    Some(if up < needed {
+        Text::from(t!(
             "Only {up} of {all} processes can vote, but a quorum needs {needed}",
             up,
             all,
             needed
         ))
-        .or(t!("Stalled: no quorum")),
-        false => Text::from(t!(
+        .or(t!("Stalled: no quorum"))
+    } else {
+        Text::from(t!(
             "{waiting:One process waits|# processes wait} for lost messages",
             waiting
         ))
-        .or(t!("Stalled: messages lost")),
+        .or(t!("Stalled: messages lost"))
     })
 }
 
 fn card(run: &Run<'_>, node: NodeId) -> Card {
-    let (voter, mut card) = (run.node(node), run.card(node));
+    let voter = run.node(node);
+    let mut card = run.card(node);
     let round = voter.last_round();
     card.tag = match (round, voter.round) {
         (0, 0) => Text::default(),
@@ -200,8 +205,11 @@ fn origin(voter: &Voter) -> &'static str {
 
 /// A cell for each report or proposal that a process needs, its own first.
 fn tally_row(voter: &Voter, proposes: bool) -> Row {
-    let (tally, needed, me) = (voter.tally(proposes), voter.quorum(), voter.context.id());
-    let (round, mut cells) = (tally.round, Vec::new());
+    let tally = voter.tally(proposes);
+    let needed = voter.quorum();
+    let me = voter.context.id();
+    let round = tally.round;
+    let mut cells = Vec::new();
     let earlier = round < voter.last_round();
     let fill = if earlier {
         Fill::Tentative
@@ -228,15 +236,14 @@ fn tally_row(voter: &Voter, proposes: bool) -> Row {
             cells.insert(if sender == me { 0 } else { cells.len() }, cell);
         }
     }
-    let (some, all) = (tally.total(), needed);
+    let some = tally.total();
+    let all = needed;
     let missing = Cell::new(" ", Hue::SLATE, Fill::Empty, t!("nothing").into());
     cells.resize(cells.len().max(needed as usize), missing);
     let majority =
         |senders: &Voters| 2 * senders.count() > u32::from(voter.context.membership.total());
-    let (is_open, count) = (
-        proposes && voter.decided.is_none(),
-        voter.context.settings.f + 1,
-    );
+    let is_open = proposes && voter.decided.is_none();
+    let count = voter.context.settings.f + 1;
     let note = match () {
         () if round == 0 => Text::default(),
         () if earlier && is_open => t!("no decision").into(),

@@ -59,17 +59,18 @@ declare!(
         .severity(1)
         .guarantee(|assumptions| {
             let settings = settings::read(&assumptions.settings, &assumptions.membership);
-            Guarantee::Never(match settings.coin {
-                true => t!(
+            Guarantee::Never(if settings.coin {
+                t!(
                     "With coin tosses the algorithm terminates with probability 1, but within no \
                      fixed time."
                 )
-                .into(),
-                false => t!(
+                .into()
+            } else {
+                t!(
                     "FLP: in an asynchronous system, no deterministic algorithm that tolerates one \
                      crash can guarantee termination."
                 )
-                .into(),
+                .into()
             })
         })
         .claims(&[ClaimFilter::Reached, ClaimFilter::Entered])
@@ -167,8 +168,11 @@ impl Checker for Termination {
     }
 
     fn why_unchecked(&self) -> Option<String> {
-        let (waiting, round, all) = (self.waiting(), self.round, self.decided.len());
-        let (up, needed) = (all - self.down.len(), all - self.settings.f as usize);
+        let waiting = self.waiting();
+        let round = self.round;
+        let all = self.decided.len();
+        let up = all - self.down.len();
+        let needed = all - self.settings.f as usize;
         if waiting == 0 || round == 0 {
             return Some(no_decision());
         }

@@ -11,7 +11,9 @@ pub(crate) fn conclusion(run: &Run<'_>) -> Option<String> {
             .filter(|node| node.decided == Some(value))
             .count()
     };
-    let (zeros, ones, all) = (deciders(false), deciders(true), run.nodes.len());
+    let zeros = deciders(false);
+    let ones = deciders(true);
+    let all = run.nodes.len();
     Some(match (zeros, ones) {
         (0, 0) => t!("None of the {all} processes has decided", all),
         (0, count) | (count, 0) => t!(

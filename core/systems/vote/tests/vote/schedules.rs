@@ -20,10 +20,8 @@ fn after_one_round(late: &[Value]) -> Vec<(bool, u64)> {
     let mut world = open(&scenario(&json!({ "script": late, "until_ms": 24 })));
     world.run_until(Time::NEVER, u64::MAX);
     let of = |node: u16| {
-        let (log, done) = (
-            world.details(NodeId(node)).log,
-            world.summary(NodeId(node)).done,
-        );
+        let log = world.details(NodeId(node)).log;
+        let done = world.summary(NodeId(node)).done;
         (done > 0, log[1].stage.map_or(9, u64::from))
     };
     (0..3).map(of).collect()
@@ -35,7 +33,8 @@ fn a_quarter_of_the_64_schedules_stay_bivalent() {
     let mut found = [0; 4];
     for order in 0u32..64 {
         let late = (0..6u16).map(|place| {
-            let (voter, kinds) = (place % 3, if place < 3 { &REPORTS[..] } else { &PROPOSALS });
+            let voter = place % 3;
+            let kinds = if place < 3 { &REPORTS[..] } else { &PROPOSALS };
             let others: Vec<u16> = (0..3).filter(|other| *other != voter).collect();
             slow(others[(order >> place & 1) as usize], voter, kinds, 1)
         });
@@ -66,7 +65,8 @@ fn four_slow_links_stall_it_for_ever_and_a_healed_one_ends_soon() {
 
 #[test]
 fn slow_links_prevent_termination_under_random_latency() {
-    let (reports, proposals) = (REPORTS, PROPOSALS);
+    let reports = REPORTS;
+    let proposals = PROPOSALS;
     let script = [
         slow(0, 1, &reports, 200),
         slow(1, 2, &reports, 200),

@@ -24,7 +24,8 @@ fn at(preset: &str, ms: u64) -> Box<dyn World> {
 /// The kinds of the first report (or proposal) that a process sent in a round, and of the first
 /// that it received.
 fn first_two(world: &dyn World, node: NodeId, round: u32, proposals: bool) -> Vec<u8> {
-    let (mut own, mut other) = (None, None);
+    let mut own = None;
+    let mut other = None;
     for event in world.event_log().events.iter().filter(|e| e.node == node) {
         let (first, kind, label) = match &event.kind {
             EventKind::Sent { kind, label, .. } => (&mut own, *kind, *label),
@@ -44,7 +45,8 @@ fn cards_rings_and_figures_follow_the_events_of_every_preset() {
         for ms in [0, 15, 25, 54, 75, 130, 555] {
             let world = at(preset.name, ms);
             for node in replicas(&*world) {
-                let (card, details) = (world.visuals().card(node), world.details(node));
+                let card = world.visuals().card(node);
+                let details = world.details(node);
                 let round = details.log.len() as u32;
                 assert_eq!(card.tag.full, format!("round {round}"));
                 let state = details.summary.phase.replace("for", "estimate");
@@ -83,7 +85,8 @@ fn cards_rings_and_figures_follow_the_events_of_every_preset() {
 fn the_only_possible_value_is_the_one_that_is_decided_and_no_healthy_run_stalls() {
     let mut early = 0;
     for seed in 0..40 {
-        let (nodes, coin) = (3 + seed % 3, seed % 2 == 0);
+        let nodes = 3 + seed % 3;
+        let coin = seed % 2 == 0;
         let scenario = read(&json!({ "protocol": "vote", "nodes": nodes, "seed": seed,
             "settings": { "coin": coin, "starts": [0, 1] } }));
         let decided = run(&scenario).summary(NodeId(0)).phase;
@@ -129,7 +132,8 @@ fn a_stall_names_its_cause() {
 #[test]
 fn the_opening_stays_bivalent_round_after_round() {
     let opening = Opening::of("vote");
-    let (preset, speed) = (opening.preset.unwrap(), opening.speed.unwrap() as u64);
+    let preset = opening.preset.unwrap();
+    let speed = opening.speed.unwrap() as u64;
     assert_eq!(figures(&*at(preset, 10 * speed)), ["5", "0 or 1", "0 of 3"]);
     let later = at(preset, 600 * speed);
     assert!(!later.ended());
@@ -138,7 +142,8 @@ fn the_opening_stays_bivalent_round_after_round() {
     let world = at(preset, opening.thumbnail_ms);
     let mut late = 0;
     world.in_flight(&mut |flight| {
-        let (transit, label) = (flight.transit, world.visuals().label(&flight.transit));
+        let transit = flight.transit;
+        let label = world.visuals().label(&flight.transit);
         // The proposals of round 3 left at 50 ms.
         let is_late = transit.sent < Time(50_000);
         assert_eq!(label.text.full.ends_with(": too late"), is_late);
