@@ -14,12 +14,13 @@ fn main() -> io::Result<()> {
     let out = PathBuf::from(variable("OUT_DIR"));
     let engine = quorumscope_quickjs::fetch(&root, &out).map(|package| package.wasm);
     let wasm = engine.unwrap_or_else(|error| without("the system `own`", &format!("{error:#}")));
-    let polyfills = match wasm.is_empty() {
-        true => Vec::new(),
-        false => quorumscope_quickjs::fetch_polyfills(&root, &out).map_or_else(
+    let polyfills = if wasm.is_empty() {
+        Vec::new()
+    } else {
+        quorumscope_quickjs::fetch_polyfills(&root, &out).map_or_else(
             |error| without("the polyfill file of `own`", &format!("{error:#}")),
             |polyfills| polyfills.text.into(),
-        ),
+        )
     };
     fs::write(out.join("polyfills.txt"), polyfills)?;
     fs::write(out.join("quickjs.wasm"), wasm)

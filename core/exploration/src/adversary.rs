@@ -136,7 +136,8 @@ impl AdversarySearch {
         if self.forks.is_empty() {
             return 1.0;
         }
-        let (mut explored_fraction, mut each) = (0.0, 1.0);
+        let mut explored_fraction = 0.0;
+        let mut each = 1.0;
         for (depth, fork) in self.forks.iter().enumerate() {
             each /= fork.choices.len() as f64;
             let last = depth + 1 == self.forks.len();

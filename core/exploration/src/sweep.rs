@@ -272,7 +272,8 @@ impl Sweep {
         let named = changes.extract_if(.., |it| it.0.field.is_protocol()).next();
         let index =
             named.and_then(|(varied, value)| varied.values.iter().position(|it| it == value));
-        let (system, mut other) = (self.systems[index.unwrap_or(0)], None);
+        let system = self.systems[index.unwrap_or(0)];
+        let mut other = None;
         if system != self.scenario.spec {
             protocol::set(&mut document, &self.scenario, system);
             other = Some(Scenario::from_value(&document)?);
@@ -342,13 +343,15 @@ fn metric_in(spec: &Spec, metric: &Metric) -> Option<&'static Metric> {
 }
 
 fn title(field: &Field<'_>) -> Result<String, Problem> {
-    let (title, max) = (field.text()?.trim(), MAX_TITLE);
-    match title.chars().count() > max || title.contains(char::is_control) {
-        true => Err(field.refuse(t!(
+    let title = field.text()?.trim();
+    let max = MAX_TITLE;
+    if title.chars().count() > max || title.contains(char::is_control) {
+        Err(field.refuse(t!(
             "must be one line of at most {most} characters",
             most = max
-        ))),
-        false => Ok(title.into()),
+        )))
+    } else {
+        Ok(title.into())
     }
 }
 
@@ -376,9 +379,10 @@ fn varied(list: Field<'_>, scenario: &Scenario) -> Result<Vec<Varied>, Problem> 
     if all.len() == 2 && all[0].field.is_protocol() {
         all.reverse();
     }
-    match all.is_empty() {
-        true => Err(refuse(t!("needs at least one field").into())),
-        false => Ok(all),
+    if all.is_empty() {
+        Err(refuse(t!("needs at least one field").into()))
+    } else {
+        Ok(all)
     }
 }
 

@@ -37,7 +37,8 @@ pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
     Box::new(move |number| {
         let shared = Rc::clone(&shared);
         Box::new(move || {
-            let (start, mut state) = (&shared.0, shared.1.borrow_mut());
+            let start = &shared.0;
+            let mut state = shared.1.borrow_mut();
             state.take_if(|(next, _)| *next > number);
             let (next, job) = state.get_or_insert_with(|| (0, start()));
             let result = job()?;
@@ -50,7 +51,8 @@ pub fn sequence(start: impl Fn() -> Job + 'static) -> Task {
 /// Each job is a [`Trial`]. Its result has a `coverage`, and a `finding` or `null`.
 fn trials(search: Search) -> Task {
     Box::new(move |number| {
-        let (mut trial, mut coverage) = (Trial::new(&search, number), Coverage::default());
+        let mut trial = Trial::new(&search, number);
+        let mut coverage = Coverage::default();
         Box::new(move || {
             let Poll::Ready(finding) = trial.advance(&mut coverage) else {
                 return None;

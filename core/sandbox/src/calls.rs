@@ -36,7 +36,9 @@ pub(crate) fn candidates(text: &str, line: u32, column: usize) -> Vec<String> {
 
 /// The text with spaces in place of its line comments, and of its strings after the opening quote.
 fn without_literals(source: &[char]) -> Vec<char> {
-    let (mut code, mut end, mut is_escaped) = (source.to_vec(), None, false);
+    let mut code = source.to_vec();
+    let mut end = None;
+    let mut is_escaped = false;
     for (index, &character) in source.iter().enumerate() {
         match (end, character) {
             (None, '"' | '\'' | '`') => {
@@ -69,7 +71,9 @@ fn own_bracket(code: &[char], start: usize) -> Option<usize> {
 
 /// The round brackets that are open at the end of `code`, within its last statement.
 fn enclosing_brackets(code: &[char]) -> Vec<usize> {
-    let (mut found, mut depth, mut is_last_argument) = (Vec::new(), 0, true);
+    let mut found = Vec::new();
+    let mut depth = 0;
+    let mut is_last_argument = true;
     for (index, character) in code.iter().enumerate().rev() {
         let before = || code[..index].iter().rfind(|it| !it.is_whitespace());
         match character {
@@ -92,7 +96,8 @@ fn enclosing_brackets(code: &[char]) -> Vec<usize> {
 
 /// Where the chain of names and indices at the end of `code` starts, as in `peers[0].send`.
 fn callee_start(code: &[char]) -> usize {
-    let (mut start, mut depth) = (code.len(), 0);
+    let mut start = code.len();
+    let mut depth = 0;
     for (index, &character) in code.iter().enumerate().rev() {
         match character {
             ']' => depth += 1,

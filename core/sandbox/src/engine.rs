@@ -165,7 +165,8 @@ impl Engine {
     }
 
     fn eval(&mut self, file: &str, source: &str) -> Result<Value, Abort> {
-        let (name, text) = (self.allocate(file)?, self.allocate(source)?);
+        let name = self.allocate(file)?;
+        let text = self.allocate(source)?;
         let result = self.call("qjs_eval", &[text, source.len() as i32, name, 0])?;
         self.call("free", &[text])?;
         self.call("free", &[name])?;

@@ -104,10 +104,8 @@ pub(crate) fn explain(program: &Program, failure: &Failure) -> Option<String> {
     }
     let missing = message.strip_prefix("Error: Cannot find module '");
     let line = text.lines().nth(failure.line.unwrap_or(1) as usize - 1);
-    let (main, stop) = (
-        &*program.main,
-        if message.ends_with('.') { "" } else { "." },
-    );
+    let main = &*program.main;
+    let stop = if message.ends_with('.') { "" } else { "." };
     let cause = if language.is_some() && (is_syntax || missing.is_some()) {
         let runtime = runtime_in(text).unwrap_or_default();
         format!("{runtime}{name} is TypeScript. {}", bundle(main, ""))

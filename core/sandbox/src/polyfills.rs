@@ -52,10 +52,12 @@ fn mentions(source: &str, trigger: &str) -> bool {
     let is_name = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'$';
     let byte = |index: usize| source.as_bytes().get(index).copied().unwrap_or(b' ');
     source.match_indices(word).any(|(start, _)| {
-        let (before, after) = (byte(start.wrapping_sub(1)), byte(start + word.len()));
-        match word.len() == trigger.len() {
-            true => !is_name(before) && !is_name(after),
-            false => b"'\"`:".contains(&before) && b"'\"`/".contains(&after),
+        let before = byte(start.wrapping_sub(1));
+        let after = byte(start + word.len());
+        if word.len() == trigger.len() {
+            !is_name(before) && !is_name(after)
+        } else {
+            b"'\"`:".contains(&before) && b"'\"`/".contains(&after)
         }
     })
 }

@@ -152,9 +152,11 @@ impl Sandbox {
         let mut seen = BTreeSet::new();
         let latest = start.disk.iter().rev().filter(|(key, _)| seen.insert(key));
         let disk: Vec<[&str; 2]> = latest.map(|(key, value)| [&**key, &**value]).collect();
-        let (main, entry) = (&*self.program.main, &*self.program.entry);
+        let main = &*self.program.main;
+        let entry = &*self.program.entry;
         let setup = json!([main, entry, index, servers, clients, restarts, disk]);
-        let (high, low) = ((start.secret >> 32) as i32, start.secret as i32);
+        let high = (start.secret >> 32) as i32;
+        let low = start.secret as i32;
         self.deliver(now, &format!(r#""secret",{high},{low}"#), "")?;
         self.may_hold_messages = true;
         self.deliver(now, r#""start""#, &setup.to_string())?;
@@ -167,7 +169,8 @@ impl Sandbox {
 
     /// Passes an event to `step` in the runtime.
     fn deliver(&mut self, now: Now, event: &str, payload: &str) -> Result<(), Abort> {
-        let (high, low) = ((now.random >> 32) as i32, now.random as i32);
+        let high = (now.random >> 32) as i32;
+        let low = now.random as i32;
         let text = self.engine.string(&format!(
             "[{},{high},{low},{event}]\n{payload}",
             now.monotonic

@@ -130,9 +130,10 @@ fn document(spec: &'static Spec, membership: Membership) -> impl Strategy<Value 
 
 /// A workload with this many requests per client; empty for a system without clients.
 fn workload_with(spec: &Spec, requests: u32) -> Value {
-    match spec.workload.is_empty() {
-        true => json!({}),
-        false => json!({ "requests": requests }),
+    if spec.workload.is_empty() {
+        json!({})
+    } else {
+        json!({ "requests": requests })
     }
 }
 
@@ -335,9 +336,10 @@ fn value(
 /// A node that passes the filter; `null`, which the parser rejects, if there is none.
 fn one_node(membership: Membership, among: NodeFilter) -> BoxedStrategy<Value> {
     let nodes: Vec<u16> = membership.matching(among).map(|node| node.0).collect();
-    match nodes.is_empty() {
-        true => Just(Value::Null).boxed(),
-        false => select(nodes).prop_map(Value::from).boxed(),
+    if nodes.is_empty() {
+        Just(Value::Null).boxed()
+    } else {
+        select(nodes).prop_map(Value::from).boxed()
     }
 }
 

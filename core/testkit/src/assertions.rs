@@ -228,7 +228,8 @@ fn unmet_expectation(
         seed,
         ..preset.scenario()
     });
-    let (world, expects) = (world.as_ref(), &preset.expects);
+    let world = world.as_ref();
+    let expects = &preset.expects;
     let answered = (ANSWERED.measure)(world).unwrap_or_default() as usize;
     let breaks = broken(world);
     let (min, max) = expects.answered;

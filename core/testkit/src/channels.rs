@@ -32,9 +32,10 @@ pub fn at(name: &str, ms: u64) -> Box<dyn World> {
 /// Merges the fields of `more` into `object`, recursively; `latency` is replaced as a whole.
 pub fn with(mut object: Value, more: &Value) -> Value {
     for (name, value) in more.as_object().expect("an object") {
-        object[name] = match object[name].is_object() && name != "latency" {
-            true => with(object[name].take(), value),
-            false => value.clone(),
+        object[name] = if object[name].is_object() && name != "latency" {
+            with(object[name].take(), value)
+        } else {
+            value.clone()
         };
     }
     object
@@ -55,9 +56,10 @@ pub fn verdict_letters(world: &dyn World) -> String {
             Status::Violated => 'v',
             Status::NotChecked(_) => 'n',
         };
-        match verdict.given.is_guaranteed() {
-            true => letter.to_ascii_uppercase(),
-            false => letter,
+        if verdict.given.is_guaranteed() {
+            letter.to_ascii_uppercase()
+        } else {
+            letter
         }
     });
     verdict_letters.collect()
@@ -110,13 +112,13 @@ impl SimpleRng {
     }
 
     fn fault(&mut self, nodes: u64, kinds: &[&str], fault_types: u64) -> Value {
-        let (at, span, from) = (self.below(300), 1 + self.below(150), self.below(nodes));
+        let at = self.below(300);
+        let span = 1 + self.below(150);
+        let from = self.below(nodes);
         let to = (from + 1 + self.below(nodes.max(2) - 1)) % nodes;
-        let (kind, until, message) = (
-            self.pick(kinds),
-            at + 1 + self.below(150),
-            1 + self.below(25),
-        );
+        let kind = self.pick(kinds);
+        let until = at + 1 + self.below(150);
+        let message = 1 + self.below(25);
         let mut fault = match self.below(fault_types) {
             0 => json!({ "do": "slow", "from": from, "kinds": [kind], "extra_ms": span }),
             1 => json!({ "do": "reorder", "from": from, "spread_ms": span }),

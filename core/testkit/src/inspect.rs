@@ -38,7 +38,8 @@ pub fn alert(world: &dyn World) -> String {
 
 /// The labels of the messages in flight.
 pub fn labels(world: &dyn World) -> Vec<String> {
-    let (visuals, mut all) = (world.visuals(), Vec::new());
+    let visuals = world.visuals();
+    let mut all = Vec::new();
     world.in_flight(&mut |flight| all.push(visuals.label(&flight.transit).text.full));
     all
 }

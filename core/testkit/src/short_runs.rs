@@ -109,7 +109,8 @@ pub fn alert(document: &Value, ms: u64) -> Option<String> {
 
 /// The distinct labels of the messages in flight at a time, in alphabetical order.
 pub fn labels(document: &Value, ms: u64) -> Vec<String> {
-    let (world, mut labels) = (at(document, ms), BTreeSet::new());
+    let world = at(document, ms);
+    let mut labels = BTreeSet::new();
     world.in_flight(&mut |it| {
         labels.insert(world.visuals().label(&it.transit).text.full);
     });

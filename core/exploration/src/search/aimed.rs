@@ -106,7 +106,7 @@ impl Aimed {
     fn attack(&self, first: u16, behaviour: &Behaviour) -> Scenario {
         let mut scenario = self.base.clone();
         programs::observe_all(&mut scenario);
-        programs::add_traitors(&mut scenario, &self.faults, (first, behaviour));
+        programs::add_traitors(&mut scenario, &self.faults, first, behaviour);
         let quiet = Time::ZERO + programs::busy_period(&scenario);
         scenario.until = (quiet + programs::settling_time(&scenario)).max(scenario.until);
         scenario

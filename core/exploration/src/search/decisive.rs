@@ -29,7 +29,8 @@ pub(super) struct Omission {
 pub(super) fn omission(
     run: &Rc<dyn World>,
     template: &'static str,
-    (property, witness): (&Property, &Witness),
+    property: &Property,
+    witness: &Witness,
     violation: Option<&Event>,
 ) -> Option<Omission> {
     let last = violation.map_or(EventId::MAX, |event| event.id);
@@ -66,7 +67,8 @@ fn omissions(
     last: EventId,
 ) -> Vec<Omission> {
     let (probe, mut replay) = Replay::open(run, usize::MAX, Some(template));
-    let (events, mut all) = (&run.event_log().events, Vec::new());
+    let events = &run.event_log().events;
+    let mut all = Vec::new();
     for _ in 0..MAX_STEPS {
         let first = replay.events();
         if first > last || !replay.step() || replay.now() > until {

@@ -27,9 +27,10 @@ pub(super) fn draw(given: &Scenario, faults: &FaultModel, rng: &mut TrialRng) ->
     document["latency"] = json!({ "model": "constant", "ms": hop });
     document["workload"] = json!({ "requests": 0 });
     document["clients"] = CLIENTS.into();
-    let few = match reconfigures || rng.one_in(3) {
-        true => given.servers(),
-        false => given.servers().min(3),
+    let few = if reconfigures || rng.one_in(3) {
+        given.servers()
+    } else {
+        given.servers().min(3)
     };
     [few, given.servers()].into_iter().find_map(|servers| {
         let setting = given.spec.members_setting;
@@ -75,9 +76,10 @@ impl Schedule<'_> {
     /// alternate as the candidate.
     fn round(&mut self, number: u16) {
         let any = self.any_server();
-        let candidate = match number > 0 && self.rng.one_in(5) {
-            true => any,
-            false => number % 2 % self.servers,
+        let candidate = if number > 0 && self.rng.one_in(5) {
+            any
+        } else {
+            number % 2 % self.servers
         };
         self.time_out(candidate);
         if any != candidate && self.rng.one_in(6) {

@@ -177,7 +177,7 @@ fn steps(
     steps.extend(state_changes(&**world, witness));
     let template = rule.map(|rule| rule.omission).filter(|it| !it.is_empty());
     let omission =
-        template.and_then(|it| decisive::omission(world, it, (property, witness), violation));
+        template.and_then(|it| decisive::omission(world, it, property, witness, violation));
     if let Some(it) = omission {
         // The rules that nodes cite at this instant describe the correct protocol.
         let misleads = |event: &Event| {
@@ -219,13 +219,15 @@ fn state_changes(world: &dyn World, witness: &Witness) -> Vec<Step> {
 /// The context of a violation: the script's actions, the last leader changes, the requests
 /// involved, the contradicted decision, and the last protocol rules applied.
 fn background(world: &dyn World, witness: &Witness, violation: Option<&Event>) -> Vec<Step> {
-    let (log, scenario) = (world.event_log(), world.scenario());
+    let log = world.event_log();
+    let scenario = world.scenario();
     let last = violation.map_or(u64::MAX, |event| event.id);
     let before = log.events.iter();
     let before = before.take_while(|event| event.at <= witness.at && event.id <= last);
     // In a system without requests, rounds follow each other by the clock.
     let elects = scenario.spec.roles.iter().any(|role| role.issues_requests);
-    let (mut entries, mut leaders) = (Vec::new(), Vec::new());
+    let mut entries = Vec::new();
+    let mut leaders = Vec::new();
     for event in before {
         let action = |index: u32, over| {
             let action = scenario.script.get(index as usize)?;
@@ -298,9 +300,10 @@ fn contradicted<'a>(
             EventKind::Claimed(Claim::Applied { label, ops, .. })
                 if label.sequence == witness.sequence =>
             {
-                let value = match ops.is_empty() {
-                    true => t(spec.sentences.null).into(),
-                    false => Operations::of(world).resolve(&value_name(ops)),
+                let value = if ops.is_empty() {
+                    t(spec.sentences.null).into()
+                } else {
+                    Operations::of(world).resolve(&value_name(ops))
                 };
                 let no_op = spec.sentences.applied_no_op.filter(|_| ops.is_empty());
                 say(
@@ -336,7 +339,8 @@ fn names(witness: &Witness, op: Op) -> bool {
 fn response(world: &dyn World, op: Op, result: u64) -> Option<String> {
     let names = Operations::of(world);
     let sent = issued_requests(world).find(|request| request.op == op)?.at;
-    let (client, some) = (world.scenario().membership.name(op.client), names.name(op));
+    let client = world.scenario().membership.name(op.client);
+    let some = names.name(op);
     let text = match names.result(op, result) {
         Some(by) => t!(
             "{client} gets {by} in response to {some}, which it sent at {sent}.",

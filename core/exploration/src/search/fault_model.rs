@@ -210,7 +210,8 @@ impl FaultModel {
             });
             claims.any_holds(&faults)
         };
-        let (byzantine, crashes) = (byzantine.count() as u16, crashes.count() as u16);
+        let byzantine = byzantine.count() as u16;
+        let crashes = crashes.count() as u16;
         let mut model = Self::default();
         for &class in FaultClass::ALL {
             let limit = match class {
@@ -287,9 +288,10 @@ impl FaultModel {
     pub fn describe(&self) -> String {
         let allowed = FaultClass::ALL.iter().filter(|it| self.limit(**it) > 0);
         let allowed: Vec<String> = allowed.map(|class| self.phrase(*class)).collect();
-        match allowed.is_empty() {
-            true => t!("no faults").into(),
-            false => list(&allowed),
+        if allowed.is_empty() {
+            t!("no faults").into()
+        } else {
+            list(&allowed)
         }
     }
 
@@ -321,9 +323,12 @@ impl FaultModel {
     /// The model as a JSON object, with a number or a boolean for each class.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let entry = |class: &FaultClass| match class.is_counted() {
-            true => (class.name(), Value::from(self.limit(*class))),
-            false => (class.name(), Value::from(self.limit(*class) > 0)),
+        let entry = |class: &FaultClass| {
+            if class.is_counted() {
+                (class.name(), Value::from(self.limit(*class)))
+            } else {
+                (class.name(), Value::from(self.limit(*class) > 0))
+            }
         };
         FaultClass::ALL.iter().map(entry).collect()
     }

@@ -121,7 +121,8 @@ impl Placement<'_> {
     /// A random partition. The victim is alone, or its side has about a quorum of servers, or the
     /// complement of a quorum.
     fn sides(&mut self) -> Value {
-        let (victim, servers) = (self.victim(), usize::from(self.scenario.servers()));
+        let victim = self.victim();
+        let servers = usize::from(self.scenario.servers());
         let quorums = self.scenario.quorums();
         let quorum = quorums.map_or(servers / 2 + 1, |it| it.quorum as usize);
         let rest = servers.saturating_sub(quorum);
@@ -147,7 +148,8 @@ impl Placement<'_> {
 }
 
 fn crash(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (node, start) = (placement.victim(), placement.start());
+    let node = placement.victim();
+    let start = placement.start();
     let mut actions = vec![json!({ "at_ms": start, "do": "crash", "node": node })];
     if !placement.rng.one_in(3) {
         actions.push(json!({ "at_ms": start + placement.length(), "do": "restart", "node": node }));
@@ -157,13 +159,15 @@ fn crash(placement: &mut Placement<'_>) -> Vec<Value> {
 
 /// Crashes the sender of the trigger's message in mid-broadcast, so that some servers miss it.
 fn crash_while_sending(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (node, start) = (placement.trigger.node.0, placement.trigger.at.0 / 1000);
+    let node = placement.trigger.node.0;
+    let start = placement.trigger.at.0 / 1000;
     let others = placement.other_servers(node);
     if placement.trigger.kind.is_none() || node >= placement.scenario.servers() || others.is_empty()
     {
         return Vec::new();
     }
-    let (count, end) = (1 + placement.rng.index(others.len()), start + 1);
+    let count = 1 + placement.rng.index(others.len());
+    let end = start + 1;
     let cut = |to| json!({ "at_ms": start, "do": "cut", "from": node, "to": to, "until_ms": end });
     let crash = json!({ "at_ms": end, "do": "crash", "node": node });
     let missed = placement.rng.sample(others, count).into_iter();
@@ -172,11 +176,13 @@ fn crash_while_sending(placement: &mut Placement<'_>) -> Vec<Value> {
 
 /// Restarts one server, or all of its role one after another, without any downtime.
 fn reboot(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (victim, start) = (placement.victim(), placement.start());
+    let victim = placement.victim();
+    let start = placement.start();
     let membership = &placement.scenario.membership;
-    let nodes = match placement.rng.one_in(2) {
-        true => membership.nodes_of(membership.role_index(NodeId(victim))),
-        false => victim..victim + 1,
+    let nodes = if placement.rng.one_in(2) {
+        membership.nodes_of(membership.role_index(NodeId(victim)))
+    } else {
+        victim..victim + 1
     };
     let restart = |node| json!({ "at_ms": start, "do": "restart", "node": node });
     nodes.map(restart).collect()
@@ -201,7 +207,8 @@ fn corrupt(placement: &mut Placement<'_>) -> Vec<Value> {
         return Vec::new();
     };
     let start = placement.start();
-    let (start, node) = (placement.rng.choose([0, 0, start]), placement.victim());
+    let start = placement.rng.choose([0, 0, start]);
+    let node = placement.victim();
     let node = placement.rng.choose([0, node, node]);
     let mut action =
         json!({ "at_ms": start, "do": "corrupt", "node": node, "behaviour": behaviour.name });
@@ -258,11 +265,10 @@ fn cut(placement: &mut Placement<'_>) -> Vec<Value> {
 }
 
 fn lose(placement: &mut Placement<'_>) -> Vec<Value> {
-    let action = match placement.rng.one_in(4) {
-        true => json!({ "do": "omit", "per_mille": placement.rng.choose([200, 400, 600]) }),
-        false => {
-            json!({ "do": "omit", "node": placement.trigger.node.0, "peer": placement.recipient() })
-        }
+    let action = if placement.rng.one_in(4) {
+        json!({ "do": "omit", "per_mille": placement.rng.choose([200, 400, 600]) })
+    } else {
+        json!({ "do": "omit", "node": placement.trigger.node.0, "peer": placement.recipient() })
     };
     placement.on_messages(action)
 }
@@ -280,7 +286,8 @@ fn reorder(placement: &mut Placement<'_>) -> Vec<Value> {
 }
 
 fn time_out(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (victim, any) = (placement.victim(), placement.any_server());
+    let victim = placement.victim();
+    let any = placement.any_server();
     vec![
         json!({ "at_ms": placement.start(), "do": "time-out", "node": placement.rng.choose([victim, any]) }),
     ]
@@ -318,7 +325,8 @@ fn change_clock(placement: &mut Placement<'_>) -> Vec<Value> {
 
 /// Asks the leader for a cluster without one or two servers, or with all.
 fn change_members(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (start, servers) = (placement.start(), placement.scenario.servers());
+    let start = placement.start();
+    let servers = placement.scenario.servers();
     if placement.rng.one_in(5) {
         return vec![json!({ "at_ms": start, "do": "hand-over", "to": placement.any_server() })];
     }
@@ -341,7 +349,8 @@ fn request(placement: &mut Placement<'_>) -> Vec<Value> {
 }
 
 fn perform(placement: &mut Placement<'_>) -> Vec<Value> {
-    let (spec, membership) = (placement.scenario.spec, &placement.scenario.membership);
+    let spec = placement.scenario.spec;
+    let membership = &placement.scenario.membership;
     let Some(own) = placement.rng.pick(spec.actions) else {
         return Vec::new();
     };

@@ -73,9 +73,11 @@ pub(super) fn observe_all(scenario: &mut Scenario) {
 pub(super) fn add_traitors(
     scenario: &mut Scenario,
     faults: &FaultModel,
-    (first, behaviour): (u16, &Behaviour),
+    first: u16,
+    behaviour: &Behaviour,
 ) {
-    let (servers, present) = (scenario.servers(), FaultModel::needed(scenario));
+    let servers = scenario.servers();
+    let present = FaultModel::needed(scenario);
     let limit = faults.limit(FaultClass::Byzantine).min(servers - 1);
     for rank in 0..limit.saturating_sub(present.limit(FaultClass::Byzantine)) {
         let node = (first + rank) % servers;

@@ -37,9 +37,10 @@ fn leaves(object: &Value) -> Vec<(String, &Value)> {
     let mut all = Vec::new();
     for (key, value) in object.as_object().into_iter().flatten() {
         let nested = |(path, leaf)| (format!("{key}.{path}"), leaf);
-        match value.is_object() {
-            true => all.extend(leaves(value).into_iter().map(nested)),
-            false => all.push((key.clone(), value)),
+        if value.is_object() {
+            all.extend(leaves(value).into_iter().map(nested))
+        } else {
+            all.push((key.clone(), value))
         }
     }
     all

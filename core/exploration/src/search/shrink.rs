@@ -272,7 +272,8 @@ impl Shrinking {
     /// Queues the simplifications to try: first an earlier end, so that later changes cannot delay
     /// the violation; then removals, cosmetic changes, and finally the removals with other seeds.
     fn plan(&mut self, world: &dyn World) {
-        let (best, given) = (&self.best, &self.search.scenario);
+        let best = &self.best;
+        let given = &self.search.scenario;
         let (mut all, removals) = match self.scope {
             Scope::Script => (without_actions(best), 0),
             Scope::Everything | Scope::AllButServers => simplifications(best, given),

@@ -73,7 +73,8 @@ pub fn shrink_task(document: &Value) -> Result<Task, Problem> {
     let finding = Finding::from_value(&document["finding"])?;
     let is_program = search.scenario.spec.is_programmable();
     Ok(sequence(move || {
-        let (mut shrinking, mut tries) = (Shrinking::start(&search, &finding), 0u64);
+        let mut shrinking = Shrinking::start(&search, &finding);
+        let mut tries = 0u64;
         Box::new(move || {
             let Poll::Ready(has_more) = shrinking.advance(&mut |_| ()) else {
                 return None;

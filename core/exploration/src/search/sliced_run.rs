@@ -30,9 +30,10 @@ impl SlicedRun {
 
     /// Executes one slice; true once the run is over.
     pub(super) fn advance(&mut self) -> bool {
-        let steps = match self.world.scenario().spec.is_programmable() {
-            true => PROGRAM_SLICE.min(self.steps_left),
-            false => SLICE.min(self.steps_left),
+        let steps = if self.world.scenario().spec.is_programmable() {
+            PROGRAM_SLICE.min(self.steps_left)
+        } else {
+            SLICE.min(self.steps_left)
         };
         self.steps_left -= steps;
         self.world.run_until(Time::NEVER, steps) || self.steps_left == 0

@@ -125,7 +125,7 @@ impl Trial {
         let is_program = base.spec.is_programmable();
         if is_program {
             repertoire.extend(Some(moves::REBOOT).filter(allowed));
-            draw_traitors(&mut base, (&faults, number), &mut rng);
+            draw_traitors(&mut base, &faults, number, &mut rng);
         }
         let has_actions = !is_program && !base.spec.actions.is_empty();
         let races = has_actions
@@ -205,7 +205,8 @@ impl Trial {
 
     /// Counts the next run, and draws its faults.
     fn next_plan(&mut self) -> Plan {
-        let (run, mut moves) = (self.run, self.moves.clone());
+        let run = self.run;
+        let mut moves = self.moves.clone();
         self.run += 1;
         let is_first = run % RUNS_PER_TRIAL == 0;
         let aimed = self.aimed.as_mut().filter(|_| !is_first);
@@ -213,7 +214,8 @@ impl Trial {
             return Plan::Aimed(Box::new(scenario));
         }
         let faults = self.elections.filter(|_| is_first || self.rng.one_in(2));
-        let (given, rng) = (&self.search.scenario, &mut self.rng);
+        let given = &self.search.scenario;
+        let rng = &mut self.rng;
         let schedule = match (&mut self.views, &mut self.lone_leaders) {
             (Some(views), _) => views.draw(given, rng),
             (_, Some(lone_leaders)) => lone_leaders.draw(given, rng),
@@ -269,7 +271,8 @@ impl Trial {
         moves: Vec<AppliedMove>,
         coverage: &mut Coverage,
     ) -> Option<Finding> {
-        let (run, scenario) = (self.run - 1, self.scenario(&moves));
+        let run = self.run - 1;
+        let scenario = self.scenario(&moves);
         let reached = Triggers::of(world);
         coverage.record(world, &reached);
         if let Some(views) = &mut self.views {
@@ -318,9 +321,10 @@ impl Trial {
         }
         let last = last.map_or(Time::ZERO, |last| last.trigger.at);
         let start = rng.choose([last, last, Time::ZERO]);
-        let window = match self.base.spec.is_programmable() {
-            true => programs::busy_period(&self.base),
-            false => Span(self.base.until.0 / 2),
+        let window = if self.base.spec.is_programmable() {
+            programs::busy_period(&self.base)
+        } else {
+            Span(self.base.until.0 / 2)
         };
         let trigger = self.reached.draw(rng, start, start + window)?;
         let hop = self.base.latency.p999().max(Span::from_ms(1));
@@ -366,11 +370,13 @@ impl Trial {
 
     /// Draws a move; `None` if the system or the fault model rejects it.
     fn next_move(&mut self, moves: &[AppliedMove]) -> Option<AppliedMove> {
-        let (kind, trigger, span) = match self.races {
-            true => self.draw_race(moves.last())?,
-            false => self.draw(moves.last())?,
+        let (kind, trigger, span) = if self.races {
+            self.draw_race(moves.last())?
+        } else {
+            self.draw(moves.last())?
         };
-        let (rng, (_, write)) = (&mut self.rng, kind);
+        let rng = &mut self.rng;
+        let (_, write) = kind;
         let scenario = &self.base;
         let actions = write(&mut Placement {
             rng,
@@ -429,7 +435,8 @@ impl Trial {
         // Timeouts may have grown to the order of the time since the start.
         scenario.until =
             ceil_to_ms(Time(world.now().0.saturating_mul(5)) + bound).min(Time::ZERO + Span::MAX);
-        let (mut longer, mut pause) = (open(&scenario), world.now());
+        let mut longer = open(&scenario);
+        let mut pause = world.now();
         longer.record(false);
         loop {
             pause = Time(pause.0 + pause.0 / 2 + 1);
@@ -457,15 +464,16 @@ fn faults_of(search: &Search, number: u64) -> FaultModel {
         class.is_complex()
             && search.faults.limit(*class) > FaultModel::tolerated(&search.scenario).limit(*class)
     };
-    match number % 2 == 1 && (number >= SIMPLE_TRIALS || FaultClass::ALL.iter().any(is_asked_for)) {
-        true => search.faults,
-        false => search.faults.simple(),
+    if number % 2 == 1 && (number >= SIMPLE_TRIALS || FaultClass::ALL.iter().any(is_asked_for)) {
+        search.faults
+    } else {
+        search.faults.simple()
     }
 }
 
 /// In every second trial of a program, adds the traitors that the fault model allows, so that the
 /// moves come on top of them.
-fn draw_traitors(base: &mut Scenario, (faults, number): (&FaultModel, u64), rng: &mut TrialRng) {
+fn draw_traitors(base: &mut Scenario, faults: &FaultModel, number: u64, rng: &mut TrialRng) {
     if faults.limit(FaultClass::Byzantine) == 0 || number == 0 {
         return;
     }
@@ -474,7 +482,7 @@ fn draw_traitors(base: &mut Scenario, (faults, number): (&FaultModel, u64), rng:
     let first = rng.choose([1, 2, all.len()]).min(all.len());
     if let Some(behaviour) = rng.pick(&all[..first]).filter(|_| number % 2 == 1) {
         let node = rng.index(base.servers().into()) as u16;
-        programs::add_traitors(base, faults, (node, behaviour));
+        programs::add_traitors(base, faults, node, behaviour);
     }
 }
 

@@ -44,12 +44,14 @@ pub(super) struct Triggers {
 impl Triggers {
     pub(super) fn of(world: &dyn World) -> Self {
         let spec = world.scenario().spec;
-        let (messages, claims) = (spec.rules.len(), spec.rules.len() + spec.kinds.len());
+        let messages = spec.rules.len();
+        let claims = spec.rules.len() + spec.kinds.len();
         let mut all = Self {
             by_kind: vec![Vec::new(); claims + ClaimFilter::Requested as usize],
             ..Self::default()
         };
-        let (mut leader, mut last_sender) = (None, vec![None; world.nodes()]);
+        let mut leader = None;
+        let mut last_sender = vec![None; world.nodes()];
         let is_spared =
             |node| spec.is_programmable() && world.scenario().membership.is_client(node);
         for event in world
@@ -58,7 +60,8 @@ impl Triggers {
             .iter()
             .filter(|it| !is_spared(it.node))
         {
-            let (mut peer, mut kind) = (last_sender[event.node.index()], None);
+            let mut peer = last_sender[event.node.index()];
+            let mut kind = None;
             let kind_index = match &event.kind {
                 EventKind::RuleApplied(rule, _) => {
                     spec.rules.iter().position(|it| it.name == rule.name)

@@ -85,7 +85,8 @@ pub(super) struct NormalCase {
 
 impl NormalCase {
     pub(super) fn of(world: &dyn World) -> Option<Self> {
-        let (scenario, mut kinds) = (world.scenario(), Vec::new());
+        let scenario = world.scenario();
+        let mut kinds = Vec::new();
         let is_server = |node| !scenario.membership.is_client(node);
         for event in &world.event_log().events {
             match event.kind {
@@ -196,17 +197,20 @@ impl Draft<'_> {
     /// Leaves a bare quorum in touch with the leader, and loses one kind of message of one member.
     /// That member alone completes the phase, and is returned.
     fn hide_quorum(&mut self, kinds: &[&str]) -> u16 {
-        let (leader, servers) = (self.view.leader, self.given.servers());
+        let leader = self.view.leader;
+        let servers = self.given.servers();
         let spare = u32::from(servers).saturating_sub(self.given.votes().quorum) as usize;
         // In a later view, a lock can take the place of a lost proposal.
-        let count = match self.view.script.is_empty() || self.rng.one_in(3) {
-            true => spare,
-            false => 0,
+        let count = if self.view.script.is_empty() || self.rng.one_in(3) {
+            spare
+        } else {
+            0
         };
         let successors = Vec::from_iter((1..servers).map(|it| (leader + it) % servers));
-        let absent = match self.rng.one_in(3) {
-            true => self.rng.sample(successors, count),
-            false => Vec::from_iter(successors.into_iter().take(count)),
+        let absent = if self.rng.one_in(3) {
+            self.rng.sample(successors, count)
+        } else {
+            Vec::from_iter(successors.into_iter().take(count))
         };
         for node in &absent {
             self.cut(json!({ "from": leader, "to": node }));
@@ -234,7 +238,8 @@ impl Draft<'_> {
 
     /// Adds what follows the view, if anything. Returns false if a server is down for good.
     fn add_sequel(&mut self, witness: u16) -> bool {
-        let (servers, at) = (self.given.servers(), self.end);
+        let servers = self.given.servers();
+        let at = self.end;
         let allows = |class| self.faults.limit(class) > 0;
         match self.rng.index(6) {
             0 => {

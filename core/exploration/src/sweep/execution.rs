@@ -31,9 +31,10 @@ impl Execution {
 
     /// Executes one slice; true once the run has ended or is cut short.
     pub fn advance(&mut self) -> bool {
-        let steps = match self.world.scenario().spec.is_programmable() {
-            true => PROGRAM_SLICE,
-            false => SLICE,
+        let steps = if self.world.scenario().spec.is_programmable() {
+            PROGRAM_SLICE
+        } else {
+            SLICE
         };
         self.ended = self.world.run_until(Time::NEVER, steps);
         self.ended || self.is_cut_short()

@@ -51,7 +51,8 @@ impl SweepField {
     /// # Errors
     /// Says that the scenario has no such field, and which one may be meant.
     pub fn find(scenario: &Scenario, path: &str) -> Result<Self, String> {
-        let (all, parameters) = (fields(scenario), parameter::fields(scenario));
+        let all = fields(scenario);
+        let parameters = parameter::fields(scenario);
         let mut roles = scenario.spec.roles.iter();
         let role = roles.position(|role| path.strip_prefix("cast.") == Some(role.plural));
         let at = |path: &str| all.iter().chain(&parameters).find(|it| it.path == path);
@@ -133,7 +134,8 @@ impl SweepField {
 /// Every field of a scenario that a sweep can vary.
 #[must_use]
 pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
-    let (document, spec) = (scenario.to_value(), scenario.spec);
+    let document = scenario.to_value();
+    let spec = scenario.spec;
     let mut all = counts(scenario, &document);
     for (group, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
         let field = |parameter| setting(scenario, group, parameter);
@@ -141,13 +143,15 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
     }
     for (name, value) in document["latency"].as_object().into_iter().flatten() {
         if value.is_number() {
-            let (path, range) = (format!("latency.{name}"), range_around(name, value));
+            let path = format!("latency.{name}");
+            let range = range_around(name, value);
             all.push(SweepField::new(path, latency_title(name), value, range));
         }
     }
     for field in top_level::ALL {
         if !field.sweep.is_empty() && field.applies_to(spec) {
-            let (title, value) = (t(field.title).into(), field.value_in(scenario));
+            let title = t(field.title).into();
+            let value = field.value_in(scenario);
             all.push(SweepField::new(
                 field.name.into(),
                 title,
@@ -163,9 +167,10 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
         for (name, value) in &values {
             if name != "do" && !value.is_array() && !value.is_object() {
                 let path = format!("script[{index}].{name}");
-                let title = match action["do"] == "omit" && name == "per_mille" {
-                    true => t!("Message loss").into(),
-                    false => path.clone(),
+                let title = if action["do"] == "omit" && name == "per_mille" {
+                    t!("Message loss").into()
+                } else {
+                    path.clone()
                 };
                 all.push(SweepField::new(
                     path,
@@ -176,7 +181,8 @@ pub fn fields(scenario: &Scenario) -> Vec<SweepField> {
             }
         }
     }
-    let (end, title) = (&document["until_ms"], t!("The run ends at").into());
+    let end = &document["until_ms"];
+    let title = t!("The run ends at").into();
     all.push(SweepField::new(
         "until_ms".into(),
         title,

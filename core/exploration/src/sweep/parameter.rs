@@ -154,7 +154,8 @@ fn per_mille(value: &Value) -> Result<u16, Problem> {
 /// The document's script, changed so that the first `count` servers are Byzantine. Each copies the
 /// script's first `corrupt` action, or gets a default behaviour if there is none.
 fn with_byzantine(document: &Value, count: &Value) -> Result<Vec<Value>, Problem> {
-    let (scenario, mut script) = (Scenario::from_value(document)?, script_of(document));
+    let scenario = Scenario::from_value(document)?;
+    let mut script = script_of(document);
     let spec = scenario.spec;
     let default = spec
         .behaviour("silent")

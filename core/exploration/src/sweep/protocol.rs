@@ -62,7 +62,8 @@ pub(super) fn systems(
 
 /// Changes the system in a scenario's document. What the other system lacks stays, to be rejected.
 pub(super) fn set(document: &mut Value, scenario: &Scenario, other: &'static Spec) {
-    let (ours, theirs) = (scenario.to_value(), Scenario::of(other).to_value());
+    let ours = scenario.to_value();
+    let theirs = Scenario::of(other).to_value();
     document[PATH] = other.name.into();
     for pointer in PINNED {
         if let Some(value) = theirs.pointer(pointer).and(ours.pointer(pointer)) {

@@ -73,9 +73,10 @@ impl Row {
             run,
             values: values.map(plain).collect(),
             violated: violated.map(|status| status.promise.name).collect(),
-            status: match execution.is_cut_short() {
-                true => Status::CutShort,
-                false => Status::Complete,
+            status: if execution.is_cut_short() {
+                Status::CutShort
+            } else {
+                Status::Complete
             },
         }
     }

@@ -36,7 +36,8 @@ pub(super) fn set_all(
     }
     if let Some(Value::Array(script)) = document.get_mut("script") {
         for (role, actions) in shared.into_iter().rev() {
-            let (later, nodes) = (script.split_off(actions.end), membership.nodes_of(role));
+            let later = script.split_off(actions.end);
+            let nodes = membership.nodes_of(role);
             script.resize(actions.start + nodes.len(), script[actions.end - 1].clone());
             for (action, node) in script[actions.start..].iter_mut().zip(nodes) {
                 action["node"] = node.into();
@@ -72,7 +73,8 @@ fn membership(
 /// The ranges of the script that give each node of a role the same random crashes, with that role.
 /// They describe a kind of machine and not an incident, so they hold at every size.
 fn shared_wear(scenario: &Scenario) -> Vec<(usize, Range<usize>)> {
-    let (script, mut found) = (&scenario.script, Vec::new());
+    let script = &scenario.script;
+    let mut found = Vec::new();
     for (start, first) in script.iter().enumerate() {
         let Some(node) = first
             .args
@@ -114,7 +116,8 @@ fn renumber(
         let message = t!("names a node that a cluster of this size does not have");
         return Err(Problem::new(format!("script[{index}]"), message));
     }
-    let (before, mut after) = (scenario.canonical(), changed.canonical());
+    let before = scenario.canonical();
+    let mut after = changed.canonical();
     for name in ["script", "names", "latency"] {
         if after[name] != before[name] {
             document[name] = after[name].take();

@@ -43,7 +43,9 @@ pub(super) fn parse(text: &str) -> Result<Vec<Value>, String> {
 /// the caller can reject it.
 fn range(from: &str, rest: &str) -> Result<Vec<Value>, String> {
     let (to, step) = rest.split_once(':').unwrap_or((rest, "1"));
-    let (from, to, step) = (thousandths(from)?, thousandths(to)?, thousandths(step)?);
+    let from = thousandths(from)?;
+    let to = thousandths(to)?;
+    let step = thousandths(step)?;
     if step <= 0 {
         return Err(t!("the step must be more than 0").into());
     }

@@ -85,7 +85,8 @@ pub(crate) fn instrument(wasm: &[u8]) -> Result<Vec<u8>> {
         let Some((id, range)) = payload.as_section() else {
             continue;
         };
-        let (mut before, mut after) = (Vec::new(), Vec::new());
+        let mut before = Vec::new();
+        let mut after = Vec::new();
         let added = match payload {
             Payload::ImportSection(_) | Payload::CustomSection(_) => continue,
             Payload::CodeSectionStart { .. } => {

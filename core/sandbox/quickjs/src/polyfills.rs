@@ -128,7 +128,9 @@ pub fn fetch_polyfills(root: &Path, scratch: &Path) -> Result<Polyfills> {
 }
 
 fn read(modules: &Path) -> Result<Polyfills> {
-    let (mut text, mut licences, mut originals) = (BANNER.to_owned(), String::new(), String::new());
+    let mut text = BANNER.to_owned();
+    let mut licences = String::new();
+    let mut originals = String::new();
     for package in PACKAGES {
         let file = |path| fs::read_to_string(modules.join(package.name).join(path));
         for (name, path) in package.files {
@@ -155,9 +157,10 @@ fn append(text: &mut String, name: &str, source: &str) {
     text.extend(["\n//// ", name]);
     let mut is_in_comment = false;
     for line in source.lines().map(str::trim) {
-        let code = match is_in_comment || line.starts_with("/*") {
-            true => line.split_once("*/").map(|(_, rest)| rest.trim()),
-            false => Some(line),
+        let code = if is_in_comment || line.starts_with("/*") {
+            line.split_once("*/").map(|(_, rest)| rest.trim())
+        } else {
+            Some(line)
         };
         is_in_comment = code.is_none();
         if let Some(code) = code.filter(|code| !code.is_empty() && !code.starts_with("//")) {

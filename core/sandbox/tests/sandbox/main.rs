@@ -252,7 +252,8 @@ fn clocks_and_randomness_come_from_the_step() {
             },
         )
     };
-    let (first, other) = (fire(1), fire(2));
+    let first = fire(1);
+    let other = fire(2);
     assert_eq!(log(&first)[..2], ["\"2025-12-31T23:59:58.500Z\"", "2.5"]);
     assert_eq!(first.outputs[3], Output::SetTimer { id: 1, ms: 1 });
     assert_ne!(log(&first)[2], log(&other)[2]);

@@ -229,7 +229,8 @@ fn paths_are_relative_to_their_file() {
 #[test]
 fn require_still_finds_a_file_by_its_base_name() {
     let main = "console.log(require('../lib/a.js'), require('a'), require('module'));";
-    let (a, module) = ("module.exports = 1;", "module.exports = 2;");
+    let a = "module.exports = 1;";
+    let module = "module.exports = 2;";
     assert_logs(
         &[("main.js", main), ("a.js", a), ("module.js", module)],
         &["1 1 2"],

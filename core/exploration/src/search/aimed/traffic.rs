@@ -41,7 +41,8 @@ impl Traffic {
             else {
                 continue;
             };
-            let (at_ms, from) = (event.at.0 / 1000, event.node.0);
+            let at_ms = event.at.0 / 1000;
+            let from = event.node.0;
             let kind = scenario.spec.kinds.get(usize::from(*kind));
             if from.max(to.0) >= scenario.total_nodes() {
                 // A service is no target, and no client.
