@@ -51,7 +51,8 @@ fn beginning(scenario: &Scenario, until: Time) -> Box<dyn World> {
 fn annotations_round_trip_and_change_no_trace() {
     let _ = systems();
     for preset in sample::presets() {
-        let (plain, name) = (preset.scenario(), preset.name);
+        let plain = preset.scenario();
+        let name = preset.name;
         let scenario = annotated(&plain);
         let notes = scenario.notes();
         let times = Vec::from_iter(notes.iter().map(|note| (note.at, note.pause)));
@@ -126,7 +127,8 @@ fn request_names_replace_numbers_and_change_no_run() {
             continue;
         };
         accepted += 1;
-        let (names, client) = (Operations::new(&named, None), NodeId(named.servers()));
+        let names = Operations::new(&named, None);
+        let client = NodeId(named.servers());
         let name = |number| names.compact(&Op::plain(client, number, false).to_string());
         assert_eq!([name(1), name(2), name(3)], ["pay A", "no", "m3"]);
         assert_eq!(source::scenario(&yaml::write(&named)).unwrap(), named);

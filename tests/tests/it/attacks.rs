@@ -47,7 +47,8 @@ fn pbft(n: u16, f: usize, behaviour: &str) -> Scenario {
 
 /// How many of the traitors, whose actions begin the script, have deviated.
 fn acting(world: &dyn World) -> usize {
-    let (all, idle) = (traitors(world.scenario()), warnings(world));
+    let all = traitors(world.scenario());
+    let idle = warnings(world);
     all - idle.iter().filter(|it| (it.0 as usize) < all).count()
 }
 
@@ -186,7 +187,8 @@ fn two_real_requests_conflict_and_are_both_executed_from_the_overlap_on() {
         );
         if splits {
             let first = |node| world.executed(NodeId(node))[0].clone();
-            let (left, right) = (first(1), first(n - f));
+            let left = first(1);
+            let right = first(n - f);
             assert_eq!((left.sequence, right.sequence), (1, 1), "{which}");
             let clients = (left.ops[0].client.0, right.ops[0].client.0);
             assert_eq!(clients, (n, n + 1), "{which}");

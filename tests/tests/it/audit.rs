@@ -43,7 +43,8 @@ fn status(world: &dyn World, name: &str) -> Option<(bool, bool)> {
 
 /// A statement with what a report says of it, and nothing about who holds it.
 fn written(audit: &Audit<'_>, statement: &Statement) -> Value {
-    let (kind, mut all) = (audit.kind(statement), audit.details(statement));
+    let kind = audit.kind(statement);
+    let mut all = audit.details(statement);
     all["signer"] = statement.signer.0.into();
     all["kind"] = kind.name.into();
     all["view"] = statement.view.into();
@@ -132,9 +133,10 @@ fn the_findings_follow_from_the_given_transcripts_alone() {
             let receipts = pool.iter().flat_map(|node| audit.transcript(node));
             let statements =
                 Vec::from_iter(receipts.map(|receipt| written(&audit, &receipt.statement)));
-            let amnesiacs = match audit.correct().without(pool).is_empty() {
-                true => judge::amnesiacs(&statements, &scenario),
-                false => Servers::NONE,
+            let amnesiacs = if audit.correct().without(pool).is_empty() {
+                judge::amnesiacs(&statements, &scenario)
+            } else {
+                Servers::NONE
             };
             let offenders = judge::offenders(statements.into_iter(), &scenario);
             let provable = if audit.is_signed() {
@@ -157,7 +159,8 @@ fn the_audit_changes_no_event_and_adds_nothing_to_a_run_without_it() {
     for scenario in scenarios(40) {
         let mut plain = scenario.clone();
         plain.settings = plain.spec.with(&plain.settings, audit::SETTING.name, None);
-        let (with, without) = (run(&scenario), run(&plain));
+        let with = run(&scenario);
+        let without = run(&plain);
         assert_eq!(with.trace_hash(), without.trace_hash());
         assert!(status(&*with, "no-false-accusation").is_some());
         assert_eq!(without.properties().len(), plain.spec.properties.len());
@@ -172,7 +175,8 @@ fn time_travel_and_recording_give_the_same_findings() {
         let expected = report(&*run(&scenario));
         let mut world = open(&scenario);
         world.run_until(Time(250_000), u64::MAX);
-        let (snapshot, early) = (world.save(), findings(&*world));
+        let snapshot = world.save();
+        let early = findings(&*world);
         world.record(true);
         finish(&mut *world);
         assert_eq!(report(&*world), expected);

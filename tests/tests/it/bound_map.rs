@@ -46,7 +46,8 @@ fn success(cell: Cell) -> OutcomeKind {
 fn pbft_tolerates_exactly_the_cells_within_3f_plus_1() {
     let map = map_of("{}");
     for (cell @ Cell { n, f }, kind) in measured(&map, |_| true) {
-        let (quorums, correct) = (Quorums::byzantine(n.into()), u32::from(n - f));
+        let quorums = Quorums::byzantine(n.into());
+        let correct = u32::from(n - f);
         let expected = match n > 3 * f {
             true => vec![success(cell)],
             false if !quorums.safe_with(f.into()) && correct >= 2 => vec![Violated],
@@ -113,10 +114,8 @@ fn signed_messages_need_only_f_plus_2_generals() {
 
 #[test]
 fn a_cell_above_the_limit_on_oral_messages_is_not_run_and_says_why() {
-    let (map, cell) = (
-        map_of(r#"{ "protocol": "generals" }"#),
-        Cell { n: 16, f: 5 },
-    );
+    let map = map_of(r#"{ "protocol": "generals" }"#);
+    let cell = Cell { n: 16, f: 5 };
     assert_eq!(measured(&map, |it| it == cell), [(cell, None)]);
     let problem = map.scenario_of(map.attempts()[map.runs_of(cell).start]);
     assert!(problem.unwrap_err().to_string().contains("above the limit"));
@@ -139,7 +138,8 @@ fn every_run_is_what_the_settings_give_and_opens_the_same_map() {
         .collect();
     assert!(mapped.len() >= 2);
     for start in mapped {
-        let (spec, map) = (start.spec, BoundMap::new(&start));
+        let spec = start.spec;
+        let map = BoundMap::new(&start);
         let tolerance = named(spec.name, Meaning::Tolerance).next();
         assert!(leading(spec).len() >= 2, "{}", spec.name);
         for attempt in map.attempts() {

@@ -24,7 +24,8 @@ fn each_case(
         let case = deal(system, number).unwrap_or_else(|it| panic!("{system} {number}: {it}"));
         let name = format!("{system} {number}: {}", case.scenario.to_value());
         let run = |scenario| finished(scenario, 100_000).expect(&name);
-        let (real, other) = (run(&case.scenario), case.lookalike.as_ref().map(run));
+        let real = run(&case.scenario);
+        let other = case.lookalike.as_ref().map(run);
         let other = other.as_deref().and_then(audit::of);
         visit(
             (number, &name),
@@ -56,7 +57,8 @@ fn everybody(case: &Case) -> Servers {
 fn the_logs_convict_every_traitor_or_fit_a_run_in_which_he_is_correct() {
     for system in systems() {
         each_case(system, |(_, name), case, real, other| {
-            let (witnesses, guilty) = (case.witnesses, traitors(&real));
+            let witnesses = case.witnesses;
+            let guilty = traitors(&real);
             assert!((witnesses & guilty).is_empty(), "{name}");
             let Some(other) = other else {
                 assert!(!guilty.is_empty(), "{name}");
@@ -83,7 +85,8 @@ fn the_logs_convict_every_traitor_or_fit_a_run_in_which_he_is_correct() {
                             .map(|it| (it.statement, it.at)),
                     )
                 };
-                let (mut claimed, honest) = (lines(real), lines(other));
+                let mut claimed = lines(real);
+                let honest = lines(other);
                 claimed.retain(|it| !knowing.contains(node) || honest.contains(it));
                 assert!(!honest.is_empty() && claimed == honest, "{name}");
             }
@@ -94,7 +97,8 @@ fn the_logs_convict_every_traitor_or_fit_a_run_in_which_he_is_correct() {
 #[test]
 fn a_lucky_guess_is_wrong_and_so_is_half_an_answer() {
     for system in systems() {
-        let (mut lucky, mut halves) = (0, 0);
+        let mut lucky = 0;
+        let mut halves = 0;
         each_case(system, |(_, name), case, real, other| {
             let ruling = |accused| judge(&real, case.witnesses, accused);
             let guilty = traitors(&real);
@@ -161,7 +165,9 @@ fn no_lazy_strategy_solves_half_of_any_level() {
 #[test]
 fn the_cases_cover_every_offence_and_every_kind_of_doubt() {
     for system in systems() {
-        let (mut seen, mut culprits, mut hands) = (BTreeSet::new(), Servers::NONE, Vec::new());
+        let mut seen = BTreeSet::new();
+        let mut culprits = Servers::NONE;
+        let mut hands = Vec::new();
         each_case(system, |(number, name), case, real, other| {
             assert_eq!(deal(system, number).as_ref(), Ok(case), "{name}");
             for proof in real.proofs(case.witnesses) {

@@ -51,10 +51,8 @@ fn every_server_of_every_system_handles_one_message_at_a_time() {
             "protocol={}&processing_ms=3&until=3000",
             spec.name
         ));
-        let (world, mut last) = (
-            recorded(&scenario),
-            vec![Time::ZERO; scenario.servers().into()],
-        );
+        let world = recorded(&scenario);
+        let mut last = vec![Time::ZERO; scenario.servers().into()];
         let log = world.event_log();
         for event in log
             .events

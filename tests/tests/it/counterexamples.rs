@@ -246,7 +246,8 @@ fn has_only_simple_faults(scenario: &Scenario) -> bool {
 fn every_rule_is_found_from_the_default_scenario() {
     for system in LISTED {
         for rule in removable_rules(system.name) {
-            let (search, name) = (without(system.name, rule.name), rule.name);
+            let search = without(system.name, rule.name);
+            let name = rule.name;
             let example = explore(&search, 1000).expect(name);
             let mut correct = example.scenario.clone();
             correct.settings = correct.spec.with(&correct.settings, "broken", None);

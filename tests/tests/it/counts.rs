@@ -42,7 +42,8 @@ fn count(text: &str) -> Option<(u32, u32)> {
 
 #[test]
 fn the_headline_and_the_reason_count_the_same_voters() {
-    let (mut compared, mut differing) = (0, Vec::new());
+    let mut compared = 0;
+    let mut differing = Vec::new();
     for scenario in defaults() {
         let voters = scenario.membership.count(0);
         let crashes = (voters / 2..voters).map(|it| json!({"do": "crash", "node": it}));

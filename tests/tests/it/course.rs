@@ -180,7 +180,8 @@ fn pbft_is_not_used_before_byzantine_failures_are_the_point() {
 
 #[test]
 fn neither_place_nor_length_gives_the_correct_option_away() {
-    let (mut places, mut longest) = ([0; 3], 0);
+    let mut places = [0; 3];
+    let mut longest = 0;
     for step in steps().iter().filter(|step| !options(step).is_empty()) {
         let options = options(step);
         assert_eq!(options.len(), 3, "{}", step.name);

@@ -14,9 +14,12 @@ fn wrapped(link: &str, width: usize, between: &str) -> String {
 }
 
 fn encoded(link: &str) -> String {
-    let escape = |sign: char| match "%:/?&=#".contains(sign) {
-        true => format!("%{:02X}", u32::from(sign)),
-        false => sign.into(),
+    let escape = |sign: char| {
+        if "%:/?&=#".contains(sign) {
+            format!("%{:02X}", u32::from(sign))
+        } else {
+            sign.into()
+        }
     };
     link.chars().map(escape).collect()
 }
@@ -59,9 +62,10 @@ fn damaged(link: &str) -> Vec<String> {
 
 /// Opens a text as the command line and the page do with a file.
 fn opened(text: &str) -> Result<Scenario, String> {
-    let found = match link::is_link(text) {
-        true => Ok(Some(text.into())),
-        false => source::link_in(text),
+    let found = if link::is_link(text) {
+        Ok(Some(text.into()))
+    } else {
+        source::link_in(text)
     };
     let found = found.map_err(|it| it.to_string())?.ok_or("no link")?;
     Ok(link::open(&found).map_err(|it| it.to_string())?.0)

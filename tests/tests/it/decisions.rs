@@ -70,7 +70,8 @@ fn a_failover_takes_at_least_a_timeout_and_every_family_member_has_one() {
 #[test]
 fn a_dead_first_leader_costs_what_the_closed_forms_say() {
     for nodes in [4, 5, 7, 13] {
-        let (n, d) = (i64::from(nodes), DELAY.ms());
+        let n = i64::from(nodes);
+        let d = DELAY.ms();
         let measure = |system| {
             let cost = failover(system, nodes).expect("a response");
             let timeouts = cost.timeouts.iter().map(|(name, span)| (*name, span.ms()));
@@ -116,7 +117,8 @@ fn the_chart_has_a_family_or_all_systems_and_only_relatives_share_a_style() {
     let mut deciding = Vec::from_iter(systems());
     deciding.retain(|spec| spec.decision.is_some());
     for spec in &deciding {
-        let (keys, own) = (curves(spec.name), family(spec.name));
+        let keys = curves(spec.name);
+        let own = family(spec.name);
         let expected = if own.is_empty() {
             deciding.len()
         } else {

@@ -250,7 +250,8 @@ proptest! {
         prop_assert_eq!(&world.event_log().events, &fresh.event_log().events);
         let past = snapshot.events as usize;
         let original = recorded(&scenario);
-        let (old, new) = (&original.event_log().events, &world.event_log().events);
+        let old = &original.event_log().events;
+        let new = &world.event_log().events;
         prop_assert_eq!(&old[..past], &new[..past]);
     }
 }

@@ -98,7 +98,8 @@ fn a_held_message_blocks_its_channel_until_the_last_hold_ends() {
 
     let endless = three_messages(&[hold(&["record"], 0, 99_000)]);
     assert_eq!(arrivals(&endless), "1@10");
-    let (world, mut waiting) = (run(&read(&endless)), Vec::new());
+    let world = run(&read(&endless));
+    let mut waiting = Vec::new();
     world.in_flight(&mut |flight| waiting.push(flight.arrives_at));
     assert_eq!(
         (waiting, world.in_flight_count()),
@@ -240,10 +241,8 @@ fn documents_links_and_yaml_keep_the_field() {
         .flat_map(|system| configurations(system.name))
     {
         for on in [false, true] {
-            let (default, scenario) = (
-                read(&bare),
-                read(&with(bare.clone(), &json!({ "fifo": on }))),
-            );
+            let default = read(&bare);
+            let scenario = read(&with(bare.clone(), &json!({ "fifo": on })));
             assert_eq!(scenario.is_fifo(), on);
             assert_eq!(scenario == default, on == default.is_fifo(), "{bare}");
             let code = link::encode(&scenario, &LinkExtras::default());

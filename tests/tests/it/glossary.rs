@@ -46,7 +46,8 @@ fn examples_are_small() {
         .collect::<BTreeSet<_>>()
     {
         let world = run(&presets::find(name).unwrap().scenario());
-        let (nodes, events) = (world.nodes(), world.stats().events());
+        let nodes = world.nodes();
+        let events = world.stats().events();
         assert!(nodes <= 10, "{name} has {nodes} nodes");
         assert_eq!(
             events > 6000,
@@ -95,10 +96,8 @@ fn page() -> Result<String, std::fmt::Error> {
             writeln!(page, "- Source: {}", term.source)?;
             let run = term.preset.map(|name| format!("`?preset={name}`"));
             let chapter = term.chapter.map(|name| format!(", `?chapter={name}`"));
-            let (run, chapter) = (
-                run.unwrap_or("not simulated".into()),
-                chapter.unwrap_or_default(),
-            );
+            let run = run.unwrap_or("not simulated".into());
+            let chapter = chapter.unwrap_or_default();
             writeln!(page, "- Links: `?term={}`, {run}{chapter}", term.id)?;
         }
     }

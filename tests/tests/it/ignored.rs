@@ -81,9 +81,10 @@ fn differ(one: &dyn World, other: &dyn World, is_added: bool) -> bool {
             report["metrics"].take()
         ])
     };
-    let has_other_events = match is_added {
-        true => one.events() != other.events() + 1,
-        false => one.trace_hash() != other.trace_hash(),
+    let has_other_events = if is_added {
+        one.events() != other.events() + 1
+    } else {
+        one.trace_hash() != other.trace_hash()
     };
     has_other_events || visible(one) != visible(other)
 }
@@ -101,7 +102,8 @@ struct Findings {
 
 /// Tries an input in these documents, until it has an effect without a warning.
 fn try_input(input: &Input, documents: &[Value]) -> Findings {
-    let (mut found, mut warned) = (Findings::default(), 0);
+    let mut found = Findings::default();
+    let mut warned = 0;
     // The first documents get all values, nodes and times; each later one a few, in turn.
     let some = |(index, document)| {
         let all = input.pairs(document);
@@ -148,8 +150,11 @@ fn try_input(input: &Input, documents: &[Value]) -> Findings {
 
 /// What breaks the contract in a system, and how many pairs of input and variant were tried.
 fn breaches(spec: &'static Spec) -> (Vec<String>, usize) {
-    let (bases, unseen) = (bases(spec), expected(spec.name).inputs_without_trace);
-    let (mut silent, mut faults, mut tried) = (BTreeMap::<_, Vec<_>>::new(), BTreeSet::new(), 0);
+    let bases = bases(spec);
+    let unseen = expected(spec.name).inputs_without_trace;
+    let mut silent = BTreeMap::<_, Vec<_>>::new();
+    let mut faults = BTreeSet::new();
+    let mut tried = 0;
     let inputs = inputs_of(spec);
     for (setting, value) in variants_of(spec) {
         // With the other settings at their defaults, no unstated need is met by chance.

@@ -75,7 +75,8 @@ fn task_of(kind: &str, step: &Rc<Step>, programs: &[&str]) -> Task {
 
 /// All reports of the tests that a learner watches.
 fn feedback(step: &Rc<Step>, program: &str) -> Vec<Report> {
-    let (task, mut reports) = (task_of(FEEDBACK, step, &[program]), Vec::<Report>::new());
+    let task = task_of(FEEDBACK, step, &[program]);
+    let mut reports = Vec::<Report>::new();
     while !reports.last().is_some_and(|report| report.is_final) {
         reports.push(Report::from_value(&result_of(&task, reports.len() as u64)));
     }
@@ -166,10 +167,8 @@ fn a_failing_test_is_announced_and_then_loses_its_needless_faults() {
   - { do: crash, node: 1, at_ms: 1000 }
   - { do: restart, node: 1, at_ms: 1200 }
   - { do: crash, node: 0, at_ms: 3000 }";
-    let (step, program) = (
-        lab("echo", &[script], "goal: holds"),
-        [ECHO, FEARS_RESTART].concat(),
-    );
+    let step = lab("echo", &[script], "goal: holds");
+    let program = [ECHO, FEARS_RESTART].concat();
     let reports = feedback(&step, &program);
     let [(given, announced), (shrunk, outcome)] = failures(&reports);
     assert_eq!(*announced, evaluation(&step, &program).finish().unwrap());
@@ -219,10 +218,8 @@ fn both_tasks_give_the_verdict_of_an_evaluation() {
     let verdicts = task_of(VERDICTS, &step, &programs);
     for (number, program) in (0..).zip(programs) {
         let report = Report::from_value(&result_of(&verdicts, number));
-        let (sent, own) = (
-            report.result.unwrap().unwrap(),
-            evaluation(&step, program).finish().unwrap(),
-        );
+        let sent = report.result.unwrap().unwrap();
+        let own = evaluation(&step, program).finish().unwrap();
         assert_eq!((sent.verdict, sent.failure), (own.verdict, own.failure));
     }
     let reports = feedback(&step, ECHO);
@@ -236,7 +233,8 @@ fn both_tasks_give_the_verdict_of_an_evaluation() {
 fn a_search_and_its_shrinking_yield_within_a_run() {
     let endless = json!({ "protocol": "own", "code": ECHO, "until_ms": 100_000_000 });
     let search = Search::new(&Scenario::from_value(&endless).unwrap());
-    let (mut trial, mut coverage) = (Trial::new(&search, 0), Coverage::default());
+    let mut trial = Trial::new(&search, 0);
+    let mut coverage = Coverage::default();
     assert!((0..20).all(|_| trial.advance(&mut coverage).is_pending()));
     let mut job = task::read("search", &search.to_value()).unwrap()(0);
     assert!((0..20).all(|_| job().is_none()));

@@ -28,7 +28,8 @@ fn lab(name: &str) -> Rc<Step> {
 /// The lab's first run, with `program` in the first file that is not given.
 fn attempt(step: &Step, program: &str) -> Scenario {
     let first = &step.scenarios().expect("the lab has runs")[0];
-    let (starter, goal) = (first.code().expect("code"), step.goal().expect("a goal"));
+    let starter = first.code().expect("code");
+    let goal = step.goal().expect("a goal");
     let mut files = starter.files().to_vec();
     let own = files.iter_mut().find(|file| !goal.is_given(&file.0));
     own.expect("a file to write").1 = program.into();

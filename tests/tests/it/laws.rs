@@ -161,9 +161,10 @@ impl Court {
                         .iter()
                         .any(|says| sentences(says).contains(&text))
             });
-            match cues.iter().any(|cue| cue.waits == text) {
-                true => (!denies).then_some(&stories::WAIT),
-                false => is_event.then_some(&stories::EVENT),
+            if cues.iter().any(|cue| cue.waits == text) {
+                (!denies).then_some(&stories::WAIT)
+            } else {
+                is_event.then_some(&stories::EVENT)
             }
         })
     }
@@ -317,11 +318,12 @@ fn has_its_title(run: &Run, outcome: &Outcome) -> bool {
     };
     let spec = run.scenario().spec;
     let name = run.world.properties()[index].promise.name;
-    match ["agreement", "IC1", "state-machine-safety"].contains(&name)
+    if ["agreement", "IC1", "state-machine-safety"].contains(&name)
         && declared::explains_outcomes(spec.name)
     {
-        true => outcome.title() == "Safety violated",
-        false => outcome.title().contains(&spec.property_title(name)),
+        outcome.title() == "Safety violated"
+    } else {
+        outcome.title().contains(&spec.property_title(name))
     }
 }
 

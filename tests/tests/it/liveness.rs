@@ -125,10 +125,8 @@ fn assert_served(seeds: std::ops::Range<u64>) {
                 (faulty["seed"], faulty["until_ms"], faulty["script"]) =
                     (seed.into(), UNTIL_MS.into(), script.into());
                 let world = run(&read(&faulty));
-                let (is_served, found) = (
-                    is_served(&*world),
-                    property.as_ref().map(|property| verdict(&*world, property)),
-                );
+                let is_served = is_served(&*world);
+                let found = property.as_ref().map(|property| verdict(&*world, property));
                 if !is_served
                     || found
                         .as_ref()
@@ -221,10 +219,8 @@ fn the_time_bound_allows_for_many_faulty_leaders_in_a_row() {
 #[test]
 fn a_node_that_has_lagged_completes_the_quorum_even_if_heartbeats_overtake_its_replies() {
     for mut document in replicated() {
-        let (scenario, mut script) = (
-            read(&document),
-            vec![json!({ "do": "isolate", "node": 0, "until_ms": 3900 })],
-        );
+        let scenario = read(&document);
+        let mut script = vec![json!({ "do": "isolate", "node": 0, "until_ms": 3900 })];
         script.extend(
             (1..=scenario.votes().f)
                 .map(|node| json!({ "at_ms": 4000, "do": "isolate", "node": node })),

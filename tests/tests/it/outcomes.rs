@@ -39,7 +39,8 @@ fn explained() -> Vec<Scenario> {
 
 /// The scenario with the latency that the page's slider sets for this mean.
 pub(crate) fn with_latency(scenario: &Scenario, mean: Span) -> Scenario {
-    let (min, max) = (Span(mean.0 / 2), Span(mean.0 * 3 / 2));
+    let min = Span(mean.0 / 2);
+    let max = Span(mean.0 * 3 / 2);
     let latency = Latency::Uniform { min, max };
     let changed = Scenario {
         latency,
@@ -298,9 +299,10 @@ fn alarms(scenario: &Scenario) -> Vec<&'static str> {
     // Timers expire while the first request waits for the first election, at any latency.
     let mut servers = (0..scenario.servers()).map(NodeId);
     let responses = issued_requests(world.as_ref()).filter_map(|request| Some(request.response?.0));
-    let start = match servers.any(|node| open(scenario).summary(node).leads) {
-        true => Time::ZERO,
-        false => responses.min().unwrap_or(Time::ZERO),
+    let start = if servers.any(|node| open(scenario).summary(node).leads) {
+        Time::ZERO
+    } else {
+        responses.min().unwrap_or(Time::ZERO)
     };
     let events = world
         .event_log()

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 /// Exports the part of a run between `from` and 400 ms.
 fn part(format: &str, scenario: &Scenario, from: Time) -> String {
-    let (format, to) = (export::find(format).expect("a format"), Time(400_000));
+    let format = export::find(format).expect("a format");
+    let to = Time(400_000);
     let world = beginning(scenario, to);
     export::export(format, &*world, Stretch { from, to }).expect("a short run")
 }

@@ -54,7 +54,8 @@ fn a_name_is_not_translated() {
 
 /// The cards, charts, witnesses and script sentences of a run.
 fn texts(world: &dyn World) -> String {
-    let (scenario, visuals) = (world.scenario(), world.visuals());
+    let scenario = world.scenario();
+    let visuals = world.visuals();
     let mut all = vec![format!("{:?}", visuals.headline())];
     let nodes = (0..scenario.total_nodes()).map(NodeId);
     all.extend(nodes.map(|node| format!("{:?}", visuals.card(node))));

@@ -11,7 +11,8 @@ const TOLERANCES: [f64; 2] = [0.03, 1.0];
 #[test]
 #[ignore = "slow tier"]
 fn every_plot_is_complete_and_follows_its_closed_form() {
-    let (mut predicted, mut far) = (Vec::new(), Vec::new());
+    let mut predicted = Vec::new();
+    let mut far = Vec::new();
     for step in steps() {
         let Some(sweep) = step.plot.as_ref().map(|plot| plot.sweep().unwrap()) else {
             continue;

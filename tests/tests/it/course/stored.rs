@@ -20,7 +20,8 @@ fn assert_checked_as(codes: &str, table: &str, version: Option<&str>) {
                 Finding::Reproduced(Some(stars)) => stars.to_string(),
                 _ => String::new(),
             };
-            let (who, right) = (&progress.who, if record.right { "yes" } else { "no" });
+            let who = &progress.who;
+            let right = if record.right { "yes" } else { "no" };
             rows.push(format!(
                 "{who},{name},{},{stars},{right},{}",
                 finding.name(),
@@ -60,7 +61,9 @@ fn every_goal_of_version_0_3_0_is_judged_as_before() {
 #[test]
 #[ignore = "slow tier"]
 fn the_right_answers_of_version_0_21_0_are_still_right() {
-    let (mut marker, mut wrong, mut kinds) = (Marker::default(), Vec::new(), BTreeSet::new());
+    let mut marker = Marker::default();
+    let mut wrong = Vec::new();
+    let mut kinds = BTreeSet::new();
     for line in include_str!("../../../compat/answers-0.21.0.txt").lines() {
         let (progress, engine) = code::decode(line).unwrap();
         assert_eq!(engine, "0.21.0");

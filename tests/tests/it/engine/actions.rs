@@ -101,7 +101,8 @@ fn a_finite_queue_applies_to_sending_or_receiving() {
             "service_ms": 5 }),
         )
     };
-    let (exit, entrance) = (queue("send"), queue("receive"));
+    let exit = queue("send");
+    let entrance = queue("receive");
     assert!(!exit.is_fault_free() && !exit.buffers());
     assert!(entrance.is_fault_free() && entrance.buffers());
     assert_eq!(verdict(&exit, 0, 1, "commit").extra, Span::from_ms(5));

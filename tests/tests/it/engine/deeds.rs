@@ -19,7 +19,8 @@ fn broken_by_labels(scenario: &Scenario) -> Vec<String> {
     {
         return Vec::new();
     }
-    let (usual, mut found) = (broken(&*run(scenario)), Vec::new());
+    let usual = broken(&*run(scenario));
+    let mut found = Vec::new();
     // After a fork, the labels decide which of two results is the correct one.
     if usual.contains(&"agreement") {
         return found;

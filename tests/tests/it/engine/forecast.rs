@@ -40,7 +40,8 @@ fn forecasts_are_close_to_measured_sizes() {
     ];
     for document in documents {
         let scenario = read(&document);
-        let (estimate, real) = (forecast(&scenario), size(&scenario));
+        let estimate = forecast(&scenario);
+        let real = size(&scenario);
         assert!(
             near(estimate.events, real.events),
             "{document}: {estimate:?}, {real:?}"
@@ -57,7 +58,8 @@ fn the_forecast_of_a_livelock_grows_with_its_duration() {
     let timeouts = json!({ "view_timeout_ms": 0.001, "client_timeout_ms": 0.001 });
     let endless =
         |until: u32| read(&json!({ "clients": 3, "settings": timeouts, "until_ms": until }));
-    let (estimate, real) = (forecast(&endless(20)), size(&endless(20)));
+    let estimate = forecast(&endless(20));
+    let real = size(&endless(20));
     assert!(estimate.events > real.events / 4, "{estimate:?}, {real:?}");
     assert!(forecast(&endless(100_000)).events > 1000 * estimate.events);
 }

@@ -27,9 +27,12 @@ fn verb_and_key_are_those_issued_and_each_write_has_its_own_value() {
     let world = run(r#"{ "protocol": "store", "clients": 3,
                  "workload": { "requests": 12, "keys": 5, "reads_per_mille": 500 } }"#);
     let names = Operations::of(world.as_ref());
-    let (mut writes, mut values, mut results) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+    let mut writes = BTreeSet::new();
+    let mut values = BTreeSet::new();
+    let mut results = Vec::new();
     for asked in world.event_log().requests.iter().flatten() {
-        let (op, key) = (asked.op, key_name(asked.op.key));
+        let op = asked.op;
+        let key = key_name(asked.op.key);
         let name = names.resolve(&op.to_string());
         if op.read {
             assert_eq!(name, format!("get {key}"));

@@ -16,7 +16,8 @@ fn a_multicast_can_be_paused_and_restored_after_each_copy() {
     let mut world = open(&scenario);
     let mut steps = 0;
     loop {
-        let (mut in_flight, now) = (0, world.now());
+        let mut in_flight = 0;
+        let now = world.now();
         world.some_in_flight(0, &mut |copy| {
             assert!(copy.arrives_at >= now && copy.transit.to != copy.transit.from);
             in_flight += 1;

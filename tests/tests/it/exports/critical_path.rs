@@ -54,8 +54,11 @@ fn assert_passes(world: &dyn World, request: &str, expected: &[&str]) {
                 [&it.heard, &it.not_awaited].map(|it| Vec::from_iter(it.iter().map(|it| it.0)));
             format!(" heard {heard:?} not {not:?}")
         });
-        let (kind, ms, [from, to]) = (it.kind.name(), it.span().ms(), it.nodes);
-        let (subject, quorum) = (subject(world, it), String::from_iter(quorum));
+        let kind = it.kind.name();
+        let ms = it.span().ms();
+        let [from, to] = it.nodes;
+        let subject = subject(world, it);
+        let quorum = String::from_iter(quorum);
         format!("{kind} {ms} {subject} {from}>{to}{quorum}")
     };
     let lines = Vec::from_iter(path.expect("a response").segments.iter().map(line));
@@ -228,7 +231,8 @@ fn the_second_copy_of_a_proposal_waits_for_the_uplink() {
 #[test]
 fn only_responses_in_the_time_range_have_rows_and_their_paths_are_whole() {
     let world = run(&json!({ "workload": { "requests": 3, "gap_ms": 0 } }));
-    let (from, to) = (Time(90_000), Time(120_000));
+    let from = Time(90_000);
+    let to = Time(120_000);
     let table = part(FORMAT, &*world, Stretch { from, to });
     let rows = Vec::from_iter(table.lines());
     assert!(rows[0].starts_with("request,kind,from_ms,to_ms,"));

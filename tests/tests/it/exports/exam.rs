@@ -98,11 +98,14 @@ fn no_label_touches_another_label_or_a_line() {
         |seed: u64| run(&json!({ "protocol": "logical", "seed": seed, "nodes": 3 + seed % 2 }));
     for world in (1..=12).map(generated).chain([exam()]) {
         let svg = whole("solution-svg", &*world);
-        let (labels, lines) = (shapes(&svg, "<rect"), shapes(&svg, "<line"));
+        let labels = shapes(&svg, "<rect");
+        let lines = shapes(&svg, "<line");
         assert!(labels.len() >= 3 * events(&*world).len());
         for (index, [x, y, width, height]) in labels.iter().enumerate() {
-            let (right, bottom) = (x + width - 0.2, y + height - 0.2);
-            let (left, top) = (x + 0.2, y + 0.2);
+            let right = x + width - 0.2;
+            let bottom = y + height - 0.2;
+            let left = x + 0.2;
+            let top = y + 0.2;
             for [x, y, width, height] in &labels[..index] {
                 assert!(right < *x || x + width < left || bottom < *y || y + height < top);
             }
@@ -119,13 +122,15 @@ fn no_label_touches_another_label_or_a_line() {
 
 #[test]
 fn a_time_range_keeps_the_timestamps_and_the_messages_that_cross_its_ends() {
-    let (from, to) = (Time(15_000), Time(35_000));
+    let from = Time(15_000);
+    let to = Time(35_000);
     let svg = part("solution-svg", &*exam(), Stretch { from, to });
     for text in [">[2,1,0]<", ">m2<", ">m3<"] {
         assert!(svg.contains(text), "{text}");
     }
     assert!(!svg.contains("[2,0,0]") && !svg.contains("[2,2,1]"));
-    let (from, to) = (Time(900_000), Time::NEVER);
+    let from = Time(900_000);
+    let to = Time::NEVER;
     assert!(!part("exam-svg", &*exam(), Stretch { from, to }).contains("<circle"));
 }
 

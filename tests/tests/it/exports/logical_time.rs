@@ -44,7 +44,8 @@ fn all_exports_have_each_event_once_with_the_timestamps_of_its_node() {
         for format in ["shiviz", "tikz", "mermaid", "svg-stamps", "events-csv"] {
             let text = whole(format, &*world);
             for event in &events {
-                let (lamport, vector) = (&event["lamport"], &event["vector"]);
+                let lamport = &event["lamport"];
+                let vector = &event["vector"];
                 let stamps = match format {
                     "svg-stamps" => format!(">{vector}<"),
                     "tikz" => format!("{{{vector}}}"),

@@ -129,7 +129,8 @@ fn every_system_delivers_in_send_order_and_no_message_is_stuck_after_the_faults(
             TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
         let outcome = runner.run(&(scenarios_of(spec), any::<u64>()), |(drawn, seed)| {
             let scenario = crowded(&drawn, seed);
-            let (mut world, document) = (open(&scenario), scenario.to_value());
+            let mut world = open(&scenario);
+            let document = scenario.to_value();
             world.record(true);
             world.run_until(Time::NEVER, 10_000);
             for (channel, all) in deliveries(&*world) {

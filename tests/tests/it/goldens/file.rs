@@ -25,8 +25,10 @@ pub(crate) fn difference(name: &str, actual: &str) -> Option<String> {
 /// The removed and the added lines, below the `#` heading that they belong to.
 fn diff(old: &str, new: &str) -> Vec<String> {
     let [old, new] = [old, new].map(|it| Vec::from_iter(it.split('\n')));
-    let (mut old, mut new) = (&old[..], &new[..]);
-    let (mut lines, mut heading) = (Vec::new(), None);
+    let mut old = &old[..];
+    let mut new = &new[..];
+    let mut lines = Vec::new();
+    let mut heading = None;
     loop {
         // The nearest pair of equal lines.
         let mut pairs =

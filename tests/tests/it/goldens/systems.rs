@@ -117,7 +117,8 @@ fn segment(world: &dyn World, segment: &Segment) -> String {
             Vec::from_iter(nodes.iter().map(name)).join(" ")
         ),
     };
-    let (ms, kind) = (segment.span().ms(), segment.kind.name());
+    let ms = segment.span().ms();
+    let kind = segment.kind.name();
     format!("{ms:9.3} {kind:10} {subject} {place}{quorum}")
 }
 

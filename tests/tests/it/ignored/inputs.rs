@@ -30,7 +30,8 @@ enum Place {
 
 /// The default settings, and then each other value of each choice and flag.
 pub(super) fn variants_of(spec: &'static Spec) -> Vec<(&'static str, Value)> {
-    let (mut all, defaults) = (vec![("", Value::Null)], Scenario::of(spec).to_value());
+    let mut all = vec![("", Value::Null)];
+    let defaults = Scenario::of(spec).to_value();
     for setting in spec
         .parameters
         .iter()
@@ -176,10 +177,8 @@ impl Input {
             (None, Some(parameter)) => self.samples(parameter, &scenario),
             (None, None) => vec![Value::Null],
         };
-        let (name, mut all) = (
-            self.parameter.map_or("", |parameter| parameter.name),
-            Vec::new(),
-        );
+        let name = self.parameter.map_or("", |parameter| parameter.name);
+        let mut all = Vec::new();
         let Place::Action(fault, behaviour) = self.place else {
             let Place::Section(section) = self.place else {
                 unreachable!()

@@ -56,10 +56,8 @@ fn deep_or_wide_xml_is_refused() {
 #[test]
 fn a_signature_or_a_report_is_no_second_hand_in() {
     let [code, ..] = codes();
-    let (signature, report) = (
-        ("application/pkcs7-signature", "0\0\0\u{1}"),
-        ("application/pdf", "%PDF"),
-    );
+    let signature = ("application/pkcs7-signature", "0\0\0\u{1}");
+    let report = ("application/pdf", "%PDF");
     for other in [signature, report] {
         assert_eq!(
             found("a", mail("mixed", &[("text/plain", &code), other])),

@@ -110,7 +110,8 @@ fn a_failure_opens_at_the_votes_and_lists_them_for_each_correct_server() {
 #[test]
 #[ignore = "slow tier"]
 fn the_fault_of_an_earlier_starter_costs_no_mark() {
-    let (step, mut marker) = (lab("bracha"), Marker::default());
+    let step = lab("bracha");
+    let mut marker = Marker::default();
     let trusting = BRACHA.replace("if (node.ids.includes(msg.src)) return;", "");
     let wrong = trusting.replace(">= ECHOES", "> ECHOES");
     for (program, version, expected) in [

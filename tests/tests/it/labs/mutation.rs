@@ -48,7 +48,8 @@ fn solutions() -> Vec<Solution> {
 impl Solution {
     /// The program with each of its timeouts, and with this edit.
     fn programs(&self, edit: Option<&Edit>) -> Vec<Program> {
-        let (mut text, mut description) = (read(&self.file), self.file.clone());
+        let mut text = read(&self.file);
+        let mut description = self.file.clone();
         if let Some((name, old, new)) = edit {
             assert_eq!(text.matches(old).count(), 1, "{description}: {name}");
             (text, description) = (text.replace(old, new), format!("{description}: {name}"));
@@ -92,7 +93,8 @@ impl Program {
         let is_reached = outcome.verdict == Some(Verdict::Reached(None));
         assert_eq!(is_reached, outcome.failure.is_none());
         assert!(!is_reached || outcome.missing.is_empty());
-        let (runs, verdict) = (evaluation.finished_runs(), outcome.failure.as_deref());
+        let runs = evaluation.finished_runs();
+        let verdict = outcome.failure.as_deref();
         let verdict = verdict.unwrap_or("passes");
         println!("{}, {runs} runs: {verdict}", self.description);
         outcome.failure
@@ -129,14 +131,16 @@ fn each_lab_has_two_solutions_and_its_notes_name_the_bugs_that_pass() {
 /// The first solution of each lab, which the gate samples, and the others. The first mutant is an edit
 /// of that solution, so the gate shows that the bug alone makes it fail.
 fn first_and_other_solutions() -> (Vec<Program>, Vec<Program>) {
-    let (all, mut labs) = (solutions(), BTreeSet::new());
+    let all = solutions();
+    let mut labs = BTreeSet::new();
     let programs = all.iter().flat_map(|it| it.programs(None));
     programs.partition(|program| labs.insert(program.lab.clone()))
 }
 
 /// The first mutant of each lab, which the gate samples, and the others.
 fn first_and_other_mutants() -> (Vec<Program>, Vec<Program>) {
-    let (all, mut labs) = (solutions(), BTreeSet::new());
+    let all = solutions();
+    let mut labs = BTreeSet::new();
     let mutants = all.iter().flat_map(|it| it.mutants(&it.bugs));
     mutants.partition(|mutant| labs.insert(mutant.lab.clone()))
 }

@@ -165,7 +165,8 @@ fn every_change_of_leader_is_told_or_counted(run: &Run, steps: &[Told]) -> Vec<S
         _ => return Vec::new(),
     };
     let is_violated = outcome::of(&*run.world).unwrap().kind() == OutcomeKind::Violated;
-    let (mut latest, mut wrong) = (0, Vec::new());
+    let mut latest = 0;
+    let mut wrong = Vec::new();
     for (round, since, new) in run.offices() {
         if round <= latest || is_violated && since > ending(steps).0 {
             continue;
@@ -283,7 +284,8 @@ fn nothing_is_said_twice(run: &Run, steps: &[Told]) -> Vec<String> {
 }
 
 fn the_ending_is_the_result_and_its_first_cause(run: &Run, steps: &[Told]) -> Vec<String> {
-    let (outcome, (at, told)) = (outcome::of(&*run.world).unwrap(), ending(steps));
+    let outcome = outcome::of(&*run.world).unwrap();
+    let (at, told) = ending(steps);
     let own = under_load(run, told).unwrap_or(told);
     let rest = own.strip_prefix(outcome.main_sentence()).unwrap_or(own);
     let is_same = own.starts_with(outcome.main_sentence());
@@ -325,7 +327,8 @@ fn breaches(runs: usize, run: impl Fn(usize) -> Option<Scenario> + Sync) -> (Vec
     let heard = (0..runs).into_par_iter().filter_map(|index| {
         let scenario = run(index)?;
         outcome::finished(&scenario, super::MAX_EVENTS)?;
-        let (steps, run) = (inferred(&scenario)?, Run::of(&scenario));
+        let steps = inferred(&scenario)?;
+        let run = Run::of(&scenario);
         let lines = steps.iter().map(|(at, text)| format!("    {at}: {text}\n"));
         let case = format!("{}\n{}", scenario.canonical(), String::from_iter(lines));
         if std::env::var_os("LAW_PRINT").is_some() {

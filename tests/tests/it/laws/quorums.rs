@@ -391,7 +391,8 @@ fn needless_changes(run: &Run) -> Option<u64> {
 /// When the latest leader, in the field `old`, left its office for the round in the field `round`,
 /// which the node in the field `who` had asked for.
 pub(super) fn steps_down(said: &Statement<'_>) -> Option<Time> {
-    let (old, round) = (said.node("old"), said.number("round") as u32);
+    let old = said.node("old");
+    let round = said.number("round") as u32;
     let (asking, _) = said.run.claims().find(|(event, claim)| {
         event.node == said.node("who")
             && matches!(claim, Claim::RoundChangeRequested { round: asked, .. } if *asked == round)

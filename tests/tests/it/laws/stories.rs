@@ -278,7 +278,8 @@ pub(super) const LAWS: &[Law] = &[
                 }))
     }),
     law(&["is stale: another node"], |said| {
-        let (node, at) = (said.node("who"), said.span().start);
+        let node = said.node("who");
+        let at = said.span().start;
         let then = Run::until(said.run.scenario(), at).world;
         let mut servers = (0..said.run.scenario().servers()).map(NodeId);
         lags(said.run, node, at, at)

@@ -251,11 +251,11 @@ fn fill(pieces: &[Piece], text: &str, is_start: bool) -> Option<Fields> {
             let is_absent =
                 |later: &Piece| matches!(later, Piece::Text(own) if !text.contains(own.as_str()));
             (!rest.iter().any(is_absent)).then_some(())?;
-            let longest = match NUMBERS.contains(&name.as_str()) {
-                true => text
-                    .find(|letter: char| !letter.is_ascii_digit())
-                    .unwrap_or(text.len()),
-                false => text.len(),
+            let longest = if NUMBERS.contains(&name.as_str()) {
+                text.find(|letter: char| !letter.is_ascii_digit())
+                    .unwrap_or(text.len())
+            } else {
+                text.len()
             };
             (1..=longest).find_map(|length| {
                 let (value, tail) = text.split_at_checked(length)?;

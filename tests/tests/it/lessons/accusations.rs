@@ -70,9 +70,10 @@ fn a_lucky_guess_and_an_incomplete_or_sweeping_accusation_are_wrong() {
 fn exactly_the_systems_with_an_audit_take_an_accusation() {
     for system in systems::ALL {
         let step = task(&format!("protocol: {}", system.spec.name), "witnesses: [1]");
-        match audit::is_offered(system.spec) {
-            true => assert_eq!(ruling(&step, None).witnesses, [NodeId(1)]),
-            false => assert_only(&checked(&step), "7 error", "the setting \"audit\""),
+        if audit::is_offered(system.spec) {
+            assert_eq!(ruling(&step, None).witnesses, [NodeId(1)])
+        } else {
+            assert_only(&checked(&step), "7 error", "the setting \"audit\"")
         }
     }
 }
@@ -191,7 +192,8 @@ fn student(id: u32) -> Progress {
 #[test]
 fn the_first_accusation_survives_in_a_code_and_a_statement() {
     let lesson = Lesson::parse(&example()).unwrap();
-    let (name, mut progress) = (&lesson.steps[0].name, student(1));
+    let name = &lesson.steps[0].name;
+    let mut progress = student(1);
     let everybody: Vec<_> = (0..audit::MAX_SERVERS).map(NodeId).collect();
     progress.record_accusation(name, &everybody, false);
     progress.record_accusation(name, &[], true);

@@ -23,7 +23,8 @@ fn every_choice_of_the_tour_has_the_result_that_it_claims() {
 
 #[test]
 fn each_text_of_the_tour_is_short() {
-    let (none, mut count) = (Figures::default(), 0);
+    let none = Figures::default();
+    let mut count = 0;
     for step in &tour().steps {
         // An index without a result gives the whole explanation.
         let whole = step.explanation.plain(&none);

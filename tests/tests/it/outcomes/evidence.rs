@@ -16,7 +16,8 @@ pub(super) fn check(query: &str, actions: &[Value], kind: &str, said: &str, unsa
         .expect("a list")
         .extend_from_slice(actions);
     let outcome = outcome::of(&*run(&read(&document))).expect("it has ended");
-    let (found, says) = (outcome.kind().name(), outcome.says());
+    let found = outcome.kind().name();
+    let says = outcome.says();
     let fits = says.contains(said) && !unsaid.iter().any(|it| says.contains(it));
     assert!(found == kind && fits, "{query}: {found}: {says}");
 }
@@ -361,7 +362,8 @@ fn names_and_times_are_those_of_the_run() {
 
 #[test]
 fn a_fault_after_the_last_decision_tests_nothing() {
-    let (vote, late) = ("?protocol=vote&seed=324", "done before any fault");
+    let vote = "?protocol=vote&seed=324";
+    let late = "done before any fault";
     check(vote, &[at(117, "isolate", 0)], "not-attacked", late, &[]);
     check(vote, &[at(10, "crash", 0)], "tolerated", "decided", &[late]);
 }

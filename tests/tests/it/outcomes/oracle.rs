@@ -239,7 +239,8 @@ impl<'a> Trace<'a> {
         let mut slots = BTreeMap::new();
         let mut places = BTreeMap::new();
         let scenario = self.world.scenario();
-        let (mut leaders, mut last) = (Vec::new(), None);
+        let mut leaders = Vec::new();
+        let mut last = None;
         leaders.extend(
             self.voters()
                 .find(|voter| leads_at_first(self.world, *voter)),
@@ -283,9 +284,10 @@ impl<'a> Trace<'a> {
             .iter()
             .filter(|leader| self.is_correct(**leader))
             .count() as u64;
-        match scenario.script.is_empty() && scenario.quorums().is_some() {
-            true => vec![correct],
-            false => (1..=correct + self.failed_rotations()).collect(),
+        if scenario.script.is_empty() && scenario.quorums().is_some() {
+            vec![correct]
+        } else {
+            (1..=correct + self.failed_rotations()).collect()
         }
     }
 

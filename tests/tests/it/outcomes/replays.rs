@@ -39,7 +39,8 @@ fn scenario(spec: &'static Spec, seed: u64) -> Option<Scenario> {
         with_latency(&base, Span::from_ms([40, 40, 40, 100, 300][below(5)])).to_value();
     let n = usize::from(base.servers());
     for _ in 0..below(3) {
-        let (node, at) = (below(n), [0, 50, 170, 500, 1200][below(5)]);
+        let node = below(n);
+        let at = [0, 50, 170, 500, 1200][below(5)];
         let mut action = match below(7) {
             0 => json!({ "do": "isolate", "node": node }),
             1 => {
@@ -108,7 +109,8 @@ impl Measured {
 
 /// The scenario without these actions, and with these settings at their defaults.
 pub(crate) fn without(scenario: &Scenario, causes: &[Cause]) -> Scenario {
-    let (mut other, mut indices) = (scenario.clone(), (0..).map(Cause::Action));
+    let mut other = scenario.clone();
+    let mut indices = (0..).map(Cause::Action);
     other
         .script
         .retain(|_| indices.next().is_some_and(|index| !causes.contains(&index)));
@@ -210,15 +212,18 @@ fn runs_refute_only_the_known_outcomes() {
         let has_reasons = declared::explains_outcomes(system.spec.name);
         (1..=if has_reasons { 48 } else { 12 }).filter_map(|seed| scenario(system.spec, seed))
     });
-    let (mut refuted, mut failures) = (Vec::new(), 0);
+    let mut refuted = Vec::new();
+    let mut failures = 0;
     for scenario in scenarios {
         let world = run(&scenario);
         let outcome = outcome::of(&*world).expect("every ended run has an outcome");
-        let (seen, says) = (measure(&*world), outcome.says());
+        let seen = measure(&*world);
+        let says = outcome.says();
         failures += usize::from(seen.has_failed());
         for (name, check) in CHECKS {
             if !check(&scenario, &seen, &outcome) {
-                let (document, title) = (scenario.canonical(), outcome.title());
+                let document = scenario.canonical();
+                let title = outcome.title();
                 refuted.push(format!("# {name}: {document}\n{title}: {says}\n"));
             }
         }

@@ -9,7 +9,8 @@ use serde_json::json;
 
 #[test]
 fn what_is_given_up_by_design_hides_no_fault_and_no_failed_request() {
-    let (service, cache) = ("?preset=one-slow-server", "?preset=hit-miss-stale");
+    let service = "?preset=one-slow-server";
+    let cache = "?preset=hit-miss-stale";
     check(service, &[], "requests-failed", "No duplicate work", &[]);
     check(
         service,
@@ -169,10 +170,8 @@ fn the_crash_of_any_client_during_its_last_request_is_not_tolerated() {
 
 #[test]
 fn a_steady_load_goes_on_while_a_client_is_up() {
-    let (link, crashes) = (
-        "?clients=2&requests=300",
-        [at(15, "crash", 4), at(15, "crash", 5)],
-    );
+    let link = "?clients=2&requests=300";
+    let crashes = [at(15, "crash", 4), at(15, "crash", 5)];
     check(link, &crashes[..1], "tolerated", "Client 4 crashed", &[]);
     check(link, &crashes, "stuck", "down", &[]);
 }
@@ -187,7 +186,8 @@ fn a_client_that_is_cut_off_is_not_down() {
 
 #[test]
 fn a_result_that_counts_the_live_nodes_is_followed_by_the_crash() {
-    let (query, crash) = ("?protocol=election&n=13", [at(0, "crash", 1)]);
+    let query = "?protocol=election&n=13";
+    let crash = [at(0, "crash", 1)];
     check(
         query,
         &crash,
