@@ -32,8 +32,11 @@ fn lost(world: &dyn World, reason: DropReason) -> u64 {
 
 fn unmet_expectation(preset: &Preset) -> Option<String> {
     let world = run(&preset.scenario());
-    let (world, expects) = (world.as_ref(), &preset.expects);
-    let (breaks, answered, view) = (broken(world), answered(world), view(world));
+    let world = world.as_ref();
+    let expects = &preset.expects;
+    let breaks = broken(world);
+    let answered = answered(world);
+    let view = view(world);
     let within = |found, (min, max)| (min..=max).contains(&found);
     if breaks != expects.breaks {
         return Some(format!("breaks {breaks:?}, not {:?}", expects.breaks));

@@ -30,10 +30,8 @@ fn is_on(card: &Card, value: &Principal) -> bool {
         Row::Cells(row) => row.cells.iter().any(|cell| Some(cell.hue) == value.hue),
         _ => false,
     };
-    let (spoken, text) = (
-        card.spoken().to_lowercase(),
-        &value.text.full.to_lowercase(),
-    );
+    let spoken = card.spoken().to_lowercase();
+    let text = &value.text.full.to_lowercase();
     let figures = text.trim_matches(|sign: char| !sign.is_ascii_digit());
     card.rows.iter().any(has_colour)
         || spoken.contains(text)

@@ -42,7 +42,8 @@ fn once_faults_end_every_request_is_answered() {
 
 #[test]
 fn safety_and_liveness_draw_each_system_of_the_family() {
-    let (all, relatives) = (systems::known(), family(systems::first().name));
+    let all = systems::known();
+    let relatives = family(systems::first().name);
     for plan in [Plan::Safety, Plan::Liveness] {
         let drawn = (0..relatives.len() as u64).map(|seed| scenario(plan, &all, seed).spec.name);
         assert_eq!(Vec::from_iter(drawn), relatives);

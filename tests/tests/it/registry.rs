@@ -104,7 +104,8 @@ fn a_listed_system_without_an_explainer_declares_each_timeout() {
 #[test]
 fn each_timeline_names_its_systems_rules_stages_and_actions() {
     for spec in systems() {
-        let (timeline, actions) = (declared::timeline(spec.name), spec.actions);
+        let timeline = declared::timeline(spec.name);
+        let actions = spec.actions;
         for name in timeline.rules {
             assert!(spec.rules.iter().any(|it| it.name == *name), "{name}");
         }

@@ -31,11 +31,12 @@ fn document(protocol: &str, faults: &[Value]) -> Value {
 
 /// So many replicas give this wrong result, and their replies arrive first.
 fn liars(count: u16, result: &str) -> Vec<Value> {
-    let fault = |node| match node < count {
-        true => {
+    let fault = |node| {
+        if node < count {
             json!({ "do": "corrupt", "node": node, "behaviour": "corrupt-reply", "result": result })
+        } else {
+            json!({ "do": "slow", "from": node, "kinds": ["reply"], "extra_ms": 50 })
         }
-        false => json!({ "do": "slow", "from": node, "kinds": ["reply"], "extra_ms": 50 }),
     };
     Vec::from_iter((0..4).map(fault))
 }
@@ -59,7 +60,8 @@ fn one_traitor_answers_with_the_old_value_and_the_client_accepts_the_new() {
         let world = run(&read(&document(protocol, &liars(1, "old-value"))));
         assert_eq!(reads(&*world), ["x = B"], "{protocol}");
         assert_eq!(broken(&*world), [""; 0], "{protocol}");
-        let (client, traitor) = (card(&*world, CLIENT), card(&*world, NodeId(0)));
+        let client = card(&*world, CLIENT);
+        let traitor = card(&*world, NodeId(0));
         for part in ["read x = B", "2 × B", "1 × A", "2 of 2 needed ✓"] {
             assert!(client.contains(part), "{client}");
         }
@@ -196,7 +198,8 @@ fn concurrent_reads_and_writes_are_linearizable() {
 fn the_first_value_changes_the_past_and_so_is_not_added_by_a_fork() {
     for protocol in FAMILY {
         let valued = read(&document(protocol, &[]));
-        let (write, plain_read) = (valued.script[1].clone(), valued.script[2].clone());
+        let write = valued.script[1].clone();
+        let plain_read = valued.script[2].clone();
         let plain = open(&read(&json!({ "protocol": protocol })));
         assert!(plain.fork(vec![plain_read]).is_some() && plain.fork(vec![write]).is_none());
     }

@@ -48,7 +48,8 @@ fn every_system_keeps_its_guarantees_with_old_duplicates() {
 #[test]
 #[ignore = "slow tier"]
 fn random_scenarios_keep_their_guarantees_with_old_duplicates() {
-    let (all, mut failures) = (systems(), Vec::new());
+    let all = systems();
+    let mut failures = Vec::new();
     for seed in sample::seeds(sample::MIXED, 0..6000) {
         let mut scenario = soak::scenario(Plan::Given, &all, seed);
         let turn = seed / all.len() as u64;

@@ -336,7 +336,8 @@ fn uppercased(value: &Value, key: &str) -> Value {
 #[test]
 fn every_preset_is_read_as_json_as_yaml_and_in_capitals() {
     for preset in sample::presets() {
-        let (scenario, document) = (preset.scenario(), preset.scenario().to_value());
+        let scenario = preset.scenario();
+        let document = preset.scenario().to_value();
         assert_eq!(read(preset.document), scenario);
         assert_eq!(read(&format!("---\n{document:#}")), scenario);
         assert_eq!(read(&uppercased(&document, "").to_string()), scenario);
@@ -390,7 +391,8 @@ fn a_text_seed_is_its_fnv_hash_in_files_and_links() {
         assert_eq!(link::open(&format!("?seed={text}")).unwrap().0.seed, seed);
     }
     assert_eq!(parse_seed("2021-0042"), Ok(seed_of_text("2021-0042")));
-    let (long, huge) = ("x".repeat(201), "9".repeat(30));
+    let long = "x".repeat(201);
+    let huge = "9".repeat(30);
     for bad in ["-1", "1.5", "9007199254740992", "1e999", "", &long, &huge] {
         assert!(parse_seed(bad).is_err(), "{bad}");
         assert!(source::scenario(&format!("seed: {bad}")).is_err(), "{bad}");

@@ -88,7 +88,8 @@ fn a_verdict_changes_only_as_a_listed_correction() {
     if std::env::var_os("KEEP_VERDICTS").is_some() {
         keep_verdicts(&links);
     }
-    let (stored, listed) = (text("verdicts.txt"), text("corrections.txt"));
+    let stored = text("verdicts.txt");
+    let listed = text("corrections.txt");
     let mut corrections = BTreeMap::new();
     for [lines, verdict, reason] in rows(&listed) {
         assert!(reason.ends_with('.'), "lines {lines} need a reason");
@@ -98,7 +99,8 @@ fn a_verdict_changes_only_as_a_listed_correction() {
                 .map(|part| (part.parse::<usize>().unwrap(), verdict)),
         );
     }
-    let (mut known, mut wrong) = (BTreeMap::new(), Vec::new());
+    let mut known = BTreeMap::new();
+    let mut wrong = Vec::new();
     for (line, [version, then, input]) in (1..).zip(rows(&stored)) {
         let scenario = scenario(input, &links);
         let document = scenario.canonical().to_string();
@@ -161,7 +163,8 @@ fn generated_updates_do_not_hide_the_loss_of_a_scripted_one() {
 #[test]
 fn a_call_that_changes_earlier_values_is_not_added_by_a_fork() {
     let mut scenario = read(&lost_value());
-    let (call, partition) = (scenario.script.remove(1), scenario.script.remove(0));
+    let call = scenario.script.remove(1);
+    let partition = scenario.script.remove(0);
     let world = quorumscope_engine::world::open(&scenario);
     assert!(world.fork(vec![partition]).is_some() && world.fork(vec![call]).is_none());
 }

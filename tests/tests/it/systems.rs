@@ -123,7 +123,8 @@ fn a_run_is_the_same_again_from_a_snapshot_on_and_step_by_step() {
         let straight = outcome(&*run(scenario));
         let mut world = open(scenario);
         world.run_until(Time::ZERO + Span::from_ms(700), u64::MAX);
-        let (snapshot, hash) = (world.save(), world.trace_hash());
+        let snapshot = world.save();
+        let hash = world.trace_hash();
         world.run_until(Time::ZERO + Span::from_ms(5_000), u64::MAX);
         world.load(&snapshot);
         prop_assert_eq!((world.now(), world.trace_hash()), (snapshot.at, hash));
@@ -143,7 +144,8 @@ fn a_node_restarts_from_every_disk() {
                 let restart =
                     json!({ "do": "restart", "at_ms": 450, "node": node, "keeps": keeps });
                 let scenario = read(&json!({ "protocol": spec.name, "script": [restart] }));
-                let (one, other) = (run(&scenario), run(&scenario));
+                let one = run(&scenario);
+                let other = run(&scenario);
                 assert_eq!(
                     without_outcome(one.as_ref()),
                     without_outcome(other.as_ref()),
@@ -337,7 +339,8 @@ fn every_setting_round_trips_through_documents_and_links() {
 
 /// Runs a scenario that must violate nothing.
 fn run_unviolated(scenario: &Scenario) -> Box<dyn World> {
-    let (world, spec) = (run(scenario), scenario.spec);
+    let world = run(scenario);
+    let spec = scenario.spec;
     assert_eq!(broken(&*world), [""; 0], "{}", spec.name);
     assert_eq!(world.properties().len(), spec.properties.len());
     world

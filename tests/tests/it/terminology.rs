@@ -87,7 +87,8 @@ fn no_system_uses_the_terms_that_another_reserves() {
     let all = Vec::from_iter(systems::ALL.iter().flat_map(reserved));
     assert!(!all.is_empty());
     for system in systems::ALL {
-        let (own, name) = (reserved(system), system.spec.name);
+        let own = reserved(system);
+        let name = system.spec.name;
         assert_eq!(uses(system, &own).is_empty(), own.is_empty(), "{name}");
         let foreign = Vec::from_iter(all.iter().filter(|it| !own.contains(it)).cloned());
         assert_eq!(uses(system, &foreign), [""; 0], "{name}");
@@ -142,10 +143,8 @@ fn no_two_properties_or_values_of_a_system_share_a_display_name() {
 fn display_names_leave_identifiers_alone() {
     let scenario =
         Scenario::parse(r#"{ "protocol": "hadoop", "cast": { "workers": 3 } }"#).unwrap();
-    let (membership, master) = (
-        &scenario.membership,
-        quorumscope_engine::model::protocol::NodeId(0),
-    );
+    let membership = &scenario.membership;
+    let master = quorumscope_engine::model::protocol::NodeId(0);
     assert_eq!(
         [membership.name(master), membership.short(master)],
         ["NameNode 0", "NN0"]

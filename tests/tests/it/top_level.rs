@@ -70,7 +70,8 @@ fn swept(base: &Scenario, field: &str, value: &str) -> Scenario {
 
 #[test]
 fn every_field_passes_through_every_entry() {
-    let (base, schema) = (Scenario::default(), schema::of(&[systems::first()]));
+    let base = Scenario::default();
+    let schema = schema::of(&[systems::first()]);
     for field in top_level::ALL {
         let name = field.name;
         assert!(
@@ -108,7 +109,8 @@ fn every_field_passes_through_every_entry() {
 #[test]
 fn n_is_the_size_of_the_main_role() {
     for spec in systems::known() {
-        let (base, role) = (Scenario::of(spec), spec.main_role());
+        let base = Scenario::of(spec);
+        let role = spec.main_role();
         let n = base.membership.count(role) + 1;
         if n > spec.roles[role].bounds.1 {
             let refusal = link::open(&format!("?protocol={}&n={n}", spec.name)).unwrap_err();

@@ -73,7 +73,8 @@ fn every_system_reports_states_and_consistent_verdicts() {
         for until in [Time::ZERO, Time::NEVER] {
             let mut world = open(&scenario);
             world.run_until(until, u64::MAX);
-            let (report, name) = (without_outcome(world.as_ref()), system.spec.name);
+            let report = without_outcome(world.as_ref());
+            let name = system.spec.name;
             assert_eq!(report["stalled"], Value::Null, "{name}");
             for role in scenario.membership.roles() {
                 for node in report[role.plural].as_array().into_iter().flatten() {

@@ -33,11 +33,13 @@ fn section(action: &Fault) -> String {
         description: says,
         ..
     } = action;
-    let until = match action.has_duration {
-        true => "Lasts until `until_ms`, if given.",
-        false => "Takes no `until_ms`.",
+    let until = if action.has_duration {
+        "Lasts until `until_ms`, if given."
+    } else {
+        "Takes no `until_ms`."
     };
-    let (says, accepted) = (plain(says), systems_where(action.applies_to));
+    let says = plain(says);
+    let accepted = systems_where(action.applies_to);
     let mut text = format!("### `{name}`\n\n{says}\n\n{until} Systems: {accepted}.\n\n");
     text += &parameters::fields(systems::first(), action.parameters);
     if let Some(note) = note(action) {
@@ -79,7 +81,8 @@ pub(super) fn behaviours(
 ) -> String {
     let row = |one: &&Behaviour| {
         let fields = codes(one.parameters.iter().map(|parameter| parameter.name));
-        let (label, effect) = (plain(one.title), plain(one.description));
+        let label = plain(one.title);
+        let effect = plain(one.description);
         [code(one.name), label, effect, fields, cell(one)]
     };
     let head = ["`behaviour`", "label", "effect", "fields", column];

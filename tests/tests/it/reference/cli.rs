@@ -53,7 +53,8 @@ fn statuses(program: &Command) -> String {
 }
 
 fn section(command: &Command) -> String {
-    let (name, about) = (command.get_name(), help(command.get_about()));
+    let name = command.get_name();
+    let about = help(command.get_about());
     let usage = command.clone().render_usage().to_string();
     let usage = usage.trim_start_matches("Usage: ");
     if command.has_subcommands() {
@@ -109,7 +110,8 @@ fn possible_values(arg: &Arg) -> String {
 fn formats() -> String {
     let row = |format: &&Format| {
         let extension = code(format!(".{}", format.extension));
-        let (title, says) = (plain(format.title), plain(format.says));
+        let title = plain(format.title);
+        let says = plain(format.says);
         [code(format.name), title, extension, says]
     };
     let head = ["format", "label", "extension", "contents"];

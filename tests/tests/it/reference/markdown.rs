@@ -41,7 +41,8 @@ pub(super) fn table<const N: usize>(
     if body.is_empty() {
         return body;
     }
-    let (head, rule) = (line(head.map(String::from)), "---|".repeat(N));
+    let head = line(head.map(String::from));
+    let rule = "---|".repeat(N);
     format!("{head}|{rule}\n{body}\n")
 }
 

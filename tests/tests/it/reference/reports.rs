@@ -118,11 +118,13 @@ fn the_page_is_current() {
 
 #[test]
 fn exactly_the_fields_of_real_reports_are_documented() {
-    let (mut real, mut problems) = (Paths::new(), Vec::new());
+    let mut real = Paths::new();
+    let mut problems = Vec::new();
     for system in systems::ALL {
         problems.extend(check_states(system, &mut real));
     }
-    let (page, mut described) = (page(), Paths::new());
+    let page = page();
+    let mut described = Paths::new();
     for (heading, prefix) in TABLES {
         let names = names_under(&page, heading, 0);
         described.extend(names.iter().map(|name| format!("{prefix}{name}")));

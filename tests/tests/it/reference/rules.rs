@@ -40,7 +40,8 @@ fn citations_are_whole_numbers_in_the_prose_of_comments() {
 
 #[test]
 fn every_rule_number_in_a_comment_is_specified() {
-    let (mut citations, mut missing) = (0, Vec::new());
+    let mut citations = 0;
+    let mut missing = Vec::new();
     let all = sources(&["core/systems"]);
     for Spec { name, .. } in specs() {
         let page = root().join(format!("docs/systems/{name}.md"));

@@ -12,7 +12,8 @@ use quorumscope_systems::{self as systems, System};
 
 pub(super) fn index() -> String {
     let row = |spec: &Spec| {
-        let (title, name) = (plain(spec.title), spec.name);
+        let title = plain(spec.title);
+        let name = spec.name;
         let tables = format!("[Reference](../reference/systems/{name}.md)");
         [
             format!("[{title}]({name}.md)"),
@@ -83,7 +84,8 @@ fn roles(spec: &Spec) -> String {
             1 => nodes.start.to_string(),
             _ => format!("{} to {}", nodes.start, nodes.end - 1),
         };
-        let (noun, default) = (capital(role.noun()), role.default_count.to_string());
+        let noun = capital(role.noun());
+        let default = role.default_count.to_string();
         [noun, code(role.plural), count, default, numbers]
     });
     let head = [

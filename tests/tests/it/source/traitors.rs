@@ -15,7 +15,8 @@ fn file_of(query: &str) -> String {
 
 /// The scenario and the warnings of a query, which a file with the same words must share.
 fn opened(query: &str) -> (Scenario, String) {
-    let (address, file) = (format!("?{query}"), file_of(query));
+    let address = format!("?{query}");
+    let file = file_of(query);
     let (scenario, _) = link::open(&address).expect(query);
     assert_eq!(read(&file).canonical(), scenario.canonical(), "{query}");
     let warnings = link::warnings(&address, scenario.spec);

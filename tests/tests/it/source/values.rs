@@ -49,7 +49,8 @@ fn every_parameter_takes_the_same_forms_in_a_file_and_in_a_link() {
     for spec in systems::ALL.iter().map(|it| it.spec) {
         for (section, parameters) in [("settings", spec.parameters), ("workload", spec.workload)] {
             for parameter in parameters {
-                let (system, name) = (spec.name, parameter.name);
+                let system = spec.name;
+                let name = parameter.name;
                 for (text, value) in forms(name, parameter.value_type) {
                     let document = json!({ "protocol": system, section: { name: value } });
                     let expected = Scenario::from_value(&document).ok();
