@@ -50,7 +50,8 @@ fn a_snapshot_of_100_nodes_copies_little_and_estimates_its_size() {
         let copied = MEMORY.allocated() - before;
         assert!(copied < 200_000, "{copied} bytes were copied");
         world.run_until(Time::NEVER, 50_000);
-        let (estimated, with) = (snapshot.bytes, MEMORY.allocated());
+        let estimated = snapshot.bytes;
+        let with = MEMORY.allocated();
         drop(snapshot);
         let held = with - MEMORY.allocated();
         assert!(
@@ -63,9 +64,11 @@ fn a_snapshot_of_100_nodes_copies_little_and_estimates_its_size() {
 /// The bytes that are allocated to run and explain a script with this many faults.
 fn cost_of_script(system: &str, fault: &str, count: u64) -> usize {
     let usual = quorumscope_tests::read(&json!({ "protocol": system }));
-    let (mut script, nodes) = (Vec::new(), u64::from(usual.total_nodes().min(3)));
+    let mut script = Vec::new();
+    let nodes = u64::from(usual.total_nodes().min(3));
     for index in 0..count {
-        let (node, at) = (index % nodes, 1000 + 400 * index);
+        let node = index % nodes;
+        let at = 1000 + 400 * index;
         let mut action = json!({ "do": fault, "node": node, "at_ms": at });
         match fault {
             "crash" => script.push(json!({ "do": "restart", "node": node, "at_ms": at + 200 })),

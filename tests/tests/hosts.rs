@@ -55,7 +55,8 @@ fn the_labs_run_alike_with_their_starters_and_solutions() {
         let runs = step.scenarios().unwrap();
         let mut documents = Vec::from_iter(runs.iter().map(Scenario::canonical));
         for solution in solutions.iter().filter(|solution| solution["lab"] == name) {
-            let (starter, goal) = (runs[0].code().unwrap(), step.goal().unwrap());
+            let starter = runs[0].code().unwrap();
+            let goal = step.goal().unwrap();
             let mut files = starter.files().to_vec();
             let own = files
                 .iter_mut()
