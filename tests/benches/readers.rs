@@ -178,8 +178,10 @@ fn main() {
         _ => return println!("name a reader: workbooks, mail, lessons or queries"),
     };
     let last = format!("{}/{}.txt", env!("CARGO_TARGET_TMPDIR"), args[0]);
-    let (start, first) = (Instant::now(), number(2).unwrap_or(0));
-    let (mut understood, mut slowest) = (0, Duration::from_millis(500));
+    let start = Instant::now();
+    let first = number(2).unwrap_or(0);
+    let mut understood = 0;
+    let mut slowest = Duration::from_millis(500);
     for seed in first.. {
         let text = mutated(&samples, seed);
         std::fs::write(&last, &text).expect("a writable folder");

@@ -18,7 +18,8 @@ fn main() -> serde_json::Result<()> {
     let errors: Vec<Option<String>> = documents.iter().map(error).collect();
     let mut forms = Vec::new();
     for preset in presets::known() {
-        let (written, scenario) = (preset.document, preset.scenario());
+        let written = preset.document;
+        let scenario = preset.scenario();
         let written: Value = serde_json::from_str(written)?;
         let documents = [written, scenario.canonical(), scenario.to_value()];
         forms.push(json!({ "name": preset.name, "documents": documents }));

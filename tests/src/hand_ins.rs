@@ -18,10 +18,8 @@ pub fn xlsx(code: &str) -> Parts {
         )
     };
     let formula = format!(r#"<f>HYPERLINK("https://a.example/{code}","here")</f>"#);
-    let (rows, location) = (
-        [row(1, 1, ""), row(2, 2, ""), row(3, 1, &formula)].concat(),
-        &code[1..],
-    );
+    let rows = [row(1, 1, ""), row(2, 2, ""), row(3, 1, &formula)].concat();
+    let location = &code[1..];
     let sheet = format!(
         r#"<worksheet>{rows}<hyperlink ref="C1" id="a"/><hyperlink ref="C2" location="{location}"/></worksheet>"#
     );

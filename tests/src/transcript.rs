@@ -203,7 +203,8 @@ impl Transcriber<'_> {
             "reply" => format!("{to}#{}", transit.label.sequence),
             _ => self.format_label(transit.label, kind),
         };
-        let (at, from) = (at(event), self.name(transit.from));
+        let at = at(event);
+        let from = self.name(transit.from);
         let head = format!("{at} {from} LOST {kind} {about} ({reason}) for ");
         match self.lines.last_mut().filter(|last| last.starts_with(&head)) {
             Some(last) => {

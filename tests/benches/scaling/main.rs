@@ -52,8 +52,10 @@ fn busy(system: &str, seconds: u64) -> Value {
 
 /// The events, seconds and peak bytes of a run. Memory is sampled every 100 steps.
 fn measure(scenario: &Scenario) -> [f64; 3] {
-    let (start, before) = (Instant::now(), MEMORY.allocated());
-    let (mut world, mut peak) = (open(scenario), 0);
+    let start = Instant::now();
+    let before = MEMORY.allocated();
+    let mut world = open(scenario);
+    let mut peak = 0;
     while !world.run_until(scenario.until, 100) {
         peak = peak.max(MEMORY.allocated());
     }

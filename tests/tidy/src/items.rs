@@ -60,9 +60,11 @@ fn defined_name(line: &str) -> Option<&str> {
 
 /// The items of a file, in order.
 pub fn items(text: &str) -> Vec<Item<'_>> {
-    let (mut all, mut current) = (Vec::new(), Item::default());
+    let mut all = Vec::new();
+    let mut current = Item::default();
     // Inside an inline module, `module` says whether that is a test.
-    let (mut module, mut next_is_test) = (None, false);
+    let mut module = None;
+    let mut next_is_test = false;
     for (number, whole) in (1..).zip(text.lines()) {
         module = module.filter(|_| whole != "}");
         let line = module.and(whole.strip_prefix("    ")).unwrap_or(whole);

@@ -53,7 +53,8 @@ fn theirs() -> u64 {
         RawNode::new(&Config::new(id), disk, &Logger::root(Discard, o!())).expect("a server")
     };
     let mut servers: Vec<_> = (1..=SERVERS).map(server).collect();
-    let (mut outbox, mut sent) = (VecDeque::new(), 0);
+    let mut outbox = VecDeque::new();
+    let mut sent = 0;
     servers[0].campaign().expect("it may always stand");
     for request in 0..=REQUESTS {
         if request > 0 {

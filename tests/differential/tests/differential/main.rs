@@ -82,7 +82,8 @@ impl Cluster {
         else {
             return Ok(());
         };
-        let (from, kind) = (event.node, world.kinds()[usize::from(*kind)].name);
+        let from = event.node;
+        let kind = world.kinds()[usize::from(*kind)].name;
         let contents = world.contents(*message).unwrap_or_default();
         let before = contents["before_index"].as_u64().unwrap_or(0);
         for to in replicas(world).filter(|node| reaches(to, *node, from)) {
@@ -145,7 +146,8 @@ fn compare(scenario: &Scenario) -> Result<(), String> {
         }
         let took_part = |node: &NodeId| events.iter().any(|event| event.node == *node);
         for node in replicas(world).filter(|node| took_part(node) && world.node_status(*node).up) {
-            let (ours, other) = (state(world, node), cluster.servers[node.index()].state());
+            let ours = state(world, node);
+            let other = cluster.servers[node.index()].state();
             if ours != other {
                 return Err(format!(
                     "{now}: server {node}\nours  {ours:?}\nother {other:?}"

@@ -225,9 +225,12 @@ impl Reference {
     pub(super) fn state(&self) -> State {
         let raft = &self.node.raft;
         let log = raft.raft_log.all_entries().into_iter();
-        let command = |entry: &Entry| match entry.data.is_empty() {
-            true => value_name(&[]),
-            false => String::from_utf8_lossy(&entry.data).into_owned(),
+        let command = |entry: &Entry| {
+            if entry.data.is_empty() {
+                value_name(&[])
+            } else {
+                String::from_utf8_lossy(&entry.data).into_owned()
+            }
         };
         State {
             term: raft.term,

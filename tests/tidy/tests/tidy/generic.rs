@@ -43,7 +43,8 @@ fn code_files(folders: &[&str]) -> Vec<String> {
 
 /// The text of each module above a file, with the name of its child on the way there.
 fn ancestors(path: &str) -> Vec<(String, &str)> {
-    let (mut found, mut rest) = (Vec::new(), path.trim_end_matches(".rs"));
+    let mut found = Vec::new();
+    let mut rest = path.trim_end_matches(".rs");
     while let Some((folder, child)) = rest.rsplit_once('/') {
         let files = [".rs", "/mod.rs", "/lib.rs", "/main.rs"].map(|it| format!("{folder}{it}"));
         let parent = files.iter().find(|file| root().join(file).exists());
@@ -191,9 +192,12 @@ fn mentions(item: &Item<'_>, name: &str) -> bool {
 
 /// Whether an item calls a function or reads a constant.
 fn uses(item: &Item<'_>, other: &Item<'_>) -> bool {
-    other.name.is_some_and(|name| match other.is_constant() {
-        true => mentions(item, name),
-        false => mentions(item, &format!("{name}(")) && !mentions(item, &format!(".{name}(")),
+    other.name.is_some_and(|name| {
+        if other.is_constant() {
+            mentions(item, name)
+        } else {
+            mentions(item, &format!("{name}(")) && !mentions(item, &format!(".{name}("))
+        }
     })
 }
 
@@ -219,12 +223,14 @@ fn generic_items(all: Vec<Item<'_>>) -> Vec<Item<'_>> {
 
 #[test]
 fn a_test_of_all_systems_names_none() {
-    let (systems, mut found) = (crate::systems(), Vec::new());
+    let systems = crate::systems();
+    let mut found = Vec::new();
     for path in code_files(&[&GENERIC[..], &["core/systems/all", "core/testkit", "tests"]].concat())
     {
         let text = read(&path);
         if REGISTRY.iter().any(|it| text.contains(it)) {
-            let (is_test, mut tests) = (is_test_file(&path), items(&text));
+            let is_test = is_test_file(&path);
+            let mut tests = items(&text);
             tests.retain(|test| is_test || test.is_test);
             for item in generic_items(tests) {
                 found.extend(named_systems(&path, &text, &item, &systems));

@@ -18,7 +18,8 @@ struct Document {
 impl Document {
     fn parse(markdown: &str) -> Self {
         let mut document = Self::default();
-        let (mut text, mut picture) = (String::new(), String::new());
+        let mut text = String::new();
+        let mut picture = String::new();
         for event in Parser::new_ext(markdown, Options::ENABLE_TABLES) {
             match event {
                 Event::Text(part) | Event::Code(part) => text.push_str(&part),
@@ -50,7 +51,8 @@ impl Document {
     fn add_heading(&mut self, heading: &str) {
         let mut slug = heading.to_lowercase().replace(' ', "-");
         slug.retain(|c| c.is_alphanumeric() || c == '-' || c == '_');
-        let (mut anchor, mut repeats) = (slug.clone(), 0);
+        let mut anchor = slug.clone();
+        let mut repeats = 0;
         while !self.anchors.insert(anchor) {
             repeats += 1;
             anchor = format!("{slug}-{repeats}");
