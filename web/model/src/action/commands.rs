@@ -93,12 +93,13 @@ fn available(mut commands: Vec<Command>) -> Vec<Command> {
 
 /// Undo and redo, which stay listed while disabled.
 pub fn history(view: &View) -> Vec<Command> {
-    match view.ui.mode.locked {
-        true => Vec::new(),
-        false => vec![
+    if view.ui.mode.locked {
+        Vec::new()
+    } else {
+        vec![
             Command::new(text!("Undo"), History::Undo).enabled(view.can_undo),
             Command::new(text!("Redo"), History::Redo).enabled(view.can_redo),
-        ],
+        ]
     }
 }
 
@@ -164,7 +165,8 @@ pub fn tour(view: &View) -> Command {
 
 /// Tools that work on the run.
 pub fn tools(view: &View) -> Vec<Command> {
-    let (ui, edits) = (&view.ui, view.ui.mode.offers_editors());
+    let ui = &view.ui;
+    let edits = view.ui.mode.offers_editors();
     available(vec![
         Command::dialog(
             view,
@@ -211,7 +213,8 @@ pub fn game(view: &View) -> Command {
 /// The command that opens the table of failure models. From the course it goes to Explore first.
 pub fn failure_table(view: &View) -> Command {
     let show = UiAction::ShowBottomPanel(BottomPanel::Failures);
-    let (mode, title) = (&view.ui.mode, text!("Failure models"));
+    let mode = &view.ui.mode;
+    let title = text!("Failure models");
     let command = if view.ui.place.study.is_some() {
         let explore = Change::Study(CourseAction::GoTo(Section::Explore));
         let is_open = mode.offers_editors() && mode.hidden.is_empty();
@@ -356,7 +359,8 @@ pub fn playback(view: &View) -> Vec<Command> {
 
 /// The options of the space-time diagram.
 pub fn diagram(view: &View) -> Vec<Command> {
-    let (follows, timestamps) = (view.ui.bottom.window.follow, view.shows_timestamps());
+    let follows = view.ui.bottom.window.follow;
+    let timestamps = view.shows_timestamps();
     vec![
         Command::new(text!("Zoom in"), Pointer::Zoom(0.5, None)),
         Command::new(text!("Zoom out"), Pointer::Zoom(2.0, None)),

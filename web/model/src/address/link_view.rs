@@ -199,7 +199,9 @@ impl LinkView {
     /// Opens the panels and the selection, in a run of `nodes` nodes.
     pub(crate) fn restore(&self, nodes: u16, ui: &mut Ui) {
         let shows_faults = ui.allows(Fact::Faults);
-        let (tabs, bottom, selection) = (self.tabs, &mut ui.bottom, &mut ui.selection);
+        let tabs = self.tabs;
+        let bottom = &mut ui.bottom;
+        let selection = &mut ui.selection;
         ui.side.panel = tabs.side.unwrap_or(ui.side.panel);
         ui.preferences.level = tabs.level.unwrap_or(ui.preferences.level);
         bottom.panel = tabs.bottom.unwrap_or(bottom.panel);
@@ -237,13 +239,15 @@ impl LinkView {
 
 impl Tabs {
     fn of(ui: &Ui, scenario: &Scenario) -> Self {
-        let (bottom, is_compared) = (&ui.bottom, ui.comparison.is_some());
+        let bottom = &ui.bottom;
+        let is_compared = ui.comparison.is_some();
         let is_named = |panel: &Panel| {
             SIDE_PANELS.iter().any(|it| it.1 == *panel)
                 || *panel == Panel::Comparison && is_compared
         };
         let panel = Some(bottom.panel).filter(|it| *it != BottomPanel::of(scenario));
-        let (window, has_diagram) = (bottom.window, bottom.panel.has(BottomPanel::SpaceTime));
+        let window = bottom.window;
+        let has_diagram = bottom.panel.has(BottomPanel::SpaceTime);
         let is_zoomed = has_diagram && (window.default_span.is_none() || !window.follow);
         Self {
             side: Some(ui.side.panel).filter(is_named),

@@ -455,7 +455,8 @@ impl Format {
 pub fn format_link(
     format: Format,
     link: &str,
-    (title, description): (&str, &str),
+    title: &str,
+    description: &str,
     (width, height): (u16, u16),
     image: Option<&str>,
 ) -> String {
@@ -504,7 +505,8 @@ pub fn format_link(
 /// A picture inside a link, in Markdown.
 #[must_use]
 pub(crate) fn linked_picture(text: &str, picture: &str, link: &str) -> String {
-    let (picture, link) = (markdown_address(picture), markdown_address(link));
+    let picture = markdown_address(picture);
+    let link = markdown_address(link);
     format!("[![{}]({picture})]({link})", markdown_text(text))
 }
 

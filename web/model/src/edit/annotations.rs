@@ -105,7 +105,8 @@ impl Form {
             };
             let field = neutralize(&mut document, &problem.path, &rows);
             if field.is_none() || errors.iter().any(|error| error.field == field) {
-                let (field, message) = (None, problem.to_string());
+                let field = None;
+                let message = problem.to_string();
                 errors.push(FieldError { field, message });
                 return Err(errors);
             }
@@ -116,7 +117,8 @@ impl Form {
 
     /// The scenario document, and the row of each of its notes.
     fn document(&self, errors: &mut Vec<FieldError>) -> (Value, Vec<usize>) {
-        let (mut notes, mut rows) = (Vec::new(), Vec::new());
+        let mut notes = Vec::new();
+        let mut rows = Vec::new();
         for (row, note) in self.notes.iter().enumerate() {
             if note.text.trim().is_empty() {
                 continue;

@@ -90,7 +90,8 @@ fn offer(description: &str, entry: Value) -> Option<Offer> {
 /// The offer to end a node's faults of these names, if it has one.
 fn repair(
     world: &dyn World,
-    (node, names): (NodeId, &[&'static str]),
+    node: NodeId,
+    names: &[&'static str],
     title: &'static str,
     description: &str,
 ) -> Option<Offer> {
@@ -114,7 +115,7 @@ pub fn offers(node: NodeId, scenario: &Scenario, world: Option<&dyn World>) -> V
     if node.0 >= scenario.total_nodes() {
         return all;
     }
-    let repair = |names, title, description| repair(world?, (node, names), title, description);
+    let repair = |names, title, description| repair(world?, node, names, title, description);
     let fault = |fault: NodeFault| offer(&fault.description(), fault.entry(node, scenario));
     let is_up = world.is_none_or(|world| world.node_status(node).up);
     all.extend(if is_up {
@@ -293,7 +294,8 @@ pub(crate) fn further_load(
 ) -> Option<Vec<FaultInjection>> {
     let scenario = world.scenario();
     let number = |name| Some(scenario.workload.number(name)?.unsigned_abs() as usize);
-    let (each, rate) = (number(WORKLOAD_SIZE.name)?, number(RATE.name)?);
+    let each = number(WORKLOAD_SIZE.name)?;
+    let rate = number(RATE.name)?;
     let clients = scenario.membership.matching(NodeFilter::Requesting).count();
     let is_open_loop = scenario.workload.name(ARRIVALS.name) != Some("closed");
     if !is_open_loop || each * clients == 0 || is_steady(world) || scenario.spec.is_programmable() {
@@ -302,9 +304,10 @@ pub(crate) fn further_load(
     // An overload shows only once the queues are full. Where the load is the subject, the remaining
     // servers get the whole workload, as the points of the chart do.
     let mut sliders = Presentation::of(scenario).sliders.iter();
-    let (is_short, wanted) = match sliders.any(|slider| slider.name == RATE.name) {
-        true => (unissued(world) < (each - 1) * clients, each),
-        false => (false, each.min((LOAD_SECONDS * rate).div_ceil(clients))),
+    let (is_short, wanted) = if sliders.any(|slider| slider.name == RATE.name) {
+        (unissued(world) < (each - 1) * clients, each)
+    } else {
+        (false, each.min((LOAD_SECONDS * rate).div_ceil(clients)))
     };
     let mut script = scenario.script.iter();
     let is_planned = script.any(|action| action.prolongs_workload() && action.at == at);
@@ -428,7 +431,8 @@ pub(crate) fn needed_limit(scenario: &Scenario) -> Time {
 /// been simulated ahead.
 #[must_use]
 pub(crate) fn in_time(world: &dyn World, nodes: &[NodeId], now: Time) -> Option<Time> {
-    let (scenario, log) = (world.scenario(), world.event_log());
+    let scenario = world.scenario();
+    let log = world.event_log();
     let is_sent = |event: &&Event| {
         matches!(event.kind, EventKind::Sent { .. })
             && (nodes.is_empty() || nodes.contains(&event.node))

@@ -254,7 +254,7 @@ fn parse_value(parameter: &Parameter, text: &str) -> Result<Value, String> {
             text.into()
         }
         ParameterType::Number { min, max } => match labels::units_per_percent(parameter) {
-            Some(parts) => parse_percent(text, (min, max), parts)?,
+            Some(parts) => parse_percent(text, min, max, parts)?,
             None => parse_integer(text, min, max)?,
         },
         ParameterType::Numbers { min, max } => text
@@ -285,9 +285,10 @@ fn parse_nodes(text: &str) -> Value {
     let mut nodes = Vec::new();
     for part in text.split([',', ';']) {
         let numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
-        match part.split_whitespace().all(numbered) {
-            true => nodes.extend(part.split_whitespace().map(parse_node)),
-            false => nodes.push(parse_node(part.trim())),
+        if part.split_whitespace().all(numbered) {
+            nodes.extend(part.split_whitespace().map(parse_node))
+        } else {
+            nodes.push(parse_node(part.trim()))
         }
     }
     nodes.into()
@@ -308,21 +309,15 @@ fn parse_integer(text: &str, min: i64, max: i64) -> Result<Value, String> {
 }
 
 /// Parses a percentage into scenario units.
-fn parse_percent(
-    text: &str,
-    (min, max): (i64, i64),
-    units_per_percent: i64,
-) -> Result<Value, String> {
+fn parse_percent(text: &str, min: i64, max: i64, units_per_percent: i64) -> Result<Value, String> {
     let text = text.trim_end_matches(['%', ' ']);
     let exact = parse_lenient(text)? * units_per_percent as f64;
     let integer = exact.round();
     if (exact - integer).abs() < 1e-6 && (min as f64..=max as f64).contains(&integer) {
         return Ok((integer as i64).into());
     }
-    let (min, max) = (
-        min as f64 / units_per_percent as f64,
-        max as f64 / units_per_percent as f64,
-    );
+    let min = min as f64 / units_per_percent as f64;
+    let max = max as f64 / units_per_percent as f64;
     Err(t!(
         "Type a percentage from {min} to {max}, in steps of {step}.",
         min,

@@ -9,7 +9,8 @@ const MAX_FIELDS: usize = 6;
 
 /// The paths by which a lesson may name a field; none for one that edits the script.
 fn paths(field: Field, scenario: &Scenario) -> Vec<String> {
-    let (spec, name) = (scenario.spec, field.name(scenario.spec));
+    let spec = scenario.spec;
+    let name = field.name(scenario.spec);
     match field {
         Field::Count(index) => {
             let short = if index == spec.main_role() {
@@ -36,7 +37,8 @@ fn is_below(path: &str, parent: &str) -> bool {
 /// If the solution resizes the cluster, all sizes and the quorum are offered, so that the choice of
 /// controls is not the answer. Without a solution, the system's main settings stand in.
 fn likely(step: &Step, given: &Scenario) -> Vec<Field> {
-    let (spec, mut fields) = (given.spec, Field::all(given.spec));
+    let spec = given.spec;
+    let mut fields = Field::all(given.spec);
     let solution = step.solution().ok().flatten().filter(|it| it.spec == spec);
     let is_needed = |field: Field| match &solution {
         Some(solution) => field.differs(given, solution),
@@ -63,7 +65,8 @@ pub fn goal_fields(step: &Step, given: &Scenario) -> Vec<Field> {
     let Some(goal) = step.goal().filter(|goal| goal.allows_settings()) else {
         return Vec::new();
     };
-    let (allowed, likely) = (goal.allowed_fields(), likely(step, given));
+    let allowed = goal.allowed_fields();
+    let likely = likely(step, given);
     let mut fields = Field::all(given.spec);
     fields.retain(|field| {
         let is_likely = likely.contains(field);
@@ -97,7 +100,8 @@ mod tests {
             if !step.goal().is_some_and(Goal::allows_settings) {
                 continue;
             }
-            let (given, solution) = (&step.scenarios().unwrap()[0], step.solution().unwrap());
+            let given = &step.scenarios().unwrap()[0];
+            let solution = step.solution().unwrap();
             let offered = goal_fields(&step, given);
             let mut needed = Field::all(given.spec);
             needed.retain(|it| it.differs(given, solution.as_ref().unwrap()));

@@ -8,7 +8,8 @@ use quorumscope_engine::scenario::Scenario;
 #[must_use]
 pub fn of(scenario: &Scenario) -> Vec<Ignored> {
     let opening = opening_run(scenario.spec).canonical();
-    let (stated, mut all) = (scenario.canonical(), inputs(scenario));
+    let stated = scenario.canonical();
+    let mut all = inputs(scenario);
     all.retain(|it| {
         let field = it
             .path

@@ -93,7 +93,8 @@ impl LessonDraft {
     /// A course of the template lesson and a built-in chapter.
     #[must_use]
     pub fn course(random: u32) -> Self {
-        let (title, part) = (t!("My course"), t!("Week 1"));
+        let title = t!("My course");
+        let part = t!("Week 1");
         let first = library::course().lessons.into_iter().next();
         let link = first.map(|lesson| {
             format!(
@@ -101,7 +102,8 @@ impl LessonDraft {
                 lesson.lesson.title, lesson.lesson.id
             )
         });
-        let (link, own) = (link.unwrap_or_default(), t!("My lesson"));
+        let link = link.unwrap_or_default();
+        let own = t!("My lesson");
         let text = format!(
             "---\ncourse: 1\nid: my-course\ntitle: {title}\n---\n\n## {part}\n\n{link}- [{own}](my-lesson.md)\n"
         );
@@ -165,9 +167,10 @@ impl LessonDraft {
         if is_image(name) && size + content.len() > MAX_IMAGE_URLS {
             return Err(t!("the images of a draft may have 2 MB together").into());
         }
-        let missing = match is_image(name) {
-            true => self.bundle.missing_images(),
-            false => self.bundle.missing_lessons(),
+        let missing = if is_image(name) {
+            self.bundle.missing_images()
+        } else {
+            self.bundle.missing_lessons()
         };
         let has_name = |path: &String| path.rsplit('/').next() == Some(name);
         let (path, added) = match missing.into_iter().find(has_name) {
@@ -188,12 +191,13 @@ impl LessonDraft {
             |character: char| !character.is_alphanumeric() && character != '_',
             "-",
         );
-        let (stem, extension) = match is_image(name) {
-            true => (
+        let (stem, extension) = if is_image(name) {
+            (
                 Bundle::image_path(&self.file, &stem).unwrap_or(stem),
                 extension,
-            ),
-            false => (stem, "md"),
+            )
+        } else {
+            (stem, "md")
         };
         let mut paths = (1..=usize::MAX).map(|number| match number {
             1 => format!("{stem}.{extension}"),

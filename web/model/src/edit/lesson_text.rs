@@ -68,7 +68,8 @@ impl TextEdit {
     /// The text after the edit.
     #[must_use]
     pub fn applied(&self, text: &str) -> String {
-        let (before, after) = (&text[..self.range.start], &text[self.range.end..]);
+        let before = &text[..self.range.start];
+        let after = &text[self.range.end..];
         format!("{before}{}{after}", self.text)
     }
 
@@ -80,13 +81,15 @@ impl TextEdit {
             .rev()
             .take_while(|byte| *byte == b'\n')
             .count();
-        let lead = match before.is_empty() {
-            true => "",
-            false => &"\n\n"[ends.min(2)..],
+        let lead = if before.is_empty() {
+            ""
+        } else {
+            &"\n\n"[ends.min(2)..]
         };
-        let trail = match after.is_empty() || after.starts_with('\n') {
-            true => "",
-            false => "\n",
+        let trail = if after.is_empty() || after.starts_with('\n') {
+            ""
+        } else {
+            "\n"
         };
         let start = at + lead.len() + block.find(selected).unwrap_or(0);
         Self {
@@ -214,14 +217,16 @@ fn with_task(step: &str, capture: &Capture) -> String {
 /// Sets or removes a top-level field of a YAML block, with its continuation lines.
 fn with_field(fields: &str, name: &str, value: Option<&str>) -> String {
     let mut new = value.map(|value| format!("{name}: {value}\n"));
-    let (mut result, mut within) = (String::new(), false);
+    let mut result = String::new();
+    let mut within = false;
     for line in fields.lines() {
         let key = line.split_once(':').map(|(key, _)| key.trim_end());
         within = within && line.starts_with(' ')
             || key.is_some_and(|key| key.eq_ignore_ascii_case(name));
-        match within {
-            true => result.extend(new.take()),
-            false => result.extend([line, "\n"]),
+        if within {
+            result.extend(new.take())
+        } else {
+            result.extend([line, "\n"])
         }
     }
     result.extend(new);

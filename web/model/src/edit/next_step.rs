@@ -160,10 +160,8 @@ async fn with_experiment(scenario: &Scenario, experiment: &Experiment) -> Option
 }
 
 fn with_action(scenario: &Scenario, action: &Value, at: Time) -> Option<Scenario> {
-    let (mut changed, mut action) = (
-        scenario.clone(),
-        action_from_value(action, scenario, "").ok()?,
-    );
+    let mut changed = scenario.clone();
+    let mut action = action_from_value(action, scenario, "").ok()?;
     action.at = at;
     changed.script.push(action);
     Some(changed)

@@ -48,7 +48,8 @@ pub(crate) fn choice_label(spec: &Spec, setting: &str, value: &str) -> String {
 /// occur.
 #[must_use]
 pub fn without(scenario: &Scenario, rule: Option<&'static str>) -> Scenario {
-    let (spec, mut changed) = (scenario.spec, scenario.clone());
+    let spec = scenario.spec;
+    let mut changed = scenario.clone();
     changed.settings = spec.with(&scenario.settings, SETTING, rule.map(Value::Name));
     let titles = spec
         .properties

@@ -262,7 +262,9 @@ fn with_system(first: &Scenario, name: &str) -> Result<VariedScenario, Problem> 
     if check(&scenario).is_err() {
         scenario.latency = defaults.latency;
     }
-    let (mut omitted, mut adapted, mut replaced) = (Vec::new(), Vec::new(), 0);
+    let mut omitted = Vec::new();
+    let mut adapted = Vec::new();
+    let mut replaced = 0;
     if family(name).contains(&first.spec.name) {
         scenario = relatives::with_shared_settings(first, scenario);
         if let Some(attack) = relatives::own_attack(first, &scenario) {

@@ -38,7 +38,8 @@ impl Run {
     /// What its traitors do, and then its other faults, a sentence each.
     #[must_use]
     pub fn story(&self) -> Vec<String> {
-        let (mut lies, mut faults) = (Vec::new(), Vec::new());
+        let mut lies = Vec::new();
+        let mut faults = Vec::new();
         for action in &self.scenario.script {
             let behaviour = action.args.name("behaviour");
             match behaviour.and_then(|name| self.scenario.spec.behaviour(name)) {

@@ -88,7 +88,8 @@ impl<'a> Reader<'a> {
         let related = self
             .topics
             .range([first, second, 0]..=[first, second, u64::MAX]);
-        let (mut seen, mut ranks) = (Vec::new(), Vec::new());
+        let mut seen = Vec::new();
+        let mut ranks = Vec::new();
         for Receipt { statement, .. } in related.flat_map(|(_, receipts)| receipts.iter().copied())
         {
             if !seen.contains(&statement.value) {
@@ -156,7 +157,8 @@ impl<'a> Reader<'a> {
 
     fn table(&self, receipts: &[&Receipt], witnesses: Servers, cited: &[&Statement]) -> Table {
         let first = &receipts[0].statement;
-        let (ranks, servers) = (self.ranks(first), self.world.scenario().servers());
+        let ranks = self.ranks(first);
+        let servers = self.world.scenario().servers();
         let row = |holder: NodeId| {
             let mut cells = vec![Vec::new(); servers.into()];
             for Receipt { statement, .. } in receipts

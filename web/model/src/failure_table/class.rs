@@ -143,7 +143,8 @@ impl Class {
 
     /// Its faults, the mildest first, each with its size in a few words.
     fn faults(self, base: &Scenario, plan: &Plan) -> Vec<(String, Vec<Value>)> {
-        let (node, long) = (plan.node.0, duration(plan.long));
+        let node = plan.node.0;
+        let long = duration(plan.long);
         let entry = |fault: NodeFault| fault.entry(plan.node, base);
         let only = |fault: String, entries: Vec<Value>| vec![(fault, entries)];
         match self {
@@ -239,7 +240,8 @@ impl Class {
 
 /// Ever smaller queues, and at last a slower one. A still slower one would be a timing failure.
 fn queues(base: &Scenario, node: u16, direction: &str) -> Vec<(String, Vec<Value>)> {
-    let (quick, slow) = (Span(delay(base).0 / 2), delay(base).times(2));
+    let quick = Span(delay(base).0 / 2);
+    let slow = delay(base).times(2);
     let halves = std::iter::successors(Some(base.servers()), |it| (*it > 1).then_some(it / 2));
     let sizes = halves.map(|halve| (halve, quick)).chain([(1, slow)]);
     let queue = |(capacity, service): (u16, Span)| {

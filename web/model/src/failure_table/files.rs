@@ -27,9 +27,11 @@ struct Sheet {
 impl Sheet {
     /// Writes a row, whose cells wrap. Returns the area of its second cell, which has the picture.
     fn row(&mut self, cells: impl Iterator<Item = (String, Ink)>, bold: bool) -> Rect {
-        let (top, mut x, mut lines) = (self.y, GAP, 1);
+        let top = self.y;
+        let mut x = GAP;
+        let mut lines = 1;
         for ((text, ink), w) in cells.zip(self.columns.clone()) {
-            lines = lines.max(self.paragraph((x, w - GAP), &text, ink, bold));
+            lines = lines.max(self.paragraph(x, w - GAP, &text, ink, bold));
             x += w;
         }
         self.y += LINE * lines as f32 + GAP;
@@ -45,12 +47,12 @@ impl Sheet {
 
     /// Writes a text across all columns.
     fn note(&mut self, text: &str, bold: bool) {
-        let lines = self.paragraph((GAP, self.columns.iter().sum()), text, Ink::Muted, bold);
+        let lines = self.paragraph(GAP, self.columns.iter().sum(), text, Ink::Muted, bold);
         self.y += LINE * lines as f32 + GAP / 2.0;
     }
 
     /// Writes a text of this left edge and width, and returns the number of its lines.
-    fn paragraph(&mut self, (x, w): (f32, f32), text: &str, ink: Ink, bold: bool) -> usize {
+    fn paragraph(&mut self, x: f32, w: f32, text: &str, ink: Ink, bold: bool) -> usize {
         let lines = wrap(text, (TYPE, bold), w);
         for (index, line) in lines.iter().enumerate() {
             let at = at(x, self.y + GAP / 2.0 + LINE * (index as f32 + 0.5));

@@ -35,14 +35,14 @@ impl Grid {
             let widths = table.rows.iter().map(|own| width(text(own), size, false));
             widths.fold(0.0, f32::max)
         };
-        let (gap, sign) = (size * 0.75, size * 1.2);
-        let (names, results) = (
-            widest(|own| own.class.title()),
-            widest(|own| &own.cells[0].words),
-        );
-        let (names, results) = match w >= WIDE {
-            true => (names.min(w * 0.33), (sign + results).min(w * 0.38)),
-            false => (names.min(w * 0.58), sign),
+        let gap = size * 0.75;
+        let sign = size * 1.2;
+        let names = widest(|own| own.class.title());
+        let results = widest(|own| &own.cells[0].words);
+        let (names, results) = if w >= WIDE {
+            (names.min(w * 0.33), (sign + results).min(w * 0.38))
+        } else {
+            (names.min(w * 0.58), sign)
         };
         let heard = w - names - results - 4.0 * gap;
         Self {
@@ -100,7 +100,7 @@ impl Grid {
 impl Table {
     /// The picture of a step, whose row is drawn to the share `done` of its time. The step after the
     /// last row marks the rows that look alike.
-    pub(crate) fn picture(&self, (step, done): (usize, f32), size: (f32, f32)) -> Scene {
+    pub(crate) fn picture(&self, step: usize, done: f32, size: (f32, f32)) -> Scene {
         let mut grid = Grid::new(self, size);
         let head = grid.next(HEAD);
         grid.title(&self.subject(), grid.cell(head, 0));
@@ -119,16 +119,17 @@ impl Table {
                     grid.write(group.title(), grid.cell(area, 0), font, Ink::Muted);
                 }
                 Line::Row(row) => {
-                    self.draw_row(&mut grid, (row, index), area, (step, done));
+                    self.draw_row(&mut grid, row, index, area, step, done);
                     index += 1;
                 }
             }
         }
         let foot = grid.next(AXIS);
         self.draw_axis(&mut grid, foot);
-        let system = match grid.width >= WIDE {
-            true => grid.cell(head, 2),
-            false => grid.cell(foot, 0),
+        let system = if grid.width >= WIDE {
+            grid.cell(head, 2)
+        } else {
+            grid.cell(foot, 0)
         };
         grid.write(&self.columns[0], system, (grid.small(), true), Ink::Muted);
         grid.scene
@@ -137,9 +138,11 @@ impl Table {
     fn draw_row(
         &self,
         grid: &mut Grid,
-        (row, index): (&Row, usize),
+        row: &Row,
+        index: usize,
         line: Rect,
-        (step, done): (usize, f32),
+        step: usize,
+        done: f32,
     ) {
         let font = (grid.size, false);
         if index == step {
@@ -163,8 +166,10 @@ impl Table {
         let until = self.window.start + Span((whole * f64::from(share)) as u64);
         self.draw_heard(&mut grid.scene, row, strip, until);
 
-        let (cell, place) = (&row.cells[0], grid.cell(line, 2));
-        let (look, sign) = (cell.look(), grid.size * 1.2);
+        let cell = &row.cells[0];
+        let place = grid.cell(line, 2);
+        let look = cell.look();
+        let sign = grid.size * 1.2;
         grid.write(look.icon, place, (grid.size, true), look.ink);
         if grid.width >= WIDE {
             let words = rect(place.x + sign, place.y, place.w - sign, place.h);
@@ -173,7 +178,8 @@ impl Table {
     }
 
     fn draw_axis(&self, grid: &mut Grid, line: Rect) {
-        let (cell, font) = (grid.cell(line, 1), (grid.small(), false));
+        let cell = grid.cell(line, 1);
+        let font = (grid.small(), false);
         let rule = [line.x, line.right()].map(|x| at(x, line.y));
         grid.scene.line(rule[0], rule[1], Ink::Line, 1.0);
         let [from, to] = self.axis();
@@ -201,9 +207,10 @@ impl Table {
         scene.line(onset[0], onset[1], Ink::Edge, 1.0).dashed();
         for heard in row.heard.iter().filter(|heard| heard.at <= until) {
             // A traitor's mark is taller too, for print without colour.
-            let (ink, reach) = match heard.is_from_traitor {
-                true => (Ink::Bad, (area.h * 0.44).min(11.0)),
-                false => (Ink::Accent, (area.h * 0.24).min(6.0)),
+            let (ink, reach) = if heard.is_from_traitor {
+                (Ink::Bad, (area.h * 0.44).min(11.0))
+            } else {
+                (Ink::Accent, (area.h * 0.24).min(6.0))
             };
             let ends = [y - reach, y + reach].map(|end| at(x(heard.at), end));
             scene.line(ends[0], ends[1], ink, 1.5);

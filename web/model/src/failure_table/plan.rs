@@ -34,7 +34,8 @@ pub(super) fn base(scenario: &Scenario) -> Scenario {
     };
     let mut base = with_traitors(&named, 0, "");
     base.script = base.baseline().script;
-    let (spec, requests) = (base.spec, base.workload.number(REQUESTS.name));
+    let spec = base.spec;
+    let requests = base.workload.number(REQUESTS.name);
     let is_short = requests.is_some_and(|request| (1..MIN_REQUESTS).contains(&request));
     if is_short && !spec.words.jobs && !spec.is_programmable() {
         (base.workload.0).insert(REQUESTS.name, Value::Number(MIN_REQUESTS));

@@ -120,15 +120,18 @@ impl Table {
     /// The picture of a step, for a reader who cannot see it.
     pub(crate) fn describe(&self, step: usize) -> String {
         let row = |row: &Row| {
-            let (title, cell) = (row.class.title(), &row.cells[0]);
+            let title = row.class.title();
+            let cell = &row.cells[0];
             match &*self.heard_in(row) {
                 "" => format!("{title}: {}.", cell.words),
                 heard => format!("{title}: {heard}; {}: {}.", cell.meaning(), cell.words),
             }
         };
         let rows = Vec::from_iter(self.shown_rows().take(step + 1).map(row)).join(" ");
-        let (title, system) = (t!("Failure models"), &self.columns[0]);
-        let (subject, hearing) = (self.subject(), self.hearing());
+        let title = t!("Failure models");
+        let system = &self.columns[0];
+        let subject = self.subject();
+        let hearing = self.hearing();
         format!("{title}: {system}. {subject}. {hearing}. {rows}")
     }
 }

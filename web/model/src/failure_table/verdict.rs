@@ -148,7 +148,8 @@ fn plain(world: &dyn World) -> String {
 /// What went wrong.
 fn failure(world: &dyn World, judgement: &Judgement) -> String {
     let requests = Requests::of(world);
-    let (failed, asked) = (requests.failed, requests.sent());
+    let failed = requests.failed;
+    let asked = requests.sent();
     let lost = t!(
         "{failed} of {asked:# request|# requests} failed",
         failed,
@@ -303,7 +304,8 @@ fn cost(world: &dyn World, calm: &dyn World, stories: &[Story]) -> Option<String
 
 /// What becomes of a node that restarts.
 async fn after_restart(world: &dyn World, restart: &Story) -> Option<&'static str> {
-    let (at, node) = (restart.start(), *restart.beats[0].nodes.first()?);
+    let at = restart.start();
+    let node = *restart.beats[0].nodes.first()?;
     if staleness::lags(world, node, at)? {
         return Some(t!("still stale at the end"));
     }

@@ -50,7 +50,8 @@ impl Table {
     /// A server's name, with its office if it leads.
     #[must_use]
     pub fn name(&self, node: NodeId) -> String {
-        let (name, office) = (self.base.membership.name(node), self.base.spec.words.leads);
+        let name = self.base.membership.name(node);
+        let office = self.base.spec.words.leads;
         match office.filter(|_| self.leader == Some(node)).map(t) {
             Some(office) if !name.to_lowercase().contains(&office.to_lowercase()) => {
                 format!("{name} ({office})")
@@ -109,7 +110,8 @@ impl Table {
     /// What the marked stretch means, if there is one.
     #[must_use]
     pub fn sameness(&self) -> Option<String> {
-        let (same, witness) = (self.same.as_ref()?, self.witness?);
+        let same = self.same.as_ref()?;
+        let witness = self.witness?;
         Some(t!(
             "Until {time}, {node} hears the same from it in {count} runs. It cannot tell them apart, so a timeout is a guess.",
             time = time(same.end),

@@ -67,7 +67,8 @@ impl LinkView {
     }
 
     pub(super) fn pack(&self) -> Map<String, Value> {
-        let (tabs, mut view) = (self.tabs, Map::new());
+        let tabs = self.tabs;
+        let mut view = Map::new();
         let mut put = |key: &str, value: Option<Value>| {
             if let Some(value) = value {
                 view.insert(key.into(), value);

@@ -95,7 +95,8 @@ fn each_form_has_its_own_escapes() {
         format_link(
             name,
             "https://h/a(b)/?x=1&y=50%#s=1.a_b",
-            ("A \"50%\" [run] & co_1", "Said."),
+            "A \"50%\" [run] & co_1",
+            "Said.",
             (500, 300),
             Some("a.gif"),
         )

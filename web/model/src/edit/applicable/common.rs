@@ -125,12 +125,11 @@ impl List<'_> {
     }
 
     fn link(&mut self, from: NodeId, to: NodeId) {
-        let (sender, recipient) = (from.to_string(), to.to_string());
+        let sender = from.to_string();
+        let recipient = to.to_string();
         let both = [("from", &*sender), ("to", &recipient), ("both", "true")];
-        let (from, to) = (
-            self.scenario.membership.short(from),
-            self.scenario.membership.short(to),
-        );
+        let from = self.scenario.membership.short(from);
+        let to = self.scenario.membership.short(to);
         let description = t!("No message passes in either direction.");
         self.add(title("cut"), description, "cut", &both);
         let description = t!("All messages from {from} to {to} are lost.", from, to);

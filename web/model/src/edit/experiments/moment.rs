@@ -49,9 +49,10 @@ impl Addition<'_> {
         let changed = ((from == session.now()).then(at_once).flatten())
             .or_else(|| self.search(&scenario, from))
             .or_else(|| self.too_late(&scenario, from))?;
-        let until = match self.may_add_work {
-            true => needed_limit(&changed),
-            false => changed.until,
+        let until = if self.may_add_work {
+            needed_limit(&changed)
+        } else {
+            changed.until
         };
         Some(Scenario { until, ..changed })
     }

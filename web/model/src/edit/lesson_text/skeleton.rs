@@ -100,7 +100,8 @@ impl StepKind {
         };
         blocks.extend(own_run.then(|| run.into()));
         if self == Self::Choice {
-            let (wrong, reply) = (t!("A wrong option"), t!("Say why it is wrong."));
+            let wrong = t!("A wrong option");
+            let reply = t!("Say why it is wrong.");
             let correct = t!("The correct option");
             blocks.push(format!("- [ ] {wrong}\n  > {reply}\n- [x] {correct}"));
         }

@@ -21,7 +21,8 @@ fn captured(source: &str, now: Time, event: Option<(EventId, Time)>) -> (Scenari
 #[test]
 fn the_outline_finds_the_steps_that_the_parser_finds() {
     for text in [TEMPLATE, TRICKY] {
-        let (lesson, outline) = (Lesson::parse(text).unwrap(), Outline::of(text));
+        let lesson = Lesson::parse(text).unwrap();
+        let outline = Outline::of(text);
         let steps = outline
             .starts()
             .filter_map(|start| match outline.section_at(start) {

@@ -11,7 +11,8 @@ use quorumscope_systems::attack::leading;
 /// The behaviours of servers in menu order, each with its heading. The leading ones have none.
 #[must_use]
 pub fn behaviour_menu(scenario: &Scenario) -> Vec<(&'static str, &'static Behaviour)> {
-    let (spec, mut menu) = (scenario.spec, Vec::new());
+    let spec = scenario.spec;
+    let mut menu = Vec::new();
     let first = leading(spec);
     for name in first {
         menu.extend(spec.behaviour(name).map(|behaviour| ("", behaviour)));

@@ -8,7 +8,9 @@ use quorumscope_engine::scenario::Scenario;
 #[must_use]
 pub fn can_run(changed: Scenario, edited: &str) -> bool {
     // Every render asks this of every choice, so the parser judges only the doubtful ones.
-    let (spec, settings, membership) = (changed.spec, &changed.settings, &changed.membership);
+    let spec = changed.spec;
+    let settings = &changed.settings;
+    let membership = &changed.membership;
     let mut own = (changed.script.iter()).filter(|action| spec.owns(action.fault));
     (spec.check)(settings, membership).is_ok()
         && own.all(|action| {

@@ -114,7 +114,8 @@ impl Field {
         let Self::System(index) = self else {
             return true;
         };
-        let (spec, parameter) = (scenario.spec, &scenario.spec.parameters[index]);
+        let spec = scenario.spec;
+        let parameter = &scenario.spec.parameters[index];
         let mut probe = scenario.clone();
         probe.settings = spec.with(&scenario.settings, parameter.name, None);
         // A setting without a value is never found to be ignored.

@@ -124,9 +124,10 @@ impl ScriptField {
         match changed.script.iter_mut().find(|action| self.is_of(action)) {
             Some(action) if self.parameter == DURATION => action.until = Some(action.at + span),
             Some(action) => {
-                let argument = match self.is_time() {
-                    true => Value::Span(span),
-                    false => Value::Number(value.round() as i64),
+                let argument = if self.is_time() {
+                    Value::Span(span)
+                } else {
+                    Value::Number(value.round() as i64)
                 };
                 action.args.0.insert(self.parameter, argument);
             }

@@ -22,9 +22,10 @@ pub(crate) fn behaviour_for(scenario: &Scenario, node: NodeId) -> &'static str {
 /// The first traitor brings the behaviour's occasion, and the last one takes it away.
 #[must_use]
 pub fn with_traitor_toggled(scenario: &Scenario, node: NodeId) -> Scenario {
-    let changed = match nodes(scenario).contains(&node) {
-        true => without(scenario, node),
-        false => with(scenario, node).unwrap_or_else(|| scenario.clone()),
+    let changed = if nodes(scenario).contains(&node) {
+        without(scenario, node)
+    } else {
+        with(scenario, node).unwrap_or_else(|| scenario.clone())
     };
     tolerance::raised(&changed, nodes(&changed).len()).unwrap_or(changed)
 }
@@ -68,7 +69,8 @@ fn without(scenario: &Scenario, node: NodeId) -> Scenario {
     (changed.script).retain(|action| {
         !is_initial_corruption(action, &scenario.membership) || action.corrupts(node).is_none()
     });
-    let (others, attacks) = (byzantine_nodes(&changed), attacks(scenario.spec.name));
+    let others = byzantine_nodes(&changed);
+    let attacks = attacks(scenario.spec.name);
     let has_lost_leader = others.iter().any(|&(other, behaviour)| {
         attacks.behaviour_for(&changed, other, behaviour)
             != attacks.behaviour_for(scenario, other, behaviour)
@@ -88,7 +90,8 @@ fn toggled(scenario: Scenario, nodes: &[NodeId]) -> Scenario {
 /// The scenario with `count` traitors, if its own were chosen by hand. They stay, and are joined by
 /// those that the attack would choose.
 pub(crate) fn with_count(scenario: &Scenario, count: usize) -> Option<Scenario> {
-    let (mut chosen, behaviour) = (nodes(scenario), current_behaviour(scenario));
+    let mut chosen = nodes(scenario);
+    let behaviour = current_behaviour(scenario);
     let usual = |count| nodes(&with_traitors(scenario, count, behaviour));
     if chosen == usual(chosen.len()) {
         return None;

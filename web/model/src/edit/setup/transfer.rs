@@ -16,8 +16,10 @@ pub(crate) fn transferred(from: &Scenario, to: &'static Spec) -> (Scenario, Vec<
     let spec = from.spec;
     // What an attack has set up is no choice of the user's.
     let plain = |scenario: &Scenario| with_loss(&with_traitors(scenario, 0, ""), 0);
-    let (own, usual) = (plain(from), [Scenario::of(spec), opening_run(spec)]);
-    let (mut next, mut left) = (opening_run(to), Vec::new());
+    let own = plain(from);
+    let usual = [Scenario::of(spec), opening_run(spec)];
+    let mut next = opening_run(to);
+    let mut left = Vec::new();
     for field in Field::all(spec) {
         let (is_chosen, source) = match field {
             Field::Byzantine => (!byzantine_nodes(from).is_empty(), from),
@@ -62,7 +64,8 @@ fn differs(field: Field, own: &Scenario, usual: &Scenario) -> bool {
 
 /// `to` with the value that a field has in `from`; `None` if its system has no such field.
 fn copied(field: Field, from: &Scenario, to: &Scenario) -> Option<Scenario> {
-    let (name, mut next) = (field.name(from.spec), to.clone());
+    let name = field.name(from.spec);
+    let mut next = to.clone();
     let among = |all: &[Parameter]| all.iter().any(|it| it.name == name).then_some(name);
     match field {
         Field::Count(role) => next = with_count(to, role, from.membership.count(role)),

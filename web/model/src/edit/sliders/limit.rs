@@ -41,7 +41,8 @@ impl Limit {
                 return None;
             }
         }
-        let (limit, run) = (self.clone(), with_limit(run, self.usual));
+        let limit = self.clone();
+        let run = with_limit(run, self.usual);
         Some(Box::pin(async move {
             if check(&run).is_err() || limit.is_chosen().await {
                 return limit.first.until;

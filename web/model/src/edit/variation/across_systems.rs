@@ -182,7 +182,8 @@ fn report_at(scenario: &Scenario, ms: u64) -> Value {
 #[test]
 fn in_a_partition_a_crdt_stays_available_and_raft_stays_linearizable() {
     let name = "gossip-beside-raft";
-    let (crdt, raft) = (presets::find(name).unwrap().scenario(), paired(name));
+    let crdt = presets::find(name).unwrap().scenario();
+    let raft = paired(name);
     let values =
         |ms| [0, 1, 2].map(|it| report_at(&crdt, ms)["nodes"][it]["state"]["value"].take());
     assert_eq!(values(799), [1, 1, 2]);
@@ -196,7 +197,8 @@ fn in_a_partition_a_crdt_stays_available_and_raft_stays_linearizable() {
 #[test]
 fn in_a_partition_pbft_stops_and_the_miners_fork() {
     let name = "nakamoto-beside-pbft";
-    let (miners, pbft) = (presets::find(name).unwrap().scenario(), paired(name));
+    let miners = presets::find(name).unwrap().scenario();
+    let pbft = paired(name);
     let during = &report_at(&miners, 479)["metrics"];
     assert_eq!([&during["blocks"], &during["height"]], [7, 4]);
     assert_eq!(report_at(&miners, 600)["metrics"]["deepest_reorg"], 3);

@@ -40,7 +40,8 @@ pub(super) struct OwnAttack {
 /// its own occasion in order to act.
 pub(super) fn own_attack(first: &Scenario, other: &Scenario) -> Option<OwnAttack> {
     let nodes = byzantine_nodes(first);
-    let (traitors, ours) = (nodes.len(), nodes.first()?.1);
+    let traitors = nodes.len();
+    let ours = nodes.first()?.1;
     if other.spec.behaviour(ours).is_some() || with_traitors(first, traitors, ours) != *first {
         return None;
     }
