@@ -26,7 +26,8 @@ pub fn accused_text(accused: &[NodeId], membership: &Membership) -> String {
 /// The accusation or the selected event in a student's progress. An event needs the step's run.
 #[must_use]
 pub fn in_words(step: &Rc<Step>, progress: &Progress) -> Option<String> {
-    let (typed, seed) = (progress.typed(&step.name)?, progress.seed(&step.name));
+    let typed = progress.typed(&step.name)?;
+    let seed = progress.seed(&step.name);
     match &step.task {
         Task::Accusation(_) => {
             let runs = step.scenarios_of_learner(seed).ok()?;

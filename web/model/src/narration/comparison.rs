@@ -41,17 +41,18 @@ pub(crate) fn summarize(title: &str, runs: [ComparedRun<'_>; 2], until: Time) ->
         // A smaller difference would print as 0.0 ms.
         (Some(ours), Some(theirs)) if all(&older) && all(&newer) && ours.abs_diff(theirs) >= 50 => {
             let time = ms(ours.abs_diff(theirs));
-            match theirs < ours {
-                true => t!(
+            if theirs < ours {
+                t!(
                     "Both answer every request; mean latency is {time} lower for {title}.",
                     title,
                     time
-                ),
-                false => t!(
+                )
+            } else {
+                t!(
                     "Both answer every request; mean latency is {time} higher for {title}.",
                     title,
                     time
-                ),
+                )
             }
         }
         _ if runs.iter().all(|run| run.scenario.clients() == 0) => t!(
@@ -90,7 +91,8 @@ struct Outcome {
 /// Labels two runs by the change between them, the older first.
 #[must_use]
 pub fn names(older: &Scenario, newer: &Scenario) -> [String; 2] {
-    let (removed, added) = (extra_actions(older, newer), extra_actions(newer, older));
+    let removed = extra_actions(older, newer);
+    let added = extra_actions(newer, older);
     let with = |actions: &[&FaultInjection]| t!("With {what}", what = noun(actions));
     let without = |actions: &[&FaultInjection]| t!("Without {what}", what = noun(actions));
     match (removed.as_slice(), added.as_slice()) {
@@ -146,7 +148,8 @@ fn noun(actions: &[&FaultInjection]) -> &'static str {
 fn names_by_setting(older: &Scenario, newer: &Scenario) -> [String; 2] {
     let parameters = older.spec.parameters.iter().chain(older.spec.workload);
     let value = |scenario: &Scenario, name: &str| {
-        let (settings, workload) = (&scenario.settings, &scenario.workload);
+        let settings = &scenario.settings;
+        let workload = &scenario.workload;
         settings.0.get(name).or(workload.0.get(name)).cloned()
     };
     let changed = |name: &str| value(older, name) != value(newer, name);
@@ -168,9 +171,10 @@ fn names_by_setting(older: &Scenario, newer: &Scenario) -> [String; 2] {
 
 /// A setting's value in words.
 fn format_setting(scenario: &Scenario, name: &str) -> String {
-    let args = match scenario.settings.0.contains_key(name) {
-        true => &scenario.settings,
-        false => &scenario.workload,
+    let args = if scenario.settings.0.contains_key(name) {
+        &scenario.settings
+    } else {
+        &scenario.workload
     };
     let span = args.span(name).map(|span| span.to_string());
     let number = || args.number(name).map(|number| number.to_string());
@@ -178,9 +182,12 @@ fn format_setting(scenario: &Scenario, name: &str) -> String {
         args.name(name)
             .map(|value| rules::choice_label(scenario.spec, name, value))
     };
-    let flag = || match args.flag(name) {
-        true => text!("on").into(),
-        false => text!("off").into(),
+    let flag = || {
+        if args.flag(name) {
+            text!("on").into()
+        } else {
+            text!("off").into()
+        }
     };
     span.or_else(number).or_else(word).unwrap_or_else(flag)
 }

@@ -101,7 +101,8 @@ impl PathWords<'_> {
     #[must_use]
     pub fn describe(self, segment: &Segment) -> String {
         let [sender, node] = segment.nodes.map(|node| self.node(node));
-        let (name, time) = (self.subject(segment), duration(segment.span()));
+        let name = self.subject(segment);
+        let time = duration(segment.span());
         let sentence = match (segment.kind, segment.subject) {
             (SegmentKind::Network, _) => t!(
                 "The {name} takes {time} from {sender} to {node}.",
@@ -144,7 +145,8 @@ impl PathWords<'_> {
     }
 
     fn quorum(self, segment: &Segment) -> Option<String> {
-        let (quorum, name) = (segment.quorum.as_ref()?, self.subject(segment));
+        let quorum = segment.quorum.as_ref()?;
+        let name = self.subject(segment);
         let [sender, node] = segment
             .nodes
             .map(|node| self.scenario.membership.short(node));
@@ -185,7 +187,8 @@ impl PathWords<'_> {
             .iter()
             .filter(|segment| segment.quorum.is_some());
         let last = all.max_by_key(|segment| segment.nodes[1] != path.op.client)?;
-        let (heard, spared) = (last.quorum.as_ref()?.heard.len(), path.never_awaited());
+        let heard = last.quorum.as_ref()?.heard.len();
+        let spared = path.never_awaited();
         // A change of membership or a fast read has quorums of another size.
         let sizes = self.scenario.quorums();
         match sizes.filter(|size| (heard..=heard + 1).contains(&(size.quorum as usize))) {

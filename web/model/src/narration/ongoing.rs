@@ -25,10 +25,8 @@ pub(crate) fn in_flight(present: &Present) -> Option<String> {
 /// The timeout that causes the next message, if one does.
 pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> {
     const DEPTH: usize = 200;
-    let (spec, future) = (
-        present.spec,
-        &log.events[event_index(&log.events, present.events)..],
-    );
+    let spec = present.spec;
+    let future = &log.events[event_index(&log.events, present.events)..];
     let (sent, kind) = future
         .iter()
         .take(DEPTH)
@@ -48,7 +46,8 @@ pub(crate) fn next_timeout(log: &EventLog, present: &Present) -> Option<String> 
     let mut phases = systems::phases(spec.name).iter();
     let changes_leader =
         phases.any(|phase| phase.occurs == Occurs::LeaderChange && phase.kinds.contains(&kind));
-    let (node, at) = (present.membership.name(sent.node), ms(sent.at));
+    let node = present.membership.name(sent.node);
+    let at = ms(sent.at);
     let text = match leader_change(spec).filter(|_| changes_leader) {
         Some(change) => t!(
             "{Node} is waiting: at {at} it times out and starts {change}.",

@@ -40,14 +40,16 @@ fn fit(
     names: Option<Names<'_>>,
     size: Size,
 ) -> Result<String, String> {
-    let (title, room) = (outcome.title(), figure::room(size));
+    let title = outcome.title();
+    let room = figure::room(size);
     // A reason is short, so a slide shows it as large as it fits.
     let zooms: &[f32] = match size {
         Size::Slide => &[1.6, 1.4, 1.2, 1.0],
         _ => &[1.0],
     };
     for zoom in zooms {
-        let (w, h) = (room.0 / zoom, room.1 / zoom);
+        let w = room.0 / zoom;
+        let h = room.1 / zoom;
         let (scene, height) = draw(outcome, membership, names, w - 2.0 * MARGIN);
         let needed = height + 2.0 * MARGIN;
         if needed <= h {
@@ -73,7 +75,7 @@ fn draw(
     };
     let ink = Look::of(outcome.grade()).ink;
     let title = outcome.title();
-    sheet.text(at(0.0, 10.0), title, (18.0, ink), Align::Start);
+    sheet.text(at(0.0, 10.0), title, 18.0, ink, Align::Start);
     sheet.embolden();
     match outcome.figure() {
         Some(Figure::Votes(table)) => pictures::votes(&mut sheet, table, membership),
@@ -98,7 +100,7 @@ struct Sheet {
 
 impl Sheet {
     /// Writes a text without a halo, which would hide it on a dark box.
-    fn text(&mut self, at: Point, text: &str, (size, ink): (f32, Ink), align: Align) {
+    fn text(&mut self, at: Point, text: &str, size: f32, ink: Ink, align: Align) {
         self.scene.marks.push(Mark::Text {
             at,
             text: text.into(),
@@ -118,18 +120,18 @@ impl Sheet {
     }
 
     /// Writes lines of text around the height `middle`.
-    fn lines(&mut self, lines: &[String], (x, middle): (f32, f32), ink: Ink, align: Align) {
+    fn lines(&mut self, lines: &[String], x: f32, middle: f32, ink: Ink, align: Align) {
         let first = middle - LINE * (lines.len() as f32 - 1.0) / 2.0;
         for (row, line) in lines.iter().enumerate() {
             let place = at(x, first + LINE * row as f32);
-            self.text(place, line, (TEXT, ink), align);
+            self.text(place, line, TEXT, ink, align);
         }
     }
 
     fn paragraph(&mut self, text: &str, ink: Ink) {
         let lines = wrap(text, self.width);
         let height = LINE * lines.len() as f32;
-        self.lines(&lines, (0.0, self.y + height / 2.0), ink, Align::Start);
+        self.lines(&lines, 0.0, self.y + height / 2.0, ink, Align::Start);
         self.y += height;
     }
 }

@@ -72,7 +72,8 @@ fn describe_nodes(present: &Present, viewpoint: Option<NodeId>) -> String {
 
 /// What the first Byzantine nodes tell whom, and the facts of a violation.
 fn describe_conflict(present: &Present) -> Option<String> {
-    let (conflict, membership) = (present.board.conflict.as_ref()?, &present.membership);
+    let conflict = present.board.conflict.as_ref()?;
+    let membership = &present.membership;
     let said = |node: NodeId| {
         let part = conflict.spoken(node, membership)?;
         Some(format!("{}: {part}", membership.short(node)))

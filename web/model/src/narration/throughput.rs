@@ -46,7 +46,8 @@ impl Conditions {
     /// it is assumed, with a network that is fast enough for that time to matter.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
-        let (given, delay) = (scenario.canonical(), latency::mean(&scenario.latency));
+        let given = scenario.canonical();
+        let delay = latency::mean(&scenario.latency);
         let own = scenario.processing();
         let is_assumed = own == Span::ZERO;
         let bytes = given["workload"]["request_bytes"].as_u64().unwrap_or(0);

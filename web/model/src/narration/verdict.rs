@@ -101,9 +101,10 @@ fn without_violation(present: &Present, known: Known<'_>) -> (Grade, String) {
         && (present.actors.iter()).any(|actor| actor.status.honest && actor.summary.done > 0);
     let tells_requests = known.focus == Focus::Requests;
     // Many properties are checked from the first event on, before anything could violate them.
-    let has_evidence = match tells_requests {
-        true => is_checked && present.request_and_response_counts().1 > 0,
-        false => has_decided || is_checked && (present.ended || known.outcome.is_some()),
+    let has_evidence = if tells_requests {
+        is_checked && present.request_and_response_counts().1 > 0
+    } else {
+        has_decided || is_checked && (present.ended || known.outcome.is_some())
     };
     let leader = present.spec.words.leads.filter(|_| is_consensus);
     let standing = Standing::of(Progress {
@@ -160,12 +161,13 @@ fn has_timeout(present: &Present) -> bool {
 /// Names a property that was checked and holds: that in focus, or else the gravest.
 fn name_kept(present: &Present, focus: Focus) -> String {
     let kept = (present.properties.iter().rev()).filter(|status| status.is_satisfied());
-    let named = kept.max_by_key(
-        |status| match focus == Focus::Property(status.promise.name) {
-            true => u8::MAX,
-            false => status.promise.severity,
-        },
-    );
+    let named = kept.max_by_key(|status| {
+        if focus == Focus::Property(status.promise.name) {
+            u8::MAX
+        } else {
+            status.promise.severity
+        }
+    });
     named.map_or_else(String::new, |status| {
         let title = present.spec.property_title(status.promise.name);
         t!("{title}: holds", title)
@@ -173,8 +175,9 @@ fn name_kept(present: &Present, focus: Focus) -> String {
 }
 
 fn nothing_failed(present: &Present) -> &'static str {
-    match present.spec.words.jobs {
-        true => t!("No job failed"),
-        false => t!("No request failed"),
+    if present.spec.words.jobs {
+        t!("No job failed")
+    } else {
+        t!("No request failed")
     }
 }

@@ -236,7 +236,8 @@ impl Clock {
                     .as_mut()
                     .filter(|it| it.tempo == Tempo::Wait && now < it.end)
                 {
-                    let (end, ms) = (wait.end, wait.ms.max(frame_ms).max(1.0));
+                    let end = wait.end;
+                    let ms = wait.ms.max(frame_ms).max(1.0);
                     wait.ms -= frame_ms;
                     (self.glide, self.fast_forward) = (Some(end.since(now).0 as f64 / ms), None);
                     return if ms <= frame_ms {
@@ -249,7 +250,8 @@ impl Clock {
                     Some(_) => self.fast_forward = None,
                     None => self.detect_idle(now, due, is_idle),
                 }
-                let (then, speed) = (self.by_time(frame_ms, now), self.micros_per_ms());
+                let then = self.by_time(frame_ms, now);
+                let speed = self.micros_per_ms();
                 let wait = self.wait.as_mut().filter(|it| now < it.end);
                 wait.map_or(then, |it| then.min(it.limit(now, frame_ms, speed)))
             }

@@ -164,7 +164,8 @@ mod tests {
 
     #[test]
     fn closing_the_menu_ends_only_its_own_pause() {
-        let (open, close) = (Command::Pause(Pause::Menu), Resume(Pause::Menu));
+        let open = Command::Pause(Pause::Menu);
+        let close = Resume(Pause::Menu);
         assert!(!after(&[Play, open]).is_playing());
         assert!(after(&[Play, open, open, close]).is_playing());
         for reason in [Pause::User, Pause::Automatic, Pause::Choice] {

@@ -133,7 +133,8 @@ impl Playback {
         if !self.is_advancing() || limits.is_held {
             return None;
         }
-        let (now, due) = (session.now(), session.due());
+        let now = session.now();
+        let due = session.due();
         let [others_due, beat] =
             [limits.others_due, limits.beat].map(|it| it.filter(|at| now < *at));
         let due = [due, limits.note, others_due, beat]

@@ -158,7 +158,8 @@ fn check_line(narrator: &Narrator<'_>, line: &Line, preset: &str) {
         "{preset}, event {}: {:?} {:?}",
         line.id, line.text, line.why
     );
-    let (first, last) = (events[0], events[events.len() - 1]);
+    let first = events[0];
+    let last = events[events.len() - 1];
     let repeats = narrator.repeat_count(last.id) > 0;
     let anchor = if repeats { last } else { first };
     assert_eq!((line.id, line.at), (anchor.id, anchor.at), "{at}");

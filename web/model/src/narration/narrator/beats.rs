@@ -100,9 +100,10 @@ impl<'a> Position<'a> {
         is_late: bool,
     ) -> Option<Caption> {
         let (next, _) = self.next;
-        let is_due = match previous.during.contains(&self.now) {
-            true => previous.topic == SHORTCUT,
-            false => is_late && step.line.beat.is_none() && step.during.end < next,
+        let is_due = if previous.during.contains(&self.now) {
+            previous.topic == SHORTCUT
+        } else {
+            is_late && step.line.beat.is_none() && step.during.end < next
         };
         is_due.then(|| skipping((step.line.last.0, self.now), next))
     }

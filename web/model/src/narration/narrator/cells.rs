@@ -84,10 +84,12 @@ impl Terms {
 /// The translated name of a cell, if it has one. Keys are named as in operations.
 #[must_use]
 pub fn name(spec: &Spec, cell: &Cell) -> Option<String> {
-    let (name, key) = (cell.name.as_deref()?, cell.slot.saturating_sub(1) as u32);
-    Some(match spec.stores_keys() {
-        true => t!("key {key}", key = key_name(key)),
-        false => t(name).into(),
+    let name = cell.name.as_deref()?;
+    let key = cell.slot.saturating_sub(1) as u32;
+    Some(if spec.stores_keys() {
+        t!("key {key}", key = key_name(key))
+    } else {
+        t(name).into()
     })
 }
 

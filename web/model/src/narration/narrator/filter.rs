@@ -132,12 +132,13 @@ impl Search {
             .given_names()
             .filter(|(_, name)| line.text.contains(name));
         names.extend(mentioned.map(|(node, _)| numbered(node, &self.membership)));
-        self.terms
-            .iter()
-            .all(|term| match self.needs_exact_match(term) {
-                true => names.contains(term) || words.contains(term),
-                false => words.iter().any(|word| word.contains(term.as_str())),
-            })
+        self.terms.iter().all(|term| {
+            if self.needs_exact_match(term) {
+                names.contains(term) || words.contains(term)
+            } else {
+                words.iter().any(|word| word.contains(term.as_str()))
+            }
+        })
     }
 
     /// If a line groups several nodes' events, makes a click on it seek to the searched node's
@@ -198,7 +199,8 @@ fn by_letter(word: &str, membership: &Membership) -> Option<NodeId> {
 
 /// Splits a text into words and short node names.
 fn tokenize(text: &str, membership: &Membership) -> (Vec<String>, Vec<String>) {
-    let (mut words, mut names) = (Vec::new(), Vec::new());
+    let mut words = Vec::new();
+    let mut names = Vec::new();
     let mut letter = None;
     let mut text = text.to_lowercase();
     let ends = |c: char| !(c.is_alphanumeric() || c == '#' || c == '-');

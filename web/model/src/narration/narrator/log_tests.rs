@@ -65,7 +65,8 @@ fn growing_group_keeps_its_id() {
             let mut lines = story.newest(count as usize, 1);
             lines.pop().expect("a line")
         };
-        let (one, two) = (at(ids[0] + 1), at(ids[1] + 1));
+        let one = at(ids[0] + 1);
+        let two = at(ids[1] + 1);
         assert!(one.text.starts_with("Replica ") && two.text.starts_with("Replicas "));
         assert_eq!((one.id, two.id, two.last.0), (ids[0], ids[0], ids[1]));
     });
@@ -75,7 +76,8 @@ fn growing_group_keeps_its_id() {
 fn past_and_future_lines_do_not_overlap() {
     with_story(Level::Summary, |story, events| {
         let here = count_until(events, Time(100_000));
-        let (past, ahead) = (story.before(here, 10_000), story.after(here, 5));
+        let past = story.before(here, 10_000);
+        let ahead = story.after(here, 5);
         assert_eq!(ahead.len(), 5);
         assert!(past.iter().all(|line| (line.last.0 as usize) < here));
         assert!(ahead.iter().all(|line| line.id as usize >= here));

@@ -61,9 +61,10 @@ pub(crate) fn caption(
     };
     // The title of a caption is seen, and not read.
     let reading = (WORD_MS * (line.words() - 1) as f64).max(BEAT_MS.0);
-    let (span, ms) = match present.now < passages.done {
-        true => (*from..to(index), reading.max(share * wall_ms(index))),
-        false => (passages.done..end, IDLE_MS),
+    let (span, ms) = if present.now < passages.done {
+        (*from..to(index), reading.max(share * wall_ms(index)))
+    } else {
+        (passages.done..end, IDLE_MS)
     };
     let left = span.end.since(present.now).0 as f64 / span.end.since(span.start).0 as f64;
     let caption = Caption {

@@ -188,13 +188,14 @@ impl Steps {
         let bridged = |end: Time, next: Time, gap| if next.since(end) < gap { next } else { end };
         let mut from = Time::ZERO;
         if let Some(step) = self.all[..begun].last() {
-            let end = match step.interrupts {
-                true => step.during.end.min(next_step),
-                false => bridged(
+            let end = if step.interrupts {
+                step.during.end.min(next_step)
+            } else {
+                bridged(
                     step.during.end,
                     next_stretch(phases, step.at).min(next_step),
                     viewer.dwell,
-                ),
+                )
             };
             if now < end
                 && let Some((topic, line)) = narrator.brief(step.event, &viewer)
@@ -206,9 +207,12 @@ impl Steps {
         let (earlier, later) = phases.stretches.split_at(phases.begun(present.position()));
         let next = later.first().map_or(next_step, |it| it.from.min(next_step));
         let stretch = phases.current(present.position());
-        let end = |it: &Stretch| match it.is_final {
-            true => it.to.min(next),
-            false => bridged(it.to, next, viewer.glimpse()),
+        let end = |it: &Stretch| {
+            if it.is_final {
+                it.to.min(next)
+            } else {
+                bridged(it.to, next, viewer.glimpse())
+            }
         };
         let (during, (topic, text)) = match stretch.filter(|it| now < it.to.max(end(it))) {
             Some(it) => (
@@ -281,7 +285,7 @@ impl Steps {
                     && !(is_beat && self.stories.iter().any(|story| story.contains(&event.at)))
             });
             if let Some(topic) = topic {
-                self.add(narrator, stretches, viewer, (event, topic));
+                self.add(narrator, stretches, viewer, event, topic);
             }
             if let Some(last) = self.all.last_mut() {
                 last.follow(event);
@@ -294,13 +298,15 @@ impl Steps {
         narrator: Narrator<'_>,
         stretches: &[Stretch],
         viewer: Viewer,
-        (event, topic): (&Event, Topic),
+        event: &Event,
+        topic: Topic,
     ) {
         let is_action = matches!(
             event.kind,
             EventKind::ActionStarted(_) | EventKind::ActionEnded(_)
         );
-        let (at, is_new) = (event.at, is_action || !self.topics.contains(&topic));
+        let at = event.at;
+        let is_new = is_action || !self.topics.contains(&topic);
         let is_urgent = is_action || is_new && is_gravest(narrator, event);
         // A phase has its own caption, and leaves no room for one just before it.
         let near = stretches.partition_point(|stretch| stretch.from <= at + viewer.glimpse());
@@ -327,9 +333,10 @@ impl Steps {
         let displaced = self.all.pop_if(gives_way).is_some();
         let mut from = at;
         if let Some(last) = self.all.last() {
-            let is_free = match last.at == at {
-                true => matters || is_new && last.topic.0 == "action:",
-                false => is_new || displaced || at >= last.during.end.min(last.at + viewer.dwell),
+            let is_free = if last.at == at {
+                matters || is_new && last.topic.0 == "action:"
+            } else {
+                is_new || displaced || at >= last.during.end.min(last.at + viewer.dwell)
             };
             if !is_urgent && (!is_free || is_late(last)) {
                 return;

@@ -40,7 +40,8 @@ fn each_run(mut read: impl FnMut(&str, Narrator<'_>, &Session)) {
 
 /// All texts of a run: narration, witnesses and log cells.
 fn texts(narrator: Narrator<'_>, session: &Session) -> BTreeSet<String> {
-    let (events, names) = (narrator.events(), narrator.operations());
+    let events = narrator.events();
+    let names = narrator.operations();
     let mut all = BTreeSet::new();
     for event in events.iter().step_by(events.len() / SAMPLE + 1) {
         for line in LEVELS
@@ -105,7 +106,8 @@ fn foreign_terms(system: &str) -> Vec<&'static str> {
 /// The texts of a run that use the terms of another system. None may show an operation's identifier.
 fn foreign_texts(preset: &str, narrator: Narrator<'_>, session: &Session) -> Vec<String> {
     let system = narrator.scenario.spec.name;
-    let (foreign, mut wrong) = (foreign_terms(system), Vec::new());
+    let foreign = foreign_terms(system);
+    let mut wrong = Vec::new();
     for text in texts(narrator, session) {
         assert!(!has_identifier(&text), "{preset}: {text}");
         let text = text
@@ -147,7 +149,8 @@ fn check_captions(preset: &str, narrator: Narrator<'_>) -> bool {
 #[ignore = "slow tier"]
 fn every_preset_has_current_captions_and_only_the_terms_of_its_system() {
     assert!(has_identifier("executes c4#1b") && !has_identifier("slot #1"));
-    let (mut wrong, mut replaced) = (BTreeSet::new(), BTreeSet::new());
+    let mut wrong = BTreeSet::new();
+    let mut replaced = BTreeSet::new();
     each_run(|preset, narrator, session| {
         wrong.extend(foreign_texts(preset, narrator, session));
         if check_captions(preset, narrator) {

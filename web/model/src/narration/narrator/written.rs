@@ -82,19 +82,21 @@ pub(crate) fn caption(
 ) -> Option<(Caption, f64)> {
     let (step, whole) = step_at(account, present.now)?;
     let line = line_of(step, &whole, stories, present);
-    let landed = match step.messages.is_empty() || delay == Span::ZERO {
-        true => whole.end,
-        false => (whole.start + delay).min(whole.end),
+    let landed = if step.messages.is_empty() || delay == Span::ZERO {
+        whole.end
+    } else {
+        (whole.start + delay).min(whole.end)
     };
     let delays = whole.end.since(landed).0 as f64 / delay.0.max(1) as f64;
     let sequel_ms = (DELAY_MS * delays).min(MAX_SEQUEL_MS);
     let reading_ms = WORD_MS * step.sentence.split_whitespace().count() as f64;
-    let (during, ms) = match present.now < landed {
-        true => (
+    let (during, ms) = if present.now < landed {
+        (
             whole.start..landed,
             (reading_ms - sequel_ms).max(MIN_FLIGHT_MS),
-        ),
-        false => (landed..whole.end, sequel_ms),
+        )
+    } else {
+        (landed..whole.end, sequel_ms)
     };
     let left = during.end.since(present.now).0 as f64 / during.end.since(during.start).0 as f64;
     let caption = Caption {

@@ -21,8 +21,9 @@ impl Sheet {
     /// Writes a text in the middle of an area, shortened if necessary.
     fn centred(&mut self, area: Rect, text: &str, ink: Ink) {
         let text = abridged(text, (TEXT, false), area.w - 2.0);
-        let (middle, lines) = (area.center(), Vec::from_iter(text));
-        self.lines(&lines, (middle.x, middle.y), ink, Align::Middle);
+        let middle = area.center();
+        let lines = Vec::from_iter(text);
+        self.lines(&lines, middle.x, middle.y, ink, Align::Middle);
     }
 
     fn voter(&mut self, area: Rect, column: &Column, membership: &Membership) {
@@ -50,7 +51,8 @@ impl Sheet {
 
 pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membership) {
     sheet.paragraph(&table.heading, Ink::Muted);
-    let (columns, side) = (columns(table, MAX_COLUMNS), 0.17 * sheet.width);
+    let columns = columns(table, MAX_COLUMNS);
+    let side = 0.17 * sheet.width;
     let step = (sheet.width - 2.0 * side) / columns.len().max(1) as f32;
     let cell = |index: usize, y, h| rect(side + step * index as f32 + GAP, y, step - 2.0 * GAP, h);
     let top = sheet.y + GAP;
@@ -68,14 +70,15 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membershi
         let height = (BOX + GAP) * most.unwrap_or(0).max(1) as f32;
         let height = height.max(LINE * heading.len().max(result.len()) as f32 + GAP);
         let middle = sheet.y + height / 2.0;
-        sheet.lines(&heading, (0.0, middle), Ink::Muted, Align::Start);
+        sheet.lines(&heading, 0.0, middle, Ink::Muted, Align::Start);
         let right = sheet.width - side + GAP;
-        sheet.lines(&result, (right, middle), Ink::Ink, Align::Start);
+        sheet.lines(&result, right, middle, Ink::Ink, Align::Start);
         for (index, column) in columns.iter().enumerate() {
             let values = &column.cells[number];
             let first = middle - ((BOX + GAP) * values.len().max(1) as f32 - GAP) / 2.0;
             if values.is_empty() {
-                let (area, edge) = (cell(index, first, BOX), Some((Ink::Faint, 1.0)));
+                let area = cell(index, first, BOX);
+                let edge = Some((Ink::Faint, 1.0));
                 sheet.scene.rounded_rect(area, 4.0, None, edge).dashed();
             }
             for (place, value) in values.iter().enumerate() {
@@ -94,8 +97,9 @@ pub(super) fn votes(sheet: &mut Sheet, table: &VoteTable, membership: &Membershi
         let frame = rect(side, top, step * marked as f32, sheet.y + 2.0 - top);
         let edge = Some((Ink::Observer, 1.5));
         sheet.scene.rounded_rect(frame, 6.0, None, edge).dashed();
-        let (mark, y) = (std::slice::from_ref(&table.mark), sheet.y + 12.0);
-        sheet.lines(mark, (side, y), Ink::Observer, Align::Start);
+        let mark = std::slice::from_ref(&table.mark);
+        let y = sheet.y + 12.0;
+        sheet.lines(mark, side, y, Ink::Observer, Align::Start);
         sheet.y += LINE + 6.0;
     }
 }
@@ -107,7 +111,8 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
         (Presence::Unreachable, t!("unreachable")),
         (Presence::Down, t!("crashed")),
     ];
-    let (all, top) = (roll.members.len(), sheet.y + GAP);
+    let all = roll.members.len();
+    let top = sheet.y + GAP;
     let step = (sheet.width / all.max(1) as f32).min(90.0);
     let mut x = 0.0;
     sheet.y = top + 32.0 + LINE + 2.0 * GAP;
@@ -130,7 +135,8 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
             x += step;
         }
         for area in areas {
-            let (radius, outline) = ((area.w / 4.0).min(4.0), Some((edge, 1.5)));
+            let radius = (area.w / 4.0).min(4.0);
+            let outline = Some((edge, 1.5));
             let mark = sheet.scene.rounded_rect(area, radius, Some(fill), outline);
             if edge == Ink::Edge {
                 mark.dashed();
@@ -139,28 +145,32 @@ pub(super) fn roll(sheet: &mut Sheet, roll: &Roll, membership: &Membership) {
         for (area, name) in names {
             sheet.centred(area, &name, ink);
         }
-        let (key, y) = (format!("{title}: {}", roll.count(presence)), sheet.y);
-        sheet.lines(&[key], (17.0, y + LINE / 2.0), Ink::Muted, Align::Start);
+        let key = format!("{title}: {}", roll.count(presence));
+        let y = sheet.y;
+        sheet.lines(&[key], 17.0, y + LINE / 2.0, Ink::Muted, Align::Start);
         sheet.y += LINE;
     }
     let title = t!("quorum: {needed} of {all}", needed = roll.needed, all);
     let x = step * roll.needed.min(all) as f32;
-    threshold(sheet, x, (top - GAP, top + 32.0 + LINE + GAP), title);
+    threshold(sheet, x, top - GAP, top + 32.0 + LINE + GAP, title);
 }
 
 /// Draws a vertical line, with its title beside its lower end.
-fn threshold(sheet: &mut Sheet, x: f32, (top, bottom): (f32, f32), title: String) {
+fn threshold(sheet: &mut Sheet, x: f32, top: f32, bottom: f32, title: String) {
     sheet.scene.line(at(x, top), at(x, bottom), Ink::Ink, 2.0);
-    let (x, align) = match width(&title, TEXT, true) + 6.0 < x {
-        true => (x - 6.0, Align::End),
-        false => (x + 6.0, Align::Start),
+    let (x, align) = if width(&title, TEXT, true) + 6.0 < x {
+        (x - 6.0, Align::End)
+    } else {
+        (x + 6.0, Align::Start)
     };
-    sheet.lines(&[title], (x, bottom - LINE / 2.0), Ink::Ink, align);
+    sheet.lines(&[title], x, bottom - LINE / 2.0, Ink::Ink, align);
     sheet.embolden();
 }
 
 pub(super) fn timeline(sheet: &mut Sheet, timeline: &Timeline) {
-    let (bars, deadline, top) = (&timeline.bars, timeline.deadline, sheet.y);
+    let bars = &timeline.bars;
+    let deadline = timeline.deadline;
+    let top = sheet.y;
     let start = bars.iter().map(|bar| bar.from).fold(deadline, Time::min);
     let end = bars.iter().map(|bar| bar.to).fold(deadline, Time::max);
     let titles = bars.iter().map(|bar| width(&bar.title, TEXT, false));
@@ -171,19 +181,22 @@ pub(super) fn timeline(sheet: &mut Sheet, timeline: &Timeline) {
         let title = wrap(&bar.title, left - GAP);
         let height = LINE * title.len() as f32 + 6.0;
         let middle = sheet.y + height / 2.0;
-        sheet.lines(&title, (0.0, middle), Ink::Muted, Align::Start);
+        sheet.lines(&title, 0.0, middle, Ink::Muted, Align::Start);
         let length = (x(bar.to) - x(bar.from)).max(3.0);
-        let (fill, edge) = match bar.to > deadline {
-            true => (Ink::BadWash, Ink::Warn),
-            false => (Ink::Wash, Ink::Accent),
+        let (fill, edge) = if bar.to > deadline {
+            (Ink::BadWash, Ink::Warn)
+        } else {
+            (Ink::Wash, Ink::Accent)
         };
         let area = rect(x(bar.from), middle - 7.0, length, 14.0);
         (sheet.scene).rounded_rect(area, 1.5, Some(fill), Some((edge, 1.0)));
-        let (time, right) = (duration(bar.to.since(bar.from)), sheet.width);
-        sheet.lines(&[time], (right, middle), Ink::Ink, Align::End);
+        let time = duration(bar.to.since(bar.from));
+        let right = sheet.width;
+        sheet.lines(&[time], right, middle, Ink::Ink, Align::End);
         sheet.y += height;
     }
     sheet.y += LINE + 2.0;
-    let (title, bottom) = (timeline.deadline_title.clone(), sheet.y);
-    threshold(sheet, x(deadline), (top, bottom), title);
+    let title = timeline.deadline_title.clone();
+    let bottom = sheet.y;
+    threshold(sheet, x(deadline), top, bottom, title);
 }

@@ -26,7 +26,8 @@ fn measured(mut results: Results) -> Series {
 
 #[test]
 fn a_heavier_and_longer_load_gives_nearly_the_same_rates_and_the_same_crossover() {
-    let (mut short, mut long) = (Vec::new(), Vec::new());
+    let mut short = Vec::new();
+    let mut long = Vec::new();
     for name in family("pbft") {
         let results = planned(&json!({ "protocol": name }));
         let mut heavy = results.sweep().to_value();
@@ -57,7 +58,8 @@ fn a_heavier_and_longer_load_gives_nearly_the_same_rates_and_the_same_crossover(
 fn the_runs_have_the_costs_of_the_scenario_and_none_of_its_faults() {
     let document = json!({ "processing_ms": 20, "bandwidth_mbit": 25, "workload": { "request_bytes": 100 },
         "settings": { "batch": 8 }, "script": [{ "do": "crash", "node": 0 }] });
-    let (given, results) = (Scenario::from_value(&document).unwrap(), planned(&document));
+    let given = Scenario::from_value(&document).unwrap();
+    let results = planned(&document);
     assert_eq!(
         Conditions::of(results.sweep().scenario()),
         Conditions::of(&given)

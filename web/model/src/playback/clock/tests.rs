@@ -33,7 +33,8 @@ fn every_event_gets_the_same_time() {
 
 /// The wall time that playback takes to reach the next event.
 fn wall(clock: &mut Clock, due: Time, is_idle: bool) -> f64 {
-    let (mut now, mut wall) = (Time::ZERO, 0.0);
+    let mut now = Time::ZERO;
+    let mut wall = 0.0;
     while now < due {
         now = clock.advance(10.0, now, Some(due), &|| is_idle);
         wall += 10.0;

@@ -148,7 +148,8 @@ fn slot_name(narrator: &Narrator<'_>, slot: u64) -> Arg {
 fn event_field(narrator: &Narrator<'_>, event: &Event, name: &str) -> Option<Arg> {
     let text = |text: &str| Some(Arg::Text(text.into()));
     let number = |number: u64| Some(Arg::Number(number));
-    let (labelled, names) = (label(narrator, event), narrator.operations());
+    let labelled = label(narrator, event);
+    let names = narrator.operations();
     if let ("error", EventKind::Claimed(Claim::SetClock { after, .. })) = (name, &event.kind) {
         return text(&Span(after.abs_diff(event.at.0.cast_signed())).to_string());
     }
@@ -487,9 +488,12 @@ fn expected_arg(narrator: &Narrator<'_>, field: &str, value: &Value) -> Arg {
         Value::Name(name) => {
             let phrase = spec.behaviour(name).map(Behaviour::predicate_phrase);
             // A disk state's title is capitalized for menus, so lowercase it within a sentence.
-            let lower = |title: &str| match field == "keeps" {
-                true => title[..1].to_lowercase() + &title[1..],
-                false => title.into(),
+            let lower = |title: &str| {
+                if field == "keeps" {
+                    title[..1].to_lowercase() + &title[1..]
+                } else {
+                    title.into()
+                }
             };
             let is_titled = matches!(field, "choice" | "keeps");
             let title = phrase.or(spec.title_of(name).filter(|_| is_titled).map(lower));
