@@ -326,7 +326,10 @@ impl Scene {
     ) -> &mut Mark {
         let radius = corner.min(bounds.w / 2.0).min(bounds.h / 2.0);
         let inner = bounds.inflate(-radius);
-        let (left, top, right, bottom) = (inner.x, inner.y, inner.right(), inner.bottom());
+        let left = inner.x;
+        let top = inner.y;
+        let right = inner.right();
+        let bottom = inner.bottom();
         let middles = [(right, bottom), (left, bottom), (left, top), (right, top)];
         let mut segs = Vec::with_capacity(5);
         for (quarter, (x, y)) in (0u8..).zip(middles) {
@@ -377,17 +380,11 @@ impl Scene {
     }
 
     fn bold(&mut self, at: Point, text: impl Into<String>, size: f32, ink: Ink) {
-        self.plain_text(at, text, (size, true), ink);
+        self.plain_text(at, text, size, true, ink);
     }
 
     /// Draws centred text without a halo.
-    fn plain_text(
-        &mut self,
-        at: Point,
-        text: impl Into<String>,
-        (size, bold): (f32, bool),
-        ink: Ink,
-    ) {
+    fn plain_text(&mut self, at: Point, text: impl Into<String>, size: f32, bold: bool, ink: Ink) {
         self.marks.push(Mark::Text {
             at,
             text: text.into(),

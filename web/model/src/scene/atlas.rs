@@ -65,7 +65,8 @@ impl Atlas {
     /// The index of the region whose nodes, pin or name are nearest to a point, if any are near.
     #[must_use]
     pub(crate) fn region_at(&self, point: Point) -> Option<usize> {
-        let (point, mut nearest) = (Rect::from_center(point, (0.0, 0.0)), (REACH, None));
+        let point = Rect::from_center(point, (0.0, 0.0));
+        let mut nearest = (REACH, None);
         for site in &self.sites {
             let name = site.name.unwrap_or(site.bounds);
             let gap = site.bounds.gap(point).min(name.gap(point));
@@ -131,7 +132,7 @@ impl Picture for Cartographer {
         let mut sites = Vec::from_iter(regions.names.iter().enumerate().map(site));
         let map = projection.map(|it| (it, area));
         let has_crowns = present.spec.words.leads.is_some();
-        let gathered = gather(&mut sites, (area, map.is_some()), has_crowns, layout);
+        let gathered = gather(&mut sites, area, map.is_some(), has_crowns, layout);
         layout.atlas = gathered.map(|()| Atlas { sites, map });
     }
 
@@ -149,7 +150,8 @@ impl Picture for Cartographer {
                 taken.push(site.bounds);
             } else if site.nodes.len() > 1 && layout.has_pins() {
                 let corner = layout.nodes[site.nodes[0]].radius * 0.7 + 2.0;
-                let (plate, edge) = (site.bounds.inflate(1.0), Some((Ink::Edge, 1.0)));
+                let plate = site.bounds.inflate(1.0);
+                let edge = Some((Ink::Edge, 1.0));
                 (below.rounded_rect(plate, corner, Some(Ink::Paper), edge)).faded(0.55);
             }
             if let Some(name) = site.name.filter(|name| is_free(*name, layout, taken)) {
@@ -161,7 +163,7 @@ impl Picture for Cartographer {
                 let edge = (!layout.has_pins()).then_some((Ink::Edge, 1.0));
                 let backing = above.rounded_rect(name, 4.0, Some(Ink::Paper), edge);
                 backing.faded(edge.map_or(0.75, |_| 1.0));
-                above.plain_text(name.center(), &site.title, (SMALL, site.has_nodes()), ink);
+                above.plain_text(name.center(), &site.title, SMALL, site.has_nodes(), ink);
                 taken.push(name);
             }
         }

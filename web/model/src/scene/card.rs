@@ -85,11 +85,11 @@ pub(super) fn draw_all(
 ) {
     let first = (scene.marks.len(), scene.hit_regions.len());
     // The nodes of a role all have their full names, or all their short ones.
-    let shortened = draw_each(scene, present, (layout, view), 0);
+    let shortened = draw_each(scene, present, layout, view, 0);
     if shortened != 0 {
         scene.marks.truncate(first.0);
         scene.hit_regions.truncate(first.1);
-        draw_each(scene, present, (layout, view), shortened);
+        draw_each(scene, present, layout, view, shortened);
     }
 }
 
@@ -98,10 +98,12 @@ pub(super) fn draw_all(
 fn draw_each(
     scene: &mut Scene,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
     short: u32,
 ) -> u32 {
-    let (board, mut forms) = (&present.board, [0; 2]);
+    let board = &present.board;
+    let mut forms = [0; 2];
     let slots = board.arrangement.slots().zip(&board.cards);
     for (index, ((slot, card), place)) in slots.zip(&layout.cards).enumerate() {
         let changed = |row, key| {
@@ -117,10 +119,8 @@ fn draw_each(
         // Rivals for leadership, such as Paxos proposers, have no crown.
         style.status.leads &= card.central || view.viewpoint.is_some();
         let role = 1 << (present.membership.role_index(slot.nodes[0]) % 32);
-        let (mut card, first) = (
-            local_view(card, &slot.nodes, present, view),
-            scene.marks.len(),
-        );
+        let mut card = local_view(card, &slot.nodes, present, view);
+        let first = scene.marks.len();
         if short & role != 0 && !card.title.short.is_empty() {
             let title = &mut card.to_mut().title;
             title.full = title.short.clone();
@@ -131,7 +131,7 @@ fn draw_each(
             .principals
             .get(slot.nodes[0].index())
             .filter(|_| is_cropped && slot.nodes.len() == 1 && view.viewpoint.is_none());
-        draw_keeping(scene, (&card, principal), *place, &style);
+        draw_keeping(scene, &card, principal, *place, &style);
         let is_full =
             |mark: &Mark| matches!(mark, Mark::Text { text, .. } if *text == card.title.full);
         forms[usize::from(scene.marks[first..].iter().any(is_full))] |= role;
@@ -144,7 +144,8 @@ fn draw_each(
 /// without a tag first rescues its row of large text, such as a decision.
 fn draw_keeping(
     scene: &mut Scene,
-    (card, principal): (&Card, Option<&Principal>),
+    card: &Card,
+    principal: Option<&Principal>,
     place: Rect,
     style: &CardStyle<'_>,
 ) {
@@ -307,7 +308,8 @@ pub(super) fn draw(scene: &mut Scene, card: &Card, place: Rect, style: &CardStyl
 
 /// Draws the rows that fit. What a node tells whom comes first, and hides them unless all fit too.
 fn body(scene: &mut Scene, card: &Card, mut room: Rect, style: &CardStyle<'_>) {
-    let (status, steps) = (&style.status, height_steps(&card.rows));
+    let status = &style.status;
+    let steps = height_steps(&card.rows);
     if let Some(membership) = status
         .membership
         .as_ref()

@@ -130,7 +130,8 @@ const fn ink(look: Look) -> Ink {
 }
 
 fn rectangle((left, top): (f32, f32), (width, height): (f32, f32)) -> Vec<Seg> {
-    let (right, bottom) = (left + width.max(0.5), top + height.max(0.5));
+    let right = left + width.max(0.5);
+    let bottom = top + height.max(0.5);
     vec![
         Seg::Move(at(left, top)),
         Seg::Line(at(right, top)),

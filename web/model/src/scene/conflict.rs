@@ -153,7 +153,8 @@ impl Chip {
 
     /// Draws it in the middle of `room`, and no larger.
     pub(super) fn draw(self, scene: &mut Scene, room: Rect) {
-        let (look, size) = (self.0, (self.width().min(room.w), CHIP.min(room.h)));
+        let look = self.0;
+        let size = (self.width().min(room.w), CHIP.min(room.h));
         let bounds = Rect::from_center(room.center(), size);
         let edge = Some((Ink::Node, 1.0));
         scene.rounded_rect(bounds, look.corner(bounds.h), Some(look.ink()), edge);
@@ -190,17 +191,17 @@ fn fitted(pen: Pen, text: &Text, width: f32) -> Option<FittedText> {
 
 /// Draws a column for each value that a node has sent, under the names of its recipients.
 fn tells(scene: &mut Scene, all: &[Told], membership: &Membership, room: Rect) {
-    let (width, has_heading) = (room.w / all.len() as f32, room.h >= HEADING + CHIP);
+    let width = room.w / all.len() as f32;
+    let has_heading = room.h >= HEADING + CHIP;
     for (index, told) in all.iter().enumerate() {
         let mut column = rect(room.x + width * index as f32, room.y, width, room.h);
         if index > 0 {
-            let (top, bottom) = (
-                at(column.x, room.y + 3.0),
-                at(column.x, room.bottom() - 2.0),
-            );
+            let top = at(column.x, room.y + 3.0);
+            let bottom = at(column.x, room.bottom() - 2.0);
             scene.line(top, bottom, Ink::Ink, 1.0).dashed().faded(0.5);
         }
-        let (node, mut name) = (told.recipients(membership), told.name.clone());
+        let node = told.recipients(membership);
+        let mut name = told.name.clone();
         if has_heading {
             let counted = membership.role(told.to[0]).counted(told.to.len() as u16);
             let forms = [

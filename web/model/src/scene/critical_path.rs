@@ -50,7 +50,9 @@ impl Overlay for CriticalPath {
     }
 
     fn on_diagram(&self, scene: &mut Scene, point: &dyn Fn(Time, NodeId) -> Point, left: f32) {
-        let (mut numbers, mut number, mut free_from) = (Scene::default(), 0, left);
+        let mut numbers = Scene::default();
+        let mut number = 0;
+        let mut free_from = left;
         let is_numbered = is_numbered(self);
         let weight = if is_numbered { 3.0 } else { 1.5 };
         for segment in &self.segments {

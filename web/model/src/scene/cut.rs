@@ -24,7 +24,8 @@ pub fn sides(stroke: Stroke, layout: &Layout) -> Option<[Vec<u16>; 2]> {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) < 0.0
     };
     let places = layout.nodes.iter().zip(0u16..);
-    let (mut a, mut b) = (Vec::new(), Vec::new());
+    let mut a = Vec::new();
+    let mut b = Vec::new();
     for (place, index) in places {
         if left(place.at) {
             a.push(index);
@@ -77,8 +78,10 @@ pub(super) fn draw(scene: &mut Scene, stroke: Stroke, layout: &Layout) {
         let places = nodes.iter().map(|node| layout.nodes[usize::from(*node)]);
         for place in places.filter(|place| place.card.is_some() || place.radius >= MIN_NAMED_RADIUS)
         {
-            let (bounds, inks) = (place.bounds(), [Ink::Raised, Ink::Ink]);
-            let (corner, index) = (at(bounds.x, bounds.y), usize::from(side));
+            let bounds = place.bounds();
+            let inks = [Ink::Raised, Ink::Ink];
+            let corner = at(bounds.x, bounds.y);
+            let index = usize::from(side);
             scene.disc(corner, 9.0, Some(inks[index]), Some((Ink::Ink, 1.5)));
             scene.bold(corner, letter(side), 12.0, inks[1 - index]);
         }
@@ -108,7 +111,8 @@ mod tests {
     fn partition_is_independent_of_drag_direction() {
         let layout = layout((800.0, 400.0), &membership(4, 1));
         let middle = layout.middle;
-        let (left, right) = ((100.0, middle.y - 40.0), (780.0, middle.y - 40.0));
+        let left = (100.0, middle.y - 40.0);
+        let right = (780.0, middle.y - 40.0);
         let forward = sides(stroke(left, right), &layout);
         assert_eq!(forward, Some([vec![0], vec![1, 2, 3, 4]]));
         assert_eq!(sides(stroke(right, left), &layout), forward);

@@ -60,7 +60,8 @@ pub const fn colour(ink: Ink) -> &'static str {
 /// has the least size of the target.
 #[must_use]
 pub(crate) fn room(size: Size) -> (f32, f32) {
-    let ((width, height), unit) = (size.pixels(), size.least_type() as f32 / SMALL);
+    let (width, height) = size.pixels();
+    let unit = size.least_type() as f32 / SMALL;
     (
         (width as f32 / unit).floor(),
         (height as f32 / unit).floor(),
@@ -121,7 +122,8 @@ pub fn stages(all: &[Stage<'_>], size: Size) -> String {
 /// The same, with the phases and the verdict of each.
 #[must_use]
 pub fn stages_with_bars(all: &[Stage<'_>], bars: &[PhaseBar], size: Size) -> String {
-    let (room, count) = (room(size), all.len().max(1) as f32);
+    let room = room(size);
+    let count = all.len().max(1) as f32;
     let bar_height = |width| PhaseBar::height(bars.first(), width);
     let (each, step) = match size {
         Size::Slide => ((room.0 / count, room.1), (room.0 / count, 0.0)),

@@ -45,7 +45,8 @@ pub(super) fn draw(scene: &mut Scene, present: &Present, width: f32, view: &Stag
         .or_else(|| Pen::NOTE.fit(&heading, room));
     let urgent = urgent.filter(|_| is_urgent);
     let reserved = urgent.map_or(0.0, |text| text.width + METRIC_GAP);
-    let (mut shown, mut taken) = (Vec::new(), 0.0);
+    let mut shown = Vec::new();
+    let mut taken = 0.0;
     for metric in headline.figures.iter().filter(|_| observer) {
         if view.is_figure && metric.value.full == NO_VALUE {
             continue;

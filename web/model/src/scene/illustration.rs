@@ -62,7 +62,8 @@ impl Picture for Illustrator {
     }
 
     fn drawn(&self, canvas: &Canvas<'_>) -> Drawn {
-        let (board, view) = (&canvas.present.board, canvas.view);
+        let board = &canvas.present.board;
+        let view = canvas.view;
         let panel = board
             .illustration
             .as_ref()

@@ -49,7 +49,8 @@ impl Lane {
     /// The path between two cards. Cards in different tiers (rows or columns) are joined by their
     /// facing sides; cards in the same tier are joined by an arc beside that tier.
     pub(super) fn between_cards(layout: &Layout, a: CardPlace, b: CardPlace, bend: f32) -> Self {
-        let (here, there) = (a.rect.center(), b.rect.center());
+        let here = a.rect.center();
+        let there = b.rect.center();
         if layout.flow == Flow::Ring {
             return Self::across_ring((layout, &layout.cards), a.rect, b.rect, bend);
         }
@@ -70,17 +71,16 @@ impl Lane {
             } else {
                 (here, there)
             };
-            let (from, to) = (
-                port(a.rect, there, vertical, direction),
-                port(b.rect, here, vertical, -direction),
-            );
+            let from = port(a.rect, there, vertical, direction);
+            let to = port(b.rect, here, vertical, -direction);
             let straight = Self::passing(from, to, bend);
             let stage = (layout, &layout.cards[..]);
             // A schematic that fills the room between its nodes draws its own paths there.
             let may_cross = layout.schematic.is_none_or(|filled| filled.w > 0.0);
-            return match may_cross || straight.is_clear(stage, [a.rect, b.rect]) {
-                true => straight,
-                false => Self::across_ring(stage, a.rect, b.rect, bend),
+            return if may_cross || straight.is_clear(stage, [a.rect, b.rect]) {
+                straight
+            } else {
+                Self::across_ring(stage, a.rect, b.rect, bend)
             };
         }
         let direction = if a.tier == 0 && !a.single_tier {
@@ -88,7 +88,7 @@ impl Lane {
         } else {
             -1.0
         };
-        Self::arc(a, b, (vertical, direction), bend)
+        Self::arc(a, b, vertical, direction, bend)
     }
 
     /// Whether every two cards of `ring` have a path that crosses none of the stage's cards.
@@ -108,7 +108,8 @@ impl Lane {
         for detour in DETOURS {
             for by in [detour, -detour] {
                 let bend = Self::bent(a.center(), b.center(), by).control;
-                let (from, to) = (a.edge_towards(bend), b.edge_towards(bend));
+                let from = a.edge_towards(bend);
+                let to = b.edge_towards(bend);
                 let lane = Self {
                     from,
                     control: bend,
@@ -133,12 +134,11 @@ impl Lane {
     }
 
     /// An arc that leaves and enters two cards on the same side.
-    fn arc(a: CardPlace, b: CardPlace, (vertical, direction): (bool, f32), bend: f32) -> Self {
-        let (here, there) = (a.rect.center(), b.rect.center());
-        let (from, to) = (
-            port(a.rect, there, vertical, direction),
-            port(b.rect, here, vertical, direction),
-        );
+    fn arc(a: CardPlace, b: CardPlace, vertical: bool, direction: f32, bend: f32) -> Self {
+        let here = a.rect.center();
+        let there = b.rect.center();
+        let from = port(a.rect, there, vertical, direction);
+        let to = port(b.rect, here, vertical, direction);
         let offset = if a.slot < b.slot { 0.0 } else { 200.0 * bend };
         let out = direction * ((34.0 + from.distance(to) * 0.12).min(70.0) + offset);
         let middle = from.lerp(to, 0.5);
@@ -195,7 +195,8 @@ impl Lane {
 
     /// An arrowhead at a fraction of the path.
     pub(super) fn head_at(&self, fraction: f32) -> Vec<Seg> {
-        let (bend, to) = (self.from.lerp(self.control, fraction), self.at(fraction));
+        let bend = self.from.lerp(self.control, fraction);
+        let to = self.at(fraction);
         Self {
             control: bend,
             to,
@@ -224,14 +225,15 @@ fn port(card: Rect, target: Point, vertical: bool, direction: f32) -> Point {
     let middle = card.center();
     // The panic message of `clamp` would add float formatting to the first download.
     let lean = |to: f32, length: f32| (to * 0.14).max(-length * 0.36).min(length * 0.36);
-    match vertical {
-        true => at(
+    if vertical {
+        at(
             middle.x + lean(target.x - middle.x, card.w),
             middle.y + direction * card.h / 2.0,
-        ),
-        false => at(
+        )
+    } else {
+        at(
             middle.x + direction * card.w / 2.0,
             middle.y + lean(target.y - middle.y, card.h),
-        ),
+        )
     }
 }

@@ -35,7 +35,8 @@ impl Projection {
             let (low, high) = places.iter().map(of).fold((f32::MAX, f32::MIN), ends);
             (low.midpoint(high), high - low + 2.0 * MARGIN)
         };
-        let ((east, across), (north, down)) = (range(|it| it.0), range(|it| it.1));
+        let (east, across) = range(|it| it.0);
+        let (north, down) = range(|it| it.1);
         let scale = (area.w / (across.max(MIN_SPAN) * SQUEEZE)).min(area.h / down);
         Self {
             origin: area.center().offset(-east * SQUEEZE * scale, north * scale),

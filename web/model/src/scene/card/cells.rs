@@ -23,9 +23,12 @@ pub(super) fn line_height(row: &Cells) -> f32 {
 
 /// The uniform cell width of a row, for full or `short` texts.
 fn cell_width(row: &Cells, short: bool, padding: f32) -> f32 {
-    let text_width = |text: &Text, bold| match short && !text.short.is_empty() {
-        true => width(&text.short, SMALL, bold),
-        false => width(&text.full, SMALL, bold),
+    let text_width = |text: &Text, bold| {
+        if short && !text.short.is_empty() {
+            width(&text.short, SMALL, bold)
+        } else {
+            width(&text.full, SMALL, bold)
+        }
     };
     let measure = |cell: &Cell| match text_width(&cell.text, true) {
         0.0 => 10.0_f32.max(text_width(&cell.heading, false)),
@@ -52,13 +55,14 @@ fn fit(row: &Cells, count: usize, (room, lines): (f32, usize)) -> (f32, usize, O
     // The overflow count goes on the first line of a log and on the last line of a queue.
     let reserved = width(&format!("+{}", count + row.more), SMALL, false) + GAP;
     let short_line = columns(cell_w, room - reserved);
-    match shown < count + row.more && short_line + lines > 1 {
-        true => (
+    if shown < count + row.more && short_line + lines > 1 {
+        (
             cell_w,
             shown.min(per_line * (lines - 1) + short_line),
             Some(reserved),
-        ),
-        false => (cell_w, shown, None),
+        )
+    } else {
+        (cell_w, shown, None)
     }
 }
 
@@ -100,15 +104,18 @@ pub(super) fn draw(
     let room = bounds.right() - left;
     let lacking = lacking(row, style.status.log_end, (room, lines));
     let (cell_w, places, reserved) = fit(row, row.cells.len() + lacking, (room, lines));
-    let (shown, total) = (places - lacking, row.cells.len() + row.more);
-    let (overflows, reserved) = (reserved.is_some(), reserved.unwrap_or(0.0));
+    let shown = places - lacking;
+    let total = row.cells.len() + row.more;
+    let overflows = reserved.is_some();
+    let reserved = reserved.unwrap_or(0.0);
     let count_first = overflows && row.keep_last;
     let skipped = if row.keep_last {
         row.cells.len() - shown
     } else {
         0
     };
-    let (mut x, mut line) = (left + if count_first { reserved } else { 0.0 }, 0);
+    let mut x = left + if count_first { reserved } else { 0.0 };
+    let mut line = 0;
     let mut eyes = Vec::new();
     for cell in row.cells.iter().skip(skipped).take(shown) {
         if x + cell_w > bounds.right() + 0.01 {
@@ -156,11 +163,12 @@ pub(super) fn draw(
 /// The look of the value in a cell, while values conflict.
 fn look(cell: &Cell, style: &CardStyle<'_>) -> Option<Look> {
     let conflict = style.status.conflict.filter(|_| cell.fill != Fill::Empty)?;
-    let found = match conflict.is_fixed {
-        true => [Look::First, Look::Second]
+    let found = if conflict.is_fixed {
+        [Look::First, Look::Second]
             .into_iter()
-            .find(|it| it.hue() == cell.hue),
-        false => (conflict.look_named(&cell.text.short)).or(conflict.look_named(&cell.text.full)),
+            .find(|it| it.hue() == cell.hue)
+    } else {
+        (conflict.look_named(&cell.text.short)).or(conflict.look_named(&cell.text.full))
     };
     found.or(Some(Look::Other))
 }
@@ -174,7 +182,8 @@ pub(in crate::scene) fn draw_cell(
     style: &CardStyle<'_>,
 ) {
     let down = style.status.down;
-    let (look, inner) = (look(cell, style), bounds.inflate(-0.75));
+    let look = look(cell, style);
+    let inner = bounds.inflate(-0.75);
     let hue = colour(look.map_or(cell.hue, Look::hue).0);
     let corner = look.map_or(4.0, |look| look.corner(bounds.h));
     if changed > 0.0 {

@@ -40,7 +40,8 @@ fn lines(row: &Row) -> usize {
 
 /// The card heights that clip no row, in ascending order.
 pub(in crate::scene) fn height_steps(rows: &[Row]) -> Vec<f32> {
-    let (mut steps, mut total) = (Vec::new(), HEADER + FOOTER);
+    let mut steps = Vec::new();
+    let mut total = HEADER + FOOTER;
     for row in rows {
         for _ in 0..lines(row) {
             total += height(row);
@@ -77,11 +78,12 @@ pub(in crate::scene) fn draw(
     } else {
         Ink::Ink
     };
-    let (line, value) = (Pen { ink, ..Pen::LINE }, Pen { ink, ..Pen::VALUE });
+    let line = Pen { ink, ..Pen::LINE };
+    let value = Pen { ink, ..Pen::VALUE };
     match row {
         _ if lines == 0 => return None,
-        Row::Line(text, note) => text_with_note(scene, (line, text), note, bounds, style),
-        Row::Value(text, note) => text_with_note(scene, (value, text), note, bounds, style),
+        Row::Line(text, note) => text_with_note(scene, line, text, note, bounds, style),
+        Row::Value(text, note) => text_with_note(scene, value, text, note, bounds, style),
         Row::Cells(row) => cells::draw(scene, (index, row), (bounds, lines), style),
         Row::Meter {
             label,
@@ -89,7 +91,7 @@ pub(in crate::scene) fn draw(
             tone,
             note,
         } => {
-            let track = meter_labels(scene, (label, note), bounds, style);
+            let track = meter_labels(scene, label, note, bounds, style);
             let ink = ink_of(*tone).unwrap_or(Ink::Edge);
             match style
                 .status
@@ -114,14 +116,14 @@ pub(in crate::scene) fn draw(
             let behind = style.status.fact.filter(|fact| fact.votes.is_some());
             let look = behind.map(|fact| fact.look).or(style.status.counts);
             let ink = look.map_or(Ink::Kind(colour(hue.0)), Look::ink);
-            let taken = draw_votes(scene, bounds, (*held, *of), (ink, look));
+            let taken = draw_votes(scene, bounds, *held, *of, ink, look);
             let beside = rect(bounds.x + taken, bounds.y, bounds.w - taken, bounds.h);
             let is_too_long = *of > 0 && line.shrink(text, beside.w).is_none();
             let count = is_too_long.then(|| Text::from(format!("{held}/{of}")));
             let text = count.as_ref().unwrap_or(text);
-            text_with_note(scene, (line, text), &Text::default(), beside, style);
+            text_with_note(scene, line, text, &Text::default(), beside, style);
         }
-        Row::Dial(row) => dial(scene, row, bounds, (value, style)),
+        Row::Dial(row) => dial(scene, row, bounds, value, style),
     }
     Some(bounds.h * lines as f32)
 }
@@ -130,18 +132,16 @@ pub(in crate::scene) fn draw(
 fn draw_votes(
     scene: &mut Scene,
     bounds: Rect,
-    (held, needed): (u32, u32),
-    (ink, look): (Ink, Option<Look>),
+    held: u32,
+    needed: u32,
+    ink: Ink,
+    look: Option<Look>,
 ) -> f32 {
     const PITCH: f32 = 14.0;
-    let (y, width) = (bounds.center().y, needed as f32 * PITCH);
+    let y = bounds.center().y;
+    let width = needed as f32 * PITCH;
     if width > bounds.w * 0.34 {
-        segments(
-            scene,
-            (at(bounds.x + 9.0, y), 7.5),
-            (held, needed),
-            (ink, 3.5),
-        );
+        segments(scene, at(bounds.x + 9.0, y), 7.5, held, needed, ink, 3.5);
         if let Some(look) = look {
             scene.polygon(at(bounds.x + 9.0, y), 3.5, &look.glyph(), Some(ink), None);
         }
@@ -149,7 +149,8 @@ fn draw_votes(
     }
     for vote in 0..needed {
         let middle = at(bounds.x + 6.0 + vote as f32 * PITCH, y);
-        let (fill, edge) = ((vote < held).then_some(ink), Some((ink, 1.5)));
+        let fill = (vote < held).then_some(ink);
+        let edge = Some((ink, 1.5));
         match look {
             Some(look) => scene.polygon(middle, 5.4, &look.glyph(), fill, edge),
             None => scene.disc(middle, 5.0, fill, edge),
@@ -161,7 +162,8 @@ fn draw_votes(
 /// Draws a text, and a right-aligned note if both fit.
 fn text_with_note(
     scene: &mut Scene,
-    (pen, text): (Pen, &Text),
+    pen: Pen,
+    text: &Text,
     note: &Text,
     bounds: Rect,
     style: &CardStyle<'_>,
@@ -192,11 +194,14 @@ fn text_with_note(
 /// Draws a meter's label and note, and returns the bounds of the bar between them.
 fn meter_labels(
     scene: &mut Scene,
-    (label, note): (&Text, &Text),
+    label: &Text,
+    note: &Text,
     bounds: Rect,
     style: &CardStyle<'_>,
 ) -> Rect {
-    let (mut left, mut right, y) = (bounds.x, bounds.right(), bounds.center().y);
+    let mut left = bounds.x;
+    let mut right = bounds.right();
+    let y = bounds.center().y;
     // Round widths up to 8 px, so that a card's bars align and do not jitter.
     let stepped = |width: f32, max: f32| (((width + TEXT_GAP) / 8.0).ceil() * 8.0).min(max);
     let note = style.fit(Pen::NOTE, note, (bounds.w - MIN_BAR_WIDTH) * 0.7 - TEXT_GAP);
@@ -222,7 +227,7 @@ pub(in crate::scene) fn bar(scene: &mut Scene, track: Rect, level: Option<f32>, 
     }
 }
 
-fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardStyle<'_>)) {
+fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, pen: Pen, style: &CardStyle<'_>) {
     // On a narrow card, the face leaves room for the texts beside it.
     let radius = (bounds.w.max(100.0) / 2.0 - 36.0).min(22.0);
     let is_stacked = bounds.w < MIN_DIAL_WIDTH;
@@ -240,7 +245,8 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardS
     let hand = dial.hand - dial.truth.unwrap_or(0.0);
     if let Some(bound) = dial.bound {
         let angle = |turn: f32| (turn - 0.25) * TAU;
-        let (from, to) = (hand - bound.min(0.49), hand + bound.min(0.49));
+        let from = hand - bound.min(0.49);
+        let to = hand + bound.min(0.49);
         let arc = Seg::Arc(middle, radius - 1.0, angle(from), angle(to));
         let wedge = vec![Seg::Move(middle), arc, Seg::Close];
         scene.path(wedge, Some(Ink::Kind(0)), None).faded(0.45);
@@ -262,20 +268,25 @@ fn dial(scene: &mut Scene, dial: &Dial, bounds: Rect, (pen, style): (Pen, &CardS
         }
         return;
     }
-    let (x, none) = (middle.x + radius + 8.0, Text::default());
+    let x = middle.x + radius + 8.0;
+    let none = Text::default();
     let line = |y: f32| rect(x, middle.y + y - 8.0, bounds.right() - x, 16.0);
-    text_with_note(scene, (pen, &dial.reading), &none, line(-9.0), style);
-    text_with_note(scene, (Pen::NOTE, &dial.note), &none, line(10.0), style);
+    text_with_note(scene, pen, &dial.reading, &none, line(-9.0), style);
+    text_with_note(scene, Pen::NOTE, &dial.note, &none, line(10.0), style);
 }
 
 /// Draws a ring of `needed` segments, of which `held` are filled.
 fn segments(
     scene: &mut Scene,
-    (middle, radius): (Point, f32),
-    (held, needed): (u32, u32),
-    (ink, width): (Ink, f32),
+    middle: Point,
+    radius: f32,
+    held: u32,
+    needed: u32,
+    ink: Ink,
+    width: f32,
 ) {
-    let (held, needed) = (held.min(needed), needed.max(1));
+    let held = held.min(needed);
+    let needed = needed.max(1);
     let start = -TAU / 4.0;
     if needed > MAX_SEGMENTS || TAU * radius < MIN_SEGMENT_LENGTH * needed as f32 {
         let end = start + TAU * held as f32 / needed as f32;

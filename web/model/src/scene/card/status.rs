@@ -131,7 +131,8 @@ impl<'a> Status<'a> {
                 Tone::Plain,
             );
         }
-        let (condition, up) = (actor.status, !self.down);
+        let condition = actor.status;
+        let up = !self.down;
         add(up && self.silent, t!("silent").into(), Tone::Warn);
         add(up && condition.slow > 0, t!("slowed").into(), Tone::Warn);
         let stale = Text::from(t!("lost state")).or("↺");

@@ -9,9 +9,12 @@ const SQUARE: (f32, f32) = (9.0, 12.0);
 
 /// The length of the longest bar.
 pub(super) fn longest(shape: &Bars) -> f64 {
-    let length = |values: &Vec<f64>| match shape.stacked {
-        true => values.iter().sum::<f64>(),
-        false => values.iter().copied().fold(0.0, f64::max),
+    let length = |values: &Vec<f64>| {
+        if shape.stacked {
+            values.iter().sum::<f64>()
+        } else {
+            values.iter().copied().fold(0.0, f64::max)
+        }
     };
     shape
         .rows
@@ -36,8 +39,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Bars, frame: Frame) {
         let (top, height) = frame.row(index, shape.rows.len());
         match (as_squares, shape.stacked) {
             (true, _) => unit_squares(scene, shape, values, square_top(top, height), frame),
-            (_, true) => stacked(scene, shape, values, (top, height), max, frame),
-            _ => grouped(scene, shape, values, (top, height), max, frame),
+            (_, true) => stacked(scene, shape, values, top, height, max, frame),
+            _ => grouped(scene, shape, values, top, height, max, frame),
         }
     }
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);
@@ -70,11 +73,13 @@ fn stacked(
     scene: &mut Scene,
     shape: &Bars,
     values: &[f64],
-    (top, height): (f32, f32),
+    top: f32,
+    height: f32,
     max: f64,
     frame: Frame,
 ) {
-    let (mut left, gap) = (frame.left, (height * 0.15).min(3.0));
+    let mut left = frame.left;
+    let gap = (height * 0.15).min(3.0);
     for (key, value) in shape
         .keys
         .iter()
@@ -97,7 +102,8 @@ fn grouped(
     scene: &mut Scene,
     shape: &Bars,
     values: &[f64],
-    (top, height): (f32, f32),
+    top: f32,
+    height: f32,
     max: f64,
     frame: Frame,
 ) {

@@ -61,7 +61,8 @@ impl Axes {
 /// comparable; `None` if no merging is needed.
 #[must_use]
 pub(crate) fn with_common_bins(plot: &Plot, other: &Plot) -> Option<Plot> {
-    let (own, theirs) = (bin_micros(plot)?, bin_micros(other)?);
+    let own = bin_micros(plot)?;
+    let theirs = bin_micros(other)?;
     // Widths are 1, 2 or 5 times a power of ten.
     let wider = own.max(theirs);
     let common = if wider.is_multiple_of(own.min(theirs)) {
@@ -122,7 +123,8 @@ mod tests {
 
     #[test]
     fn compared_histograms_have_the_same_bins_and_keep_every_response() {
-        let (fast, slow) = (histogram(11), histogram(31));
+        let fast = histogram(11);
+        let slow = histogram(31);
         assert_eq!([&fast, &slow].map(bin_micros), [Some(2000), Some(5000)]);
         let merged = [(&fast, &slow), (&slow, &fast)].map(|(a, b)| with_common_bins(a, b).unwrap());
         for (plot, bin) in merged.iter().zip([50.0, 150.0]) {
@@ -140,7 +142,8 @@ mod tests {
 
     #[test]
     fn compared_charts_have_the_same_ticks_in_the_same_places() {
-        let (fast, slow) = (histogram(11), histogram(31));
+        let fast = histogram(11);
+        let slow = histogram(31);
         let ticks = |plot, other| {
             let mut marks = chart::compared_chart(plot, other, (460.0, 160.0), None).marks;
             marks.retain(|mark| matches!(mark, Mark::Text { text, .. } if text.ends_with(" ms")));

@@ -12,17 +12,18 @@ use quorumscope_engine::declarations::metric::Unit;
 use quorumscope_engine::t;
 
 pub(super) fn draw(scene: &mut Scene, shape: &Curves, frame: Frame) {
-    let (x_max, scale) = (frame.axes.x, Scale::of(shape, frame.axes));
+    let x_max = frame.axes.x;
+    let scale = Scale::of(shape, frame.axes);
     x_axis(scene, x_max, shape.x.unit, frame);
     y_axis(scene, shape, scale, frame);
     let mut ends = Vec::new();
     for curve in &shape.curves {
-        if let Some(end) = draw_curve(scene, curve, (x_max, scale), frame) {
+        if let Some(end) = draw_curve(scene, curve, x_max, scale, frame) {
             ends.push((end, curve));
         }
     }
     draw_markers(scene, shape, x_max, frame);
-    draw_points(scene, shape, (x_max, scale), frame);
+    draw_points(scene, shape, x_max, scale, frame);
     let listed = legend(shape, frame.outer_width);
     if listed.is_empty() {
         return end_labels(scene, shape, ends, frame);
@@ -68,9 +69,10 @@ pub(super) fn right_margin(shape: &Curves, width: f32) -> f32 {
 
 /// The legend entries; empty if the labels fit beside the curves' ends.
 pub(super) fn legend(shape: &Curves, width: f32) -> Vec<&'static str> {
-    match right_margin(shape, width) > 0.0 {
-        true => Vec::new(),
-        false => named(shape).map(|curve| t(curve.key.name)).collect(),
+    if right_margin(shape, width) > 0.0 {
+        Vec::new()
+    } else {
+        named(shape).map(|curve| t(curve.key.name)).collect()
     }
 }
 
@@ -96,7 +98,8 @@ struct Scale {
 
 impl Scale {
     fn of(shape: &Curves, axes: Axes) -> Self {
-        let (min, max) = (axes.min_positive.max(axes.y / 1e9), axes.y);
+        let min = axes.min_positive.max(axes.y / 1e9);
+        let max = axes.y;
         let min = 10.0_f64.powf(min.log10().floor());
         Self {
             min: shape.logarithmic.then_some(min),
@@ -169,7 +172,8 @@ fn y_axis(scene: &mut Scene, shape: &Curves, scale: Scale, frame: Frame) {
 fn draw_curve(
     scene: &mut Scene,
     curve: &Curve,
-    (x_max, scale): (f64, Scale),
+    x_max: f64,
+    scale: Scale,
     frame: Frame,
 ) -> Option<f32> {
     let mut segs: Vec<Seg> = Vec::with_capacity(curve.points.len() * 2);
@@ -206,7 +210,7 @@ struct Dot {
 
 /// On a curve of a few runs with a marker on one, draws each run as a dot, with its value if that
 /// has room.
-fn draw_points(scene: &mut Scene, shape: &Curves, (x_max, scale): (f64, Scale), frame: Frame) {
+fn draw_points(scene: &mut Scene, shape: &Curves, x_max: f64, scale: Scale, frame: Frame) {
     let Some(points) = shape.runs() else {
         return;
     };
@@ -289,7 +293,8 @@ fn draw_markers(scene: &mut Scene, shape: &Curves, x_max: f64, frame: Frame) {
         if !has_label && beside.contains(&line) {
             continue;
         }
-        let (top, bottom) = (at(line, frame.top - 4.0), at(line, frame.bottom));
+        let top = at(line, frame.top - 4.0);
+        let bottom = at(line, frame.bottom);
         scene.line(top, bottom, Ink::Warn, 1.0).dashed();
         if has_label {
             scene.text(

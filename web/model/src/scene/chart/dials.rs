@@ -21,9 +21,10 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
         frame.width() / columns as f32,
         (frame.bottom - 2.0) / rows as f32,
     );
-    let lines = match cell.1 >= 2.0 * (MIN_DETAIL_RADIUS + LINE) + 6.0 {
-        true => 2.0,
-        false => 1.0,
+    let lines = if cell.1 >= 2.0 * (MIN_DETAIL_RADIUS + LINE) + 6.0 {
+        2.0
+    } else {
+        1.0
     };
     let text = lines * LINE + 6.0;
     let radius = ((cell.1 - text) / 2.0).min(cell.0 / 2.4).max(4.0);
@@ -38,7 +39,7 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
             frame.left + cell.0 * ((index % columns) as f32 + 0.5),
             4.0 + cell.1 * ((index / columns) as f32 + 0.5) - text / 2.0,
         );
-        draw_dial(scene, dial, (middle, radius), full_scale);
+        draw_dial(scene, dial, middle, radius, full_scale);
         let below = middle.offset(0.0, radius + 9.0);
         let name = crate::scene::measure::short_name(&dial.head.name);
         scene.text(below, name, SMALL, Ink::Ink, Align::Middle);
@@ -47,9 +48,10 @@ pub(super) fn draw(scene: &mut Scene, dials: &[Dial], frame: Frame) {
             0.5.. => "+",
             _ => "",
         };
-        let note = match notes_fit {
-            true => t(&dial.head.note).into(),
-            false => format!("{sign}{} ms", number(dial.value.abs().round())),
+        let note = if notes_fit {
+            t(&dial.head.note).into()
+        } else {
+            format!("{sign}{} ms", number(dial.value.abs().round()))
         };
         if fits(&note) {
             let anchor = below.offset(0.0, LINE);
@@ -70,13 +72,14 @@ fn polar(middle: Point, turn: f32, length: f32) -> Point {
     middle.offset(sin * length, -cos * length)
 }
 
-fn draw_dial(scene: &mut Scene, dial: &Dial, (middle, radius): (Point, f32), full_scale: f64) {
+fn draw_dial(scene: &mut Scene, dial: &Dial, middle: Point, radius: f32, full_scale: f64) {
     scene.disc(middle, radius, Some(Ink::Node), Some((Ink::Edge, 1.25)));
     let turn = Dial::turn(dial.value, full_scale) as f32;
     if let Some(within) = dial.within {
         // The error bound on both sides of the hand. Arc angles start at the x axis.
         let half = Dial::turn(within, full_scale) as f32;
-        let (from, to) = ((turn - half - 0.25) * TAU, (turn + half - 0.25) * TAU);
+        let from = (turn - half - 0.25) * TAU;
+        let to = (turn + half - 0.25) * TAU;
         let arc = Seg::Arc(middle, radius - 1.0, from, to);
         let wedge = vec![arc, Seg::Line(middle), Seg::Close];
         scene.path(wedge, Some(Ink::Kind(0)), None).faded(0.45);

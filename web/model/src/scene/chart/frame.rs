@@ -133,7 +133,8 @@ impl Frame {
             }
             _ => 1,
         };
-        let (outer_width, width) = (width, width / panels as f32);
+        let outer_width = width;
+        let width = width / panels as f32;
         let min = match plot.shape {
             Shape::Dials(_) => (0.0, 0.0),
             _ if width < NARROW => (44.0, 28.0),
@@ -184,10 +185,8 @@ impl Frame {
 
     /// The frame of one panel, and the rows in it.
     pub(super) fn panel(&self, index: usize) -> (Self, Range<usize>) {
-        let (per_panel, width) = (
-            self.rows.div_ceil(self.panels),
-            self.outer_width / self.panels as f32,
-        );
+        let per_panel = self.rows.div_ceil(self.panels);
+        let width = self.outer_width / self.panels as f32;
         let rows = (per_panel * index).min(self.rows)..(per_panel * (index + 1)).min(self.rows);
         let shift = width * index as f32;
         let panel = Self {

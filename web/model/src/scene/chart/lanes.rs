@@ -24,9 +24,10 @@ const MIN_FAILURE_SIZE: f32 = 2.5;
 pub(super) fn draw(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     legend(scene, shape.states, frame);
     x_axis(scene, frame.axes.x, Unit::Ms, frame);
-    match frame.row(0, shape.rows.len()).1 < DENSE {
-        true => areas(scene, shape, frame),
-        false => (0..shape.rows.len()).for_each(|index| lane(scene, shape, index, frame)),
+    if frame.row(0, shape.rows.len()).1 < DENSE {
+        areas(scene, shape, frame)
+    } else {
+        (0..shape.rows.len()).for_each(|index| lane(scene, shape, index, frame))
     }
     row_labels(scene, shape.rows.iter().map(|(head, _)| head), frame);
 }
@@ -43,7 +44,8 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
     for (index, (_, intervals)) in shape.rows.iter().enumerate() {
         let (top, height) = frame.row(index, shape.rows.len());
         for interval in intervals {
-            let (state, (left, right)) = (usize::from(interval.state), ends(interval, frame));
+            let state = usize::from(interval.state);
+            let (left, right) = ends(interval, frame);
             let min = match shape.states[state].style {
                 Look::Bad => (MIN_FAILURE_SIZE, MIN_FAILURE_SIZE),
                 _ => (MIN_BAR_WIDTH, 0.0),
@@ -70,9 +72,10 @@ fn areas(scene: &mut Scene, shape: &Lanes, frame: Frame) {
 fn stacking(room: f32, count: usize) -> (f32, f32) {
     let even = (room / count.max(1) as f32).min(MAX_BAR_HEIGHT);
     let offset = (room - LABELLED_HEIGHT) / (count.max(2) - 1) as f32;
-    match even < LABELLED_HEIGHT && offset >= MIN_OFFSET {
-        true => (LABELLED_HEIGHT, offset),
-        false => (even, even),
+    if even < LABELLED_HEIGHT && offset >= MIN_OFFSET {
+        (LABELLED_HEIGHT, offset)
+    } else {
+        (even, even)
     }
 }
 
@@ -123,9 +126,10 @@ fn lane(scene: &mut Scene, shape: &Lanes, row: usize, frame: Frame) {
 
 /// The wider of the two parts of a span that lie beside `cover`.
 fn uncovered((left, right): (f32, f32), cover: (f32, f32)) -> (f32, f32) {
-    match cover.0 - left > right - cover.1 {
-        true => (left, right.min(cover.0)),
-        false => (left.max(cover.1), right),
+    if cover.0 - left > right - cover.1 {
+        (left, right.min(cover.0))
+    } else {
+        (left.max(cover.1), right)
     }
 }
 
@@ -134,7 +138,8 @@ fn uncovered((left, right): (f32, f32), cover: (f32, f32)) -> (f32, f32) {
 fn layers(intervals: &[Piece]) -> (Vec<usize>, usize) {
     let mut order: Vec<usize> = (0..intervals.len()).collect();
     order.sort_by_key(|index| intervals[*index].from);
-    let (mut layer_of, mut ends) = (vec![0; intervals.len()], Vec::<Time>::new());
+    let mut layer_of = vec![0; intervals.len()];
+    let mut ends = Vec::<Time>::new();
     for index in order {
         let interval = &intervals[index];
         let free = ends.iter().position(|end| *end <= interval.from);

@@ -22,10 +22,8 @@ pub(super) fn is_stack(shape: &Matrix) -> bool {
 
 /// Draws the machines, and over them the components of each layer.
 pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
-    let (count, pitch) = (
-        shape.rows.len(),
-        frame.width() / shape.columns.len().max(1) as f32,
-    );
+    let count = shape.rows.len();
+    let pitch = frame.width() / shape.columns.len().max(1) as f32;
     let gap = (pitch * 0.05).min(6.0);
     machines(scene, shape, pitch, gap, frame);
     for (index, (head, states)) in shape.rows.iter().enumerate() {
@@ -51,16 +49,12 @@ pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
 /// Draws each machine's outline, its name and its cable.
 fn machines(scene: &mut Scene, shape: &Matrix, pitch: f32, gap: f32, frame: Frame) {
     let count = shape.rows.len();
-    let (top, bottom) = (
-        frame.top - NAME,
-        frame.row(count.saturating_sub(1), count).0,
-    );
+    let top = frame.top - NAME;
+    let bottom = frame.row(count.saturating_sub(1), count).0;
     for (index, machine) in shape.columns.iter().enumerate() {
         let left = frame.left + pitch * index as f32;
-        let (middle, outline) = (
-            left + pitch / 2.0,
-            rect(left + gap, top, pitch - 2.0 * gap, bottom - top),
-        );
+        let middle = left + pitch / 2.0;
+        let outline = rect(left + gap, top, pitch - 2.0 * gap, bottom - top);
         scene.line(
             at(middle, bottom),
             at(middle, bottom + CABLE),
@@ -92,7 +86,8 @@ fn component(scene: &mut Scene, bounds: Rect, key: Key) {
     if matches!(key.style, Look::Faint | Look::Warn | Look::Bad) {
         outline.dashed();
     }
-    let (name, middle) = (t(key.name), bounds.center());
+    let name = t(key.name);
+    let middle = bounds.center();
     let mut forms = [name, name.split(',').next().unwrap_or(name)].into_iter();
     match forms.find(|form| text_width(form) <= bounds.w - 2.0) {
         Some(text) if fits_bold(text, bounds.w - 6.0) => scene.bold(middle, text, SMALL, ink),

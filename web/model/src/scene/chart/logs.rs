@@ -51,7 +51,7 @@ impl Columns {
             let x = self.x(column) + self.pitch / 2.0;
             if x + widest / 2.0 <= self.x(self.count) + 3.0 && x - widest / 2.0 >= self.left - 3.0 {
                 let index = (self.first + column as u64).to_string();
-                scene.plain_text(at(x, y), index, (SMALL, false), Ink::Muted);
+                scene.plain_text(at(x, y), index, SMALL, false, Ink::Muted);
             }
         }
     }
@@ -212,7 +212,7 @@ fn label(scene: &mut Scene, record: &Record, ink: Ink, area: Rect) {
     let has_two_lines = area.h >= 2.0 * LINE + 2.0 && text_width(name) <= area.w - 1.0;
     if !name.is_empty() && has_two_lines && fits(&round) {
         scene.bold(middle.offset(0.0, -LINE / 2.0), round, SMALL, ink);
-        scene.plain_text(middle.offset(0.0, LINE / 2.0), name, (SMALL, false), ink);
+        scene.plain_text(middle.offset(0.0, LINE / 2.0), name, SMALL, false, ink);
     } else if !name.is_empty() && fits(&both) {
         scene.bold(middle, both, SMALL, ink);
     } else if fits(&round) {

@@ -77,9 +77,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
     let ends = shape.lines.iter().map(|line| [line.ends.0, line.ends.1]);
     occupancy.lines = Vec::from_iter(ends.map(|ends| ends.map(|end| points[end])));
     for (marker, middle) in shape.spots.iter().zip(&points) {
-        let side = match small && marker.head.node.is_none() {
-            true => MARKER_SIZE.1,
-            false => MARKER_SIZE.0,
+        let side = if small && marker.head.node.is_none() {
+            MARKER_SIZE.1
+        } else {
+            MARKER_SIZE.0
         };
         let corner = (middle.x - side / 2.0, middle.y - side / 2.0);
         let look = shape.keys[usize::from(marker.state)].style;
@@ -96,10 +97,11 @@ pub(super) fn draw(scene: &mut Scene, shape: &Map, frame: Frame) {
         }
     }
     for line in shape.lines.iter().filter(|line| !line.label.is_empty()) {
-        let (from, to) = (points[line.ends.0], points[line.ends.1]);
+        let from = points[line.ends.0];
+        let to = points[line.ends.1];
         let middle = at((from.x + to.x) / 2.0, (from.y + to.y) / 2.0);
         let half = text_width(&line.label) / 2.0;
-        if occupancy.try_reserve((middle.x - half, middle.y), (2.0 * half, 1)) {
+        if occupancy.try_reserve(middle.x - half, middle.y, 2.0 * half, 1) {
             scene.text(
                 middle,
                 line.label.as_str(),
@@ -146,7 +148,7 @@ fn name(scene: &mut Scene, [name, note]: [&str; 2], middle: Point, occupancy: &m
             ))
         });
         for (align, Point { x, y }, left) in places {
-            if occupancy.try_reserve((left, y), (width, lines)) {
+            if occupancy.try_reserve(left, y, width, lines) {
                 for (line, text) in texts.into_iter().enumerate() {
                     let ink = if line == 0 { Ink::Ink } else { Ink::Muted };
                     scene.text(at(x, y + LINE * line as f32), text, SMALL, ink, align);
@@ -198,7 +200,7 @@ impl Occupancy {
     }
 
     /// Reserves the space for a label, if it is free.
-    fn try_reserve(&mut self, (left, y): (f32, f32), (width, lines): (f32, usize)) -> bool {
+    fn try_reserve(&mut self, left: f32, y: f32, width: f32, lines: usize) -> bool {
         let top = y - LINE / 2.0;
         let wanted = [left, top, left + width, top + LINE * lines as f32];
         let overlaps = |taken: &[f32; 4]| {

@@ -19,9 +19,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
     legend(scene, shape.states, frame);
     let pitch = frame.width() / shape.columns.len().max(1) as f32;
     let dense = frame.row(0, shape.rows.len()).1.min(pitch) < DENSE;
-    match dense {
-        true => areas(scene, shape, pitch, frame),
-        false => cells(scene, shape, pitch, frame),
+    if dense {
+        areas(scene, shape, pitch, frame)
+    } else {
+        cells(scene, shape, pitch, frame)
     }
     for (index, pair) in shape.rows.windows(2).enumerate() {
         if pair[0].0.group != pair[1].0.group {
@@ -29,9 +30,10 @@ pub(super) fn draw(scene: &mut Scene, shape: &Matrix, frame: Frame) {
             let end = at(frame.right, y);
             // Staggered labels leave no gap for the line.
             let start = if frame.stagger > 0.0 { frame.left } else { 8.0 };
-            match dense {
-                true => scene.line(at(frame.left, y), end, Ink::Paper, 2.0),
-                false => scene.line(at(start, y), end, Ink::Edge, 1.0).dashed(),
+            if dense {
+                scene.line(at(frame.left, y), end, Ink::Paper, 2.0)
+            } else {
+                scene.line(at(start, y), end, Ink::Edge, 1.0).dashed()
             };
         }
     }
@@ -87,7 +89,8 @@ fn areas(scene: &mut Scene, shape: &Matrix, pitch: f32, frame: Frame) {
 
 /// Fills the place of a column that has lost all its cells, which would else be a mere gap.
 fn lost_column(scene: &mut Scene, x: f32, pitch: f32, frame: Frame) {
-    let (w, h) = (pitch - 4.0, frame.bottom - frame.top - 2.0);
+    let w = pitch - 4.0;
+    let h = frame.bottom - frame.top - 2.0;
     let area = rect(x - w / 2.0, frame.top + 1.0, w, h);
     scene
         .rounded_rect(area, 3.0, Some(Ink::BadWash), Some((Ink::Bad, 1.25)))

@@ -60,7 +60,8 @@ fn the_charts_of_every_preset_are_legible_at_every_size() {
                     let plot = plotted(one, world.as_ref());
                     for size in SIZES {
                         let found = text_problems(&chart(&plot, size, None), size);
-                        let (preset, chart) = (preset.name, one.name);
+                        let preset = preset.name;
+                        let chart = one.name;
                         let describe = |fault| format!("{preset}, {chart}, {size:?}: {fault}");
                         problems.extend(found.first().map(describe));
                     }
@@ -75,14 +76,16 @@ fn the_charts_of_every_preset_are_legible_at_every_size() {
 fn log_legend_uses_no_term_colour() {
     let plot = plot_of("raft", "logs");
     let top = Frame::of(&plot, SIZES[0]).top;
-    let (mut legend, mut entries) = (Vec::new(), Vec::new());
+    let mut legend = Vec::new();
+    let mut entries = Vec::new();
     for mark in chart(&plot, SIZES[0], None).marks {
         if let Mark::Path { segs, fill, .. } = mark
             && let (Seg::Arc(corner, ..), Some(Ink::Kind(hue))) = (segs[0], fill)
         {
-            match corner.y < top {
-                true => legend.push(hue),
-                false => entries.push(hue),
+            if corner.y < top {
+                legend.push(hue)
+            } else {
+                entries.push(hue)
             }
         }
     }
@@ -98,7 +101,8 @@ fn log_legend_uses_no_term_colour() {
 fn a_dense_matrix_is_one_area_for_each_state_without_gaps() {
     let plot = plot_of("logical", "stamps");
     let frame = Frame::of(&plot, SIZES[0]);
-    let (mut areas, mut covered) = (0, 0.0);
+    let mut areas = 0;
+    let mut covered = 0.0;
     for mark in chart(&plot, SIZES[0], None).marks {
         if let Mark::Path { segs, fill, .. } = mark
             && let (Seg::Move(corner), Some(_)) = (segs[0], fill)
@@ -181,7 +185,8 @@ fn cursor_rows_match_the_labels_of_sixteen_logs() {
     world.run_until(Time(900_000), u64::MAX);
     let plot = plotted(systems::charts_of("raft")[0], world.as_ref());
     for size in SIZES {
-        let (scene, frame) = (chart(&plot, size, None), Frame::of(&plot, size));
+        let scene = chart(&plot, size, None);
+        let frame = Frame::of(&plot, size);
         assert_eq!(text_problems(&scene, size), [""; 0]);
         for row in 0..16 {
             let name = scene.marks.iter().find_map(|mark| match mark {
@@ -283,7 +288,8 @@ fn negative_values_lie_below_zero_and_inside_the_frame() {
         caption: String::new(),
         shape,
     };
-    let (scene, frame) = (chart(&plot, SIZES[0], None), Frame::of(&plot, SIZES[0]));
+    let scene = chart(&plot, SIZES[0], None);
+    let frame = Frame::of(&plot, SIZES[0]);
     let level = |wanted| {
         texts(&scene)
             .iter()
@@ -320,7 +326,8 @@ fn a_label_beside_its_marker_spares_the_peak_and_names_one_line() {
     shape.curves[0].points = vec![(0.0, 0.0), (2.0, 0.5), (100.0, 0.0)];
     shape.marks = vec![(1.0, "mean".into()), (2.0, "median".into())];
     for size in SIZES {
-        let (scene, frame) = (chart(&plot, size, None), Frame::of(&plot, size));
+        let scene = chart(&plot, size, None);
+        let frame = Frame::of(&plot, size);
         let all = texts(&scene);
         let label = all.iter().find(|text| text.0 == "mean").expect("its label");
         assert!(label.2.y > frame.top + 2.0, "{size:?}");

@@ -26,10 +26,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
             );
         }
         for branch in branches {
-            let (left, width) = (
-                frame.left + frame.width() * branch.at.0 as f32,
-                frame.width() * branch.at.1 as f32,
-            );
+            let left = frame.left + frame.width() * branch.at.0 as f32;
+            let width = frame.width() * branch.at.1 as f32;
             let gap = (width * 0.08).min(1.5);
             let look = shape.keys[usize::from(branch.state)].style;
             let size = (width - 2.0 * gap, height - 2.0);
@@ -46,7 +44,8 @@ pub(super) fn draw(scene: &mut Scene, shape: &Tree, frame: Frame) {
 /// Draws a button for each node that has a tree. If not all fit, shows those around the selected
 /// one.
 fn selector(scene: &mut Scene, shape: &Tree, frame: Frame) {
-    let (label, y) = (t!("received by"), frame.bottom + 12.0);
+    let label = t!("received by");
+    let y = frame.bottom + 12.0;
     scene.text(at(frame.left, y), label, SMALL, Ink::Muted, Align::Start);
     let left = frame.left + text_width(label) + 6.0;
     let widths = shape.of.iter().map(|head| text_width(&head.name));
@@ -58,12 +57,13 @@ fn selector(scene: &mut Scene, shape: &Tree, frame: Frame) {
         .min(shape.of.len().saturating_sub(count));
     for (column, head) in shape.of.iter().skip(first).take(count).enumerate() {
         let bounds = rect(left + pitch * column as f32, y - 8.5, pitch - 4.0, 17.0);
-        let (fill, edge) = match first + column == shape.chosen {
-            true => (Ink::Wash, (Ink::Accent, 2.0)),
-            false => (Ink::Node, (Ink::Edge, 1.0)),
+        let (fill, edge) = if first + column == shape.chosen {
+            (Ink::Wash, (Ink::Accent, 2.0))
+        } else {
+            (Ink::Node, (Ink::Edge, 1.0))
         };
         scene.rounded_rect(bounds, 8.5, Some(fill), Some(edge));
-        scene.plain_text(bounds.center(), &head.name, (SMALL, false), Ink::Ink);
+        scene.plain_text(bounds.center(), &head.name, SMALL, false, Ink::Ink);
         if let Some(node) = head.node {
             scene.hit_rect(bounds.inflate(2.0), Target::Node(node));
         }

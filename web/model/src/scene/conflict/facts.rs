@@ -97,7 +97,7 @@ pub(super) fn draw(
     }
     let obstacles = Obstacles {
         texts: taken,
-        messages: &resting_messages(conflict, present, (layout, view)),
+        messages: &resting_messages(conflict, present, layout, view),
     };
     let apart = place(conflict, present, layout, obstacles);
     let joined = as_one(conflict, &apart, present, layout);
@@ -138,9 +138,10 @@ pub(super) fn draw(
         }
     }
     for (fact, label) in conflict.facts.iter().zip(labels) {
-        match conflict.replaces_rows {
-            true => Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area),
-            false => note(above, &label.text, label.area, strength),
+        if conflict.replaces_rows {
+            Chip::new(fact.look, &label.text, label.area.w).draw(above, label.area)
+        } else {
+            note(above, &label.text, label.area, strength)
         }
     }
 }
@@ -155,7 +156,8 @@ fn is_cramped(label: Rect, layout: &Layout) -> bool {
 fn resting_messages(
     conflict: &Conflict,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
 ) -> Vec<Point> {
     let is_resting = view.is_figure && view.now == conflict.at;
     if !is_resting || present.flights.len() > MAX_AVOIDED {
@@ -163,7 +165,7 @@ fn resting_messages(
     }
     let positions = present.flights.iter().filter_map(|flight| {
         let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
-        Some(lane.at(progress(flight, (&lane, (present, layout)), view)))
+        Some(lane.at(progress(flight, &lane, (present, layout), view)))
     });
     positions.collect()
 }
@@ -238,7 +240,8 @@ fn draw_stem(scene: &mut Scene, node: NodePlace, label: Rect, ink: Ink) -> &mut 
 /// The ends of the line from a node to its label.
 fn stem(node: NodePlace, label: Rect) -> [Point; 2] {
     let x = node.at.x.max(label.x + 8.0).min(label.right() - 8.0);
-    let (end, bounds) = (at(x, label.center().y), node.bounds().inflate(-4.0));
+    let end = at(x, label.center().y);
+    let bounds = node.bounds().inflate(-4.0);
     let start = match node.card {
         Some(_) => Rect::from_center(end, (0.0, 0.0)).clamp_to(bounds).center(),
         None => node.at,
@@ -291,7 +294,7 @@ fn draw_sign(
 
 /// Writes the time of the violation beside the sign, if there is room.
 fn draw_time(scene: &mut Scene, sign: Rect, time: &str, layout: &Layout, taken: &mut Vec<Rect>) {
-    let text = bounds(sign.center(), time, (SMALL, false), Align::Middle);
+    let text = bounds(sign.center(), time, SMALL, false, Align::Middle);
     let (x, y) = (sign.w.midpoint(text.w) + 3.0, sign.h.midpoint(text.h) + 2.0);
     let shifts = [(x, 0.0), (-x, 0.0), (0.0, y), (0.0, -y)].into_iter();
     let mut all =
@@ -313,7 +316,8 @@ fn place(
     let options = |fact| options(fact, present, layout, obstacles);
     let overlap = |a: &Label, b: &Label| f32::from(a.area.gap(b.area) < 1.0) * cost::OVERLAP;
     if let ([a, b], true) = (&conflict.facts[..], conflict.is_pair) {
-        let (mut least, others) = (f32::MAX, options(b));
+        let mut least = f32::MAX;
+        let others = options(b);
         for one in options(a) {
             for other in &others {
                 let own = one.cost + other.cost + overlap(&one, other);
@@ -372,11 +376,10 @@ fn options(
         0.0
     };
     let stage = rect(0.0, top, layout.size.0, layout.size.1 - top).inflate(-3.0);
-    let (node, name) = (
-        layout.nodes[fact.node.index()],
-        present.names().tag(fact.node),
-    );
-    let (own, mut all) = (node.bounds(), Vec::<Label>::new());
+    let node = layout.nodes[fact.node.index()];
+    let name = present.names().tag(fact.node);
+    let own = node.bounds();
+    let mut all = Vec::<Label>::new();
     let mut add = |area: Rect, text: &Text, cost: f32| {
         let place = all.partition_point(|it| it.cost <= cost);
         if place < SHORTLIST && all.iter().all(|it| it.area != area) {
@@ -394,10 +397,8 @@ fn options(
     let paths = paths(fact.node, layout);
     let forms = [(&fact.text.full, 0.0), (&fact.text.short, cost::SHORT_FORM)];
     for (form, penalty) in forms.into_iter().filter(|it| !it.0.is_empty()) {
-        let (text, room) = (
-            Text::from(format!("{name}: {form}")),
-            MAX_WIDTH.min(stage.w),
-        );
+        let text = Text::from(format!("{name}: {form}"));
+        let room = MAX_WIDTH.min(stage.w);
         let size = (Chip::new(fact.look, &text, f32::MAX).width(), CHIP);
         // Only a user's own value can be too long in both forms.
         let penalty = penalty + f32::from(size.0 > room) * cost::NO_SIGN;

@@ -84,10 +84,8 @@ fn at_every_size_traitors_stand_out_and_both_values_are_legible() {
 fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
     let mut present = at(&mut attacked(10, 3, "two-faced"), 110);
     // Leave one vote in flight at a time, with the look that the run gave it.
-    let (flights, conflict) = (
-        present.flights.clone(),
-        present.board.conflict.clone().unwrap(),
-    );
+    let flights = present.flights.clone();
+    let conflict = present.board.conflict.clone().unwrap();
     let mut seen = [0; 2];
     let hues = present.board.hues.clone();
     for ((flight, look), hue) in flights.into_iter().zip(conflict.flights).zip(hues) {
@@ -97,10 +95,8 @@ fn a_vote_has_the_colour_of_its_value_and_the_shape_of_its_type() {
         (present.flights, present.board.hues) = (vec![flight], vec![hue]);
         let conflict = present.board.conflict.as_mut().unwrap();
         (conflict.flights, conflict.is_aside) = (vec![look], Vec::new());
-        let (layout, view) = (
-            Layout::of(STAGES[0], &present),
-            StageView::still(present.now),
-        );
+        let layout = Layout::of(STAGES[0], &present);
+        let view = StageView::still(present.now);
         let mut glyphs = Scene::default();
         let mut layers = glyphs::Layers {
             below: &mut Scene::default(),
@@ -250,7 +246,8 @@ fn flaws(present: &Present, size: (f32, f32)) -> Vec<String> {
 #[test]
 #[ignore = "slow tier"]
 fn in_every_run_facts_are_legible_at_their_nodes_and_only_faulty_nodes_look_faulty() {
-    let (mut found, mut systems) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut systems = Vec::new();
     for (name, mut session) in runs() {
         let end = at_end(&mut session);
         let firsts = end

@@ -22,7 +22,8 @@ fn sample(steps: u8, curve: &dyn Fn(f32) -> Point) -> Vec<Point> {
 impl Drawing<'_> {
     /// An arrow's path between the outlines of its nodes; `None` if there is no room for it.
     fn route(&self, arrow: &Arrow) -> Option<Vec<Point>> {
-        let (from, to) = (self.node(arrow.from)?, self.node(arrow.to)?);
+        let from = self.node(arrow.from)?;
+        let to = self.node(arrow.to)?;
         let positions = &self.orbit.positions;
         let index = |node| positions.iter().position(|position| position.node == node);
         let ends = index(arrow.from).zip(index(arrow.to));
@@ -67,7 +68,8 @@ impl Drawing<'_> {
         // The emphasis of a wrong arrow would reveal it.
         let is_bold = arrow.bold && is_wrong == arrow.wrong;
         let (line, head) = if is_bold { (3.0, 11.0) } else { (1.5, 8.0) };
-        let (tail, tip) = (points[0], points.pop()?);
+        let tail = points[0];
+        let tip = points.pop()?;
         let head = (tail.distance(tip) * 0.8).min(head);
         points.truncate(
             points
@@ -123,7 +125,8 @@ impl Drawing<'_> {
         } else {
             (text, SMALL)
         };
-        let (anchors, middle) = ([50, 62, 38, 74, 26, 84], self.layout.middle);
+        let anchors = [50, 62, 38, 74, 26, 84];
+        let middle = self.layout.middle;
         let anchors = anchors.map(|percent| points[points.len() * percent / 100]);
         let is_clear = |anchor: &Point| {
             let area = Rect::from_center(*anchor, size).inflate(2.0);

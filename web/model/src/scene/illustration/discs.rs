@@ -34,7 +34,8 @@ impl Drawing<'_> {
     pub(super) fn discs(&mut self, discs: &[Disc]) {
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
             let status = Status::of(self.present, &[actor.id], self.view);
-            let (own, plain) = (disc_of(discs, actor.id), Disc::new(actor.id));
+            let own = disc_of(discs, actor.id);
+            let plain = Disc::new(actor.id);
             let known = own.filter(|_| self.view.knows(actor.id) && !status.down);
             let disc = known.unwrap_or(&plain);
             self.outline(disc, *place, &status);
@@ -52,8 +53,7 @@ impl Drawing<'_> {
                 } else {
                     ink
                 };
-                self.above
-                    .plain_text(place.at, name, (size, is_active), ink);
+                self.above.plain_text(place.at, name, size, is_active, ink);
             }
             let is_presumed = self.view.leader(self.present) == Some(actor.id);
             if let Some(tone) = disc.crown.or(is_presumed.then_some(Tone::Plain)) {
@@ -66,7 +66,8 @@ impl Drawing<'_> {
     }
 
     pub(super) fn outline(&mut self, disc: &Disc, place: NodePlace, status: &Status<'_>) {
-        let (centre, radius) = (place.at, place.radius);
+        let centre = place.at;
+        let radius = place.radius;
         let scene = &mut *self.above;
         let mut node = SmallNode {
             place,

@@ -29,11 +29,13 @@ const GOLDEN_TURN: f32 = 0.381_966;
 /// Fills an area with all nodes: a ring of a few, or else a sunflower spiral around node 0. Unlike a
 /// grid, a spiral has no rows along which lines would coincide.
 pub(super) fn place(area: Rect, layout: &mut Layout) {
-    let (count, is_ring) = (layout.nodes.len() as f32, layout.nodes.len() <= MAX_RING);
+    let count = layout.nodes.len() as f32;
+    let is_ring = layout.nodes.len() <= MAX_RING;
     let half = area.w.min(area.h) / 2.0;
-    let radius = match is_ring {
-        true => half * 2.4 / (count + 4.0),
-        false => half * 0.6 / (count.sqrt() + 0.6),
+    let radius = if is_ring {
+        half * 2.4 / (count + 4.0)
+    } else {
+        half * 0.6 / (count.sqrt() + 0.6)
     };
     let radius = radius.min(16.0);
     let reach = |length: f32| (length / 2.0).min(half * 1.6) - radius;
@@ -44,9 +46,10 @@ pub(super) fn place(area: Rect, layout: &mut Layout) {
     let (sine, up) = on_circle(if is_ring { 1.0 / count } else { GOLDEN_TURN }, 1.0);
     let (mut x, mut y) = (0.0, -1.0);
     for (index, place) in layout.nodes.iter_mut().enumerate() {
-        let out = match is_ring {
-            true => 1.0,
-            false => ((index as f32 + 0.5) / count).sqrt(),
+        let out = if is_ring {
+            1.0
+        } else {
+            ((index as f32 + 0.5) / count).sqrt()
         };
         *place = NodePlace {
             at: (layout.middle).offset(x * out * layout.radii.0, y * out * layout.radii.1),
@@ -91,9 +94,12 @@ pub(super) fn dot(scene: &mut Scene, centre: Point, hue: Option<Hue>) {
 impl Drawing<'_> {
     /// Draws the nodes as dots without names: a cross if crashed, and ringed by any other fault.
     pub(super) fn dots(&mut self, discs: &[Disc]) {
-        let (mut batches, is_global) = (Batches(Vec::new()), self.view.viewpoint.is_none());
+        let mut batches = Batches(Vec::new());
+        let is_global = self.view.viewpoint.is_none();
         for (actor, place) in self.present.actors.iter().zip(&self.layout.nodes) {
-            let (centre, radius, focus) = (place.at, place.radius, &self.view.focus);
+            let centre = place.at;
+            let radius = place.radius;
+            let focus = &self.view.focus;
             if is_global && !actor.status.up {
                 for down in [radius, -radius] {
                     let ends = [centre.offset(-radius, -down), centre.offset(radius, down)];
@@ -137,14 +143,16 @@ impl Drawing<'_> {
 
     /// Draws the edges of a tree on the paths that their messages took, or straight if they are many.
     pub(super) fn edges(&mut self, edges: &[(NodeId, NodeId)], hue: Hue) {
-        let (mut segs, are_few) = (Vec::new(), edges.len() <= MAX_LINES);
+        let mut segs = Vec::new();
+        let are_few = edges.len() <= MAX_LINES;
         for lane in edges
             .iter()
             .filter_map(|edge| Lane::between(self.layout, edge.0, edge.1))
         {
-            match are_few {
-                true => segs.extend(lane.up_to(1.0)),
-                false => segs.extend([Seg::Move(lane.at(0.0)), Seg::Line(lane.at(1.0))]),
+            if are_few {
+                segs.extend(lane.up_to(1.0))
+            } else {
+                segs.extend([Seg::Move(lane.at(0.0)), Seg::Line(lane.at(1.0))])
             }
             if self.layout.nodes.len() <= MAX_RING {
                 segs.extend(lane.head());
@@ -163,9 +171,11 @@ impl Drawing<'_> {
 
     /// Draws each message as a bold arrow, or as a short streak if its label is faint.
     pub(super) fn calls(&mut self) {
-        let (labels, view) = (&self.present.board.labels, self.view);
+        let labels = &self.present.board.labels;
+        let view = self.view;
         let are_few = labels.iter().filter(|label| !label.faint).count() <= MAX_LINES / 3;
-        let (mut faint, mut bold) = (Batches(Vec::new()), Batches(Vec::new()));
+        let mut faint = Batches(Vec::new());
+        let mut bold = Batches(Vec::new());
         for (flight, label) in self.present.flights.iter().zip(labels) {
             let transit = &flight.transit;
             let lane = Lane::between(self.layout, transit.from, transit.to);
@@ -173,7 +183,7 @@ impl Drawing<'_> {
                 continue;
             };
             let ink = Ink::Kind(colour(label.hue.map_or(transit.kind, |hue| hue.0)));
-            let along = progress(flight, (&lane, (self.present, self.layout)), view);
+            let along = progress(flight, &lane, (self.present, self.layout), view);
             let head = lane.at(along);
             let streak = [Seg::Move(lane.at((along - 0.07).max(0.0))), Seg::Line(head)];
             // A sender does not know whether its message is news.
@@ -203,7 +213,8 @@ impl Drawing<'_> {
     pub(super) fn key(&mut self, entries: &[(Option<Hue>, Text)]) {
         const SPACE: f32 = 22.0;
         let (w, h) = self.layout.size;
-        let (mut fitted, mut total) = (Vec::new(), 0.0);
+        let mut fitted = Vec::new();
+        let mut total = 0.0;
         for (hue, text) in entries.iter().filter(|entry| self.shows(&entry.1)) {
             if let Some(text) = Pen::NOTE.fit(text, w - total - SPACE - 8.0) {
                 total += text.width + SPACE;

@@ -202,7 +202,8 @@ pub(super) fn entries(picture: &Illustration, present: &Present) -> Vec<Entry> {
     let mut present = present.clone();
     present.board.is_concealed = false;
     let sample = |(description, draw): &Sample| {
-        let (mut below, mut above) = (Scene::default(), Scene::default());
+        let mut below = Scene::default();
+        let mut above = Scene::default();
         draw(&mut Drawing {
             below: &mut below,
             above: &mut above,

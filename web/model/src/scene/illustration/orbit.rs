@@ -71,7 +71,8 @@ impl Orbit {
     /// The point at an angle, this many pixels outside the ellipse.
     pub(super) fn point(&self, angle: f32, outside: f32) -> Point {
         let (x, y) = on_circle(angle, 1.0);
-        let (rx, ry) = (self.radii.0 + outside, self.radii.1 + outside);
+        let rx = self.radii.0 + outside;
+        let ry = self.radii.1 + outside;
         self.middle.offset(x * rx, y * ry)
     }
 
@@ -93,7 +94,9 @@ fn spread(positions: &mut Vec<Position>, gap: f32) {
     insertion_sort_by_key(positions, |it| it.wanted);
     // The circle is cut open in the middle of its widest gap.
     let count = positions.len();
-    let (mut first, mut widest, mut cut) = (0, 0.0, 0.0);
+    let mut first = 0;
+    let mut widest = 0.0;
+    let mut cut = 0.0;
     for (index, position) in positions.iter().enumerate() {
         let before = positions[(index + count - 1) % count].wanted;
         let width = clockwise(before, position.wanted);
@@ -103,7 +106,8 @@ fn spread(positions: &mut Vec<Position>, gap: f32) {
     }
     *positions = [&positions[first..], &positions[..first]].concat();
     // Pushing forwards and pushing backwards both keep the gap, and so does their mean.
-    let (mut forwards, mut backwards) = (f32::MIN, f32::MAX);
+    let mut forwards = f32::MIN;
+    let mut backwards = f32::MAX;
     for position in positions.iter_mut() {
         forwards = clockwise(cut, position.wanted).max(forwards + gap);
         position.shown = forwards;

@@ -33,9 +33,10 @@ impl Drawing<'_> {
                 let area = Rect::from_center(area.center(), (area.w, area.h.min(RESOURCE_SIZE.1)));
                 let frame = rect(area.x, area.y, RESOURCE_SIZE.0, area.h.min(44.0));
                 self.resource(frame, title, holders);
-                let left = match is_strip {
-                    true => at(frame.right() + 8.0, area.center().y),
-                    false => at(area.x, area.bottom() - 9.0),
+                let left = if is_strip {
+                    at(frame.right() + 8.0, area.center().y)
+                } else {
+                    at(area.x, area.bottom() - 9.0)
                 };
                 self.queue(left, area.right() - left.x, waiting);
                 self.taken.push(area);
@@ -46,7 +47,7 @@ impl Drawing<'_> {
                 rows,
                 highlighted,
             } if !rows.is_empty() && (!title.observed || self.observes()) => {
-                self.table(area, (title, headings), rows, *highlighted);
+                self.table(area, title, headings, rows, *highlighted);
             }
             Panel::Plot(plot) if self.shows(&plot.title) => self.plot(area, plot),
             Panel::Tree(tree) => self.tree(area, tree),
@@ -75,7 +76,8 @@ impl Drawing<'_> {
                 Text::from(holders.join(", ")).or(format!("{first} +{}", others.len()))
             }
         };
-        let (centre, room) = (frame.center(), frame.w - 8.0);
+        let centre = frame.center();
+        let room = frame.w - 8.0;
         self.write(Pen::TAG, title, centre.offset(0.0, -10.0), room);
         self.write(
             Pen::new(15.0, !holders.is_empty(), ink),
@@ -102,7 +104,8 @@ impl Drawing<'_> {
     fn table(
         &mut self,
         area: Rect,
-        (title, headings): (&Text, &[String; 2]),
+        title: &Text,
+        headings: &[String; 2],
         rows: &[[Text; 2]],
         highlighted: Option<usize>,
     ) {
@@ -143,7 +146,8 @@ impl Drawing<'_> {
         let is_wide = |text: &Text| pen.measure(text, &text.full).width > COLUMNS[0].1 * frame.w;
         let shortens = rows.iter().any(|row| is_wide(&row[0]));
         for (index, row) in rows[first..first + count].iter().enumerate() {
-            let (centre, is_lit) = (line(index + 2), highlighted == Some(first + index));
+            let centre = line(index + 2);
+            let is_lit = highlighted == Some(first + index);
             if is_lit {
                 let band = Rect::from_center(centre, (frame.w - 4.0, ROW_HEIGHT));
                 self.above

@@ -28,7 +28,8 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
     let may_have_cards = suits_cards(&board.staging, layout);
     let card_sizes = |board| card_sizes(board).take_while(|_| may_have_cards);
     let top = f32::from(u8::from(layout.has_headline)) * headline::HEIGHT;
-    let (w, h) = (layout.size.0.max(200.0), layout.size.1.max(140.0));
+    let w = layout.size.0.max(200.0);
+    let h = layout.size.1.max(140.0);
     let key = if board.is_field() {
         field::KEY_HEIGHT
     } else {
@@ -49,7 +50,7 @@ pub(super) fn place(picture: &Illustration, board: &Board, layout: &mut Layout) 
     let has_resource = matches!(picture.panel, Some(Panel::Resource { .. }));
     if is_ring || matches!(placement, Placement::CardGrid(..)) {
         for sizes in card_sizes(board) {
-            let mut fits = |area, panel| cards(placement, (board, &sizes), area, panel, layout);
+            let mut fits = |area, panel| cards(placement, board, &sizes, area, panel, layout);
             if is_ring && has_resource && fits(area, None) || fits(rest, Some(aside)) {
                 return;
             }
@@ -129,14 +130,15 @@ fn card_sizes(board: &Board) -> impl Iterator<Item = Vec<(f32, f32)>> {
 /// Places cards of these sizes, around the panel if it has no area yet. Returns whether they fit.
 fn cards(
     placement: &Placement,
-    (board, sizes): (&Board, &[(f32, f32)]),
+    board: &Board,
+    sizes: &[(f32, f32)],
     area: Rect,
     panel: Option<Rect>,
     layout: &mut Layout,
 ) -> bool {
     let larger = |a: (f32, f32), b: &(f32, f32)| (a.0.max(b.0), a.1.max(b.1));
     let (w, h) = sizes.iter().fold((0.0, 0.0), larger);
-    let inner = side_column(placement, area, (w, 0.0), layout);
+    let inner = side_column(placement, area, w, 0.0, layout);
     layout.middle = inner.center();
     layout.radii = (
         ((inner.w - w) / 2.0).min(280.0),
@@ -224,8 +226,9 @@ fn card_row(board: &Board, sizes: &[(f32, f32)], area: Rect, layout: &mut Layout
 }
 
 fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {
-    let area = side_column(placement, area, (2.0 * MAX_RADIUS, MAX_RADIUS), layout);
-    let (half_w, half_h) = (area.w / 2.0, area.h / 2.0);
+    let area = side_column(placement, area, 2.0 * MAX_RADIUS, MAX_RADIUS, layout);
+    let half_w = area.w / 2.0;
+    let half_h = area.h / 2.0;
     let largest = (half_h * 0.17).clamp(13.0, MAX_RADIUS);
     // The margins hold crowns, captions and tags.
     let ry = (half_h - largest - 12.0).max(20.0);
@@ -260,7 +263,8 @@ fn discs(placement: &Placement, area: Rect, layout: &mut Layout) {
 fn side_column(
     placement: &Placement,
     area: Rect,
-    (width, radius): (f32, f32),
+    width: f32,
+    radius: f32,
     layout: &mut Layout,
 ) -> Rect {
     let is_omitted = |node: &NodeId| match placement {

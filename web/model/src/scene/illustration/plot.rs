@@ -115,10 +115,7 @@ impl Drawing<'_> {
     /// Writes a small label if its place is free.
     pub(super) fn axis_label(&mut self, anchor: Point, label: &str, align: Align) {
         if self.reserve(crate::scene::measure::bounds(
-            anchor,
-            label,
-            (SMALL, false),
-            align,
+            anchor, label, SMALL, false, align,
         )) {
             Pen::NOTE
                 .measure(&Text::default(), label)

@@ -100,7 +100,8 @@ impl Drawing<'_> {
     }
 
     fn scale(&mut self, ticks: u32) {
-        let (layout, orbit) = (self.layout, &self.orbit);
+        let layout = self.layout;
+        let orbit = &self.orbit;
         let mut segs = vec![Seg::Arc(layout.middle, layout.radii.0, 0.0, TAU)];
         for tick in 0..ticks {
             let angle = orbit.shown(tick as f32 / ticks as f32);
@@ -120,7 +121,8 @@ impl Drawing<'_> {
     }
 
     fn sector(&mut self, from: f32, to: f32) {
-        let (from, to) = (self.orbit.shown(from), self.orbit.shown(to));
+        let from = self.orbit.shown(from);
+        let to = self.orbit.shown(to);
         let start = (from - 0.25) * TAU;
         let end = start + clockwise(from, to) * TAU;
         let arc = Seg::Arc(self.layout.middle, self.layout.radii.0, start, end);
@@ -132,7 +134,8 @@ impl Drawing<'_> {
     /// A wedge that points at the rim from outside, clear of any node there.
     fn point(&mut self, angle: f32, text: &Text) {
         let angle = self.orbit.shown(angle);
-        let (rim, (x, y)) = (self.orbit.point(angle, 0.0), on_circle(angle, 1.0));
+        let rim = self.orbit.point(angle, 0.0);
+        let (x, y) = on_circle(angle, 1.0);
         let covering = self
             .layout
             .nodes
@@ -190,14 +193,16 @@ impl Drawing<'_> {
         let place = self
             .node(node)
             .filter(|_| age < 1.0 && self.is_annotated(node))?;
-        let (half, (x, y)) = (width(text, 12.0, false) / 2.0 + 2.0, place.outward);
+        let half = width(text, 12.0, false) / 2.0 + 2.0;
+        let (x, y) = place.outward;
         let area = self.beside(place.bounds(), (-x, -y), (2.0 * half + 6.0, 18.0))?;
-        let (centre, scene) = (area.center(), &mut *self.above);
+        let centre = area.center();
+        let scene = &mut *self.above;
         scene
             .rounded_rect(area, 9.0, Some(Ink::BadWash), Some((Ink::Bad, 1.0)))
             .faded(1.0 - age);
         let ink = if age < 0.5 { Ink::Ink } else { Ink::Muted };
-        scene.plain_text(centre, text, (12.0, false), ink);
+        scene.plain_text(centre, text, 12.0, false, ink);
         scene.line(
             centre.offset(-half, 0.0),
             centre.offset(half, 0.0),

@@ -82,7 +82,8 @@ fn close_nodes_move_apart_and_keep_their_keys_between_them() {
 
 #[test]
 fn exercises_and_local_views_hide_what_no_node_knows() {
-    let (mut picture, mut disc) = (ring(), Disc::new(NodeId(0)));
+    let mut picture = ring();
+    let mut disc = Disc::new(NodeId(0));
     (disc.crown, disc.caption) = (Some(Tone::Bad), Text::from("stale").observed());
     picture.discs.push(disc);
     picture.arrow(Arrow::new(NodeId(0), NodeId(2), Route::Rim).wrong(true));

@@ -31,7 +31,8 @@ const BELOW: (f32, f32) = (0.0, 1.0);
 /// Draws a block's box.
 pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let hue = colour(block.hue.0);
-    let (fill, centre) = (Ink::Kind(hue), area.center());
+    let fill = Ink::Kind(hue);
+    let centre = area.center();
     let is_faded = matches!(block.branch, Branch::Stale | Branch::Dropped);
     let is_solid = block.solid && !is_faded && block.branch != Branch::Hidden;
     let (inside, ink) = match () {
@@ -64,9 +65,9 @@ pub(super) fn block(scene: &mut Scene, area: Rect, block: &TreeBlock) {
     let zoom = (area.h / BLOCK_HEIGHT).max(1.0);
     let up = if block.count.is_empty() { 0.5 } else { -6.0 };
     let [name, count] = [up, 7.0].map(|y| centre.offset(0.0, y * zoom));
-    scene.plain_text(name, &block.name, ((12.0 * zoom).floor(), !is_faded), ink);
+    scene.plain_text(name, &block.name, (12.0 * zoom).floor(), !is_faded, ink);
     if !block.count.is_empty() {
-        scene.plain_text(count, &block.count, ((SMALL * zoom).floor(), false), ink);
+        scene.plain_text(count, &block.count, (SMALL * zoom).floor(), false, ink);
     }
 }
 
@@ -83,14 +84,15 @@ pub(super) fn marker(scene: &mut Scene, area: Rect, name: &str, hue: Option<Hue>
 }
 
 /// Draws the arrow from a block to its parent. It changes rows in the gap next to the parent.
-fn parent_arrow(scene: &mut Scene, (tail, tip): (Point, Point), gap: f32, branch: Branch) {
+fn parent_arrow(scene: &mut Scene, tail: Point, tip: Point, gap: f32, branch: Branch) {
     let (ink, line) = match branch {
         Branch::Main => (Ink::Ink, 2.5),
         Branch::Fork => (Ink::Muted, 1.5),
         Branch::Hidden => (Ink::Observer, 1.5),
         _ => (Ink::Faint, 1.0),
     };
-    let (base, turn) = (tip.offset(7.0, 0.0), tip.x + gap / 2.0 + 3.0);
+    let base = tip.offset(7.0, 0.0);
+    let turn = tip.x + gap / 2.0 + 3.0;
     let mut segs = vec![Seg::Move(tail)];
     segs.extend([at(turn, tail.y), at(turn, tip.y), base].map(Seg::Line));
     let shaft = scene.path(segs, None, Some((ink, line)));
@@ -108,7 +110,8 @@ fn parent_arrow(scene: &mut Scene, (tail, tip): (Point, Point), gap: f32, branch
 
 impl Drawing<'_> {
     pub(super) fn tree(&mut self, area: Rect, tree: &Tree) {
-        let (blocks, below_key) = (self.known_blocks(tree), self.tree_key(area, tree));
+        let blocks = self.known_blocks(tree);
+        let below_key = self.tree_key(area, tree);
         let area = below_key.unwrap_or(area);
         let text_width = |block: &TreeBlock| {
             width(&block.name, 12.0, true).max(width(&block.count, SMALL, false))
@@ -135,10 +138,12 @@ impl Drawing<'_> {
         let zoom = across
             .min((pitch - LINE) / BLOCK_HEIGHT)
             .clamp(1.0, MAX_ZOOM);
-        let (size, gap) = ((box_width * zoom, BLOCK_HEIGHT * zoom), gap * zoom);
+        let size = (box_width * zoom, BLOCK_HEIGHT * zoom);
+        let gap = gap * zoom;
         let x = |column: usize| area.x + gap + size.0 / 2.0 + column as f32 * (size.0 + gap);
         self.height_axis(&heights, &|column| at(x(column), area.y + 4.0));
-        let (mut boxes, mut omitted) = (Vec::new(), 0);
+        let mut boxes = Vec::new();
+        let mut omitted = 0;
         for (block, row) in blocks.iter().zip(rows) {
             let column = heights.binary_search(&block.height).ok();
             omitted += usize::from(column.is_some() && row.is_none());
@@ -163,7 +168,8 @@ impl Drawing<'_> {
         if tree.key.is_empty() || area.h < MIN_HEIGHT {
             return None;
         }
-        let (y, mut room) = (area.y + 2.0, area.w - 2.0);
+        let y = area.y + 2.0;
+        let mut room = area.w - 2.0;
         if let Some(note) = Pen::LINE
             .fit(&tree.note, room)
             .filter(|_| self.shows(&tree.note))
@@ -195,7 +201,8 @@ impl Drawing<'_> {
 
     /// The blocks that may be shown. The markers of a hidden block move to its public ancestor.
     fn known_blocks(&self, tree: &Tree) -> Vec<TreeBlock> {
-        let (mut known, mut indices) = (Vec::<TreeBlock>::new(), Vec::<Option<usize>>::new());
+        let mut known = Vec::<TreeBlock>::new();
+        let mut indices = Vec::<Option<usize>>::new();
         for block in &tree.blocks {
             let parent = block.parent.and_then(|parent| *indices.get(parent)?);
             if block.branch == Branch::Hidden && !self.observes() {
@@ -242,7 +249,7 @@ impl Drawing<'_> {
                 Some(parent) => {
                     let y = parent.center().y;
                     let tip = at(parent.right(), y + (tail.y - y).clamp(-9.0, 9.0));
-                    parent_arrow(self.below, (tail, tip), gap, it.branch);
+                    parent_arrow(self.below, tail, tip, gap, it.branch);
                 }
                 None if it.height == 0 => {}
                 None => {
@@ -315,7 +322,8 @@ impl Drawing<'_> {
             ))
         })?;
         for (index, ((node, hue), name)) in markers.iter().zip(&names).take(count).enumerate() {
-            let (column, line) = ((index % columns) as f32, (index / columns) as f32);
+            let column = (index % columns) as f32;
+            let line = (index / columns) as f32;
             let place =
                 rect(area.x + column * pitch, area.y + line * LINE, pitch, LINE).inflate(-0.5);
             if index + 1 == count && count < markers.len() {
@@ -336,7 +344,8 @@ impl Drawing<'_> {
     /// Writes a note in a free corner of the tree.
     fn corner_note(&mut self, area: Rect, note: &Text) -> Option<()> {
         let note = Pen::LINE.fit(note, area.w).filter(|_| self.shows(note))?;
-        let (right, bottom) = (area.right() - note.width, area.bottom());
+        let right = area.right() - note.width;
+        let bottom = area.bottom();
         let corners = [
             (right, area.y),
             (area.x, area.y),

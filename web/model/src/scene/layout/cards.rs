@@ -94,7 +94,8 @@ impl Candidate {
 
     /// Whether the cards of a single tier stand in several lines.
     fn is_wrapped(&self) -> bool {
-        let (first, last) = (self.cards[0], self.cards[self.cards.len() - 1]);
+        let first = self.cards[0];
+        let last = self.cards[self.cards.len() - 1];
         match self.flow {
             Flow::Across => first.right() < last.x,
             _ => first.bottom() < last.y,
@@ -126,7 +127,8 @@ fn best(
     (area, layout): (Rect, &Layout),
     only: Option<Flow>,
 ) -> Option<(f32, Candidate)> {
-    let (mut all, mut rest) = (Vec::new(), requests);
+    let mut all = Vec::new();
+    let mut rest = requests;
     for groups in &arrangement.tiers {
         let count = groups.iter().map(|group| group.slots.len()).sum();
         let (requests, later) = rest.split_at_checked(count)?;
@@ -149,7 +151,8 @@ fn best(
             *best = Some((score, candidate));
         }
     };
-    let (mut in_tiers, mut on_ring) = (None, None);
+    let mut in_tiers = None;
+    let mut on_ring = None;
     if arrangement.flow != Flow::Ring {
         tiers::candidates(&all, arrangement.flow, area, &mut |it| {
             consider(&mut in_tiers, it);
@@ -175,7 +178,8 @@ fn best(
 
 /// The layout of a board's cards in an area; `None` if there are none, or no room for them.
 pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<Layout> {
-    let (requests, room) = (SizeRequest::of(board), (area, &layout));
+    let requests = SizeRequest::of(board);
+    let room = (area, &layout);
     let own = |only| best((&board.arrangement, &requests), room, only);
     let (_, Candidate { flow, cards, .. }) = match board.layout_partner() {
         _ if matches!(board.staging, Staging::Small) => None,
@@ -225,7 +229,9 @@ pub(super) fn layout(board: &Board, area: Rect, mut layout: Layout) -> Option<La
 
 /// The weighted mean visibility of the cards. Those in small tiers weigh more.
 fn visibility(tiers: &[Tier<'_>], cards: &[Rect]) -> f32 {
-    let (mut places, mut sum, mut weights) = (cards.iter(), 0.0, 0.0);
+    let mut places = cards.iter();
+    let mut sum = 0.0;
+    let mut weights = 0.0;
     for tier in tiers {
         let weight = 1.0 / (tier.requests.len() as f32).sqrt();
         for (request, bounds) in tier.requests.iter().zip(&mut places) {

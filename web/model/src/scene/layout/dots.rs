@@ -47,7 +47,8 @@ pub fn zoom(size: (f32, f32), membership: &Membership) -> f32 {
 /// Lays out the nodes as dots.
 #[must_use]
 pub(in crate::scene) fn layout(size: (f32, f32), membership: &Membership) -> Layout {
-    let (w, h) = (size.0.max(160.0), size.1.max(120.0));
+    let w = size.0.max(160.0);
+    let h = size.1.max(120.0);
     let side_nodes = at_place(membership, Place::Beside)
         .map(|nodes| nodes.len())
         .sum();
@@ -124,7 +125,8 @@ impl Layout {
 
     /// Places the ring and its centre nodes.
     fn ring(&mut self, membership: &Membership) {
-        let ((rx, ry), middle) = (self.radii, self.middle);
+        let (rx, ry) = self.radii;
+        let middle = self.middle;
         let (turns, length) = even_turns(rx, ry, longest_line(membership));
         let radius = radius(length, longest_line(membership))
             .clamp(1.5, MAX_RADIUS)
@@ -136,8 +138,10 @@ impl Layout {
         self.row(
             membership,
             Place::Centre,
-            (middle.x - rx * 0.6, middle.x + rx * 0.6),
-            (middle.y, ry),
+            middle.x - rx * 0.6,
+            middle.x + rx * 0.6,
+            middle.y,
+            ry,
         );
     }
 
@@ -145,7 +149,8 @@ impl Layout {
     fn rows(&mut self, membership: &Membership, strip: f32) {
         let rows = rows(membership);
         let (top, bottom) = MARGINS;
-        let (all, count) = (self.size.1 - top - bottom, rows.len() as f32);
+        let all = self.size.1 - top - bottom;
+        let count = rows.len() as f32;
         // The outer rows are as close to the edges as the node radius allows.
         let edge = (all / count / 2.0).min(MAX_RADIUS + 4.0);
         let pitch = match rows.len() {
@@ -158,8 +163,10 @@ impl Layout {
             self.row(
                 membership,
                 place,
-                (strip + 12.0, self.size.0 - 12.0),
-                (y, pitch),
+                strip + 12.0,
+                self.size.0 - 12.0,
+                y,
+                pitch,
             );
         }
     }
@@ -169,16 +176,20 @@ impl Layout {
         &mut self,
         membership: &Membership,
         place: Place,
-        (left, right): (f32, f32),
-        (y, pitch): (f32, f32),
+        left: f32,
+        right: f32,
+        y: f32,
+        pitch: f32,
     ) {
         let count: usize = at_place(membership, place).map(|nodes| nodes.len()).sum();
-        let lines = match count == self.nodes.len() && count > MAX_UNWRAPPED {
-            true => ((count as f32 * pitch / (right - left)).sqrt() as usize).max(1),
-            false => 1,
+        let lines = if count == self.nodes.len() && count > MAX_UNWRAPPED {
+            ((count as f32 * pitch / (right - left)).sqrt() as usize).max(1)
+        } else {
+            1
         };
         let columns = count.div_ceil(lines).max(1);
-        let (room, pitch) = ((right - left) / columns as f32, pitch / lines as f32);
+        let room = (right - left) / columns as f32;
+        let pitch = pitch / lines as f32;
         let top = y - pitch * (lines - 1) as f32 / 2.0;
         // Leave room for a crown between rows, unless names would no longer fit.
         let crowned = ((pitch - CROWN_HEIGHT) / 2.0).max(MIN_NAMED_RADIUS);
@@ -255,7 +266,8 @@ pub(super) fn even_turns(rx: f32, ry: f32, count: usize) -> (Vec<f32>, f32) {
         let (x, y) = on_circle(segment as f32 / SEGMENTS as f32, 1.0);
         at(x * rx, y * ry)
     };
-    let (mut lengths, mut last) = (vec![0.0; SEGMENTS + 1], point(0));
+    let mut lengths = vec![0.0; SEGMENTS + 1];
+    let mut last = point(0);
     for segment in 1..=SEGMENTS {
         let next = point(segment);
         lengths[segment] = lengths[segment - 1] + last.distance(next);
@@ -307,7 +319,9 @@ pub(in crate::scene) mod tests {
     fn assert_no_overlap(layout: &Layout) {
         let (w, h) = layout.size;
         for (i, a) in layout.nodes.iter().enumerate() {
-            let (x, y, r) = (a.at.x, a.at.y, a.radius);
+            let x = a.at.x;
+            let y = a.at.y;
+            let r = a.radius;
             assert!(
                 r > 0.0 && x >= r && y >= r && x + r <= w && y + r <= h,
                 "{a:?}"
@@ -351,7 +365,8 @@ pub(in crate::scene) mod tests {
         let wall = zoom((2192.0, 1150.0), &membership(4, 1));
         assert!(wall > 2.0, "{wall}");
         for n in [4, 31, 100, 1000] {
-            let (w, h) = (2192.0, 1150.0);
+            let w = 2192.0;
+            let h = 1150.0;
             let grown = zoom((w, h), &membership(n, 1));
             let plain = layout((w, h), &membership(n, 1)).nodes[0].radius;
             let place = layout((w / grown, h / grown), &membership(n, 1)).nodes[0];

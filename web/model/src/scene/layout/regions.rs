@@ -29,7 +29,8 @@ struct Grid {
 /// has a name. Only a map does without that; otherwise the layout stays, and the result is `None`.
 pub(in crate::scene) fn gather(
     sites: &mut [Site],
-    (area, has_map): (Rect, bool),
+    area: Rect,
+    has_map: bool,
     has_crowns: bool,
     layout: &mut Layout,
 ) -> Option<()> {
@@ -68,12 +69,14 @@ impl Grid {
         if count == 0 {
             return (PIN, PIN);
         }
-        let ((columns, rows), (across, down)) = (shape(count), self.pitch());
+        let (columns, rows) = shape(count);
+        let (across, down) = self.pitch();
         (columns as f32 * across, (rows - 1) as f32 * down + across)
     }
 
     fn place(self, site: &Site, index: usize) -> NodePlace {
-        let ((columns, rows), (across, down)) = (shape(site.nodes.len()), self.pitch());
+        let (columns, rows) = shape(site.nodes.len());
+        let (across, down) = self.pitch();
         let row = index / columns;
         let in_row = columns.min(site.nodes.len() - row * columns);
         let centred = |index: usize, count: usize| index as f32 - (count - 1) as f32 / 2.0;
@@ -163,9 +166,12 @@ impl Grid {
 
 /// A free place for a site's name next to its room, if possible one that is far from all others.
 fn beside(room: Rect, site: &Site, area: Rect, taken: &[Rect]) -> Option<Rect> {
-    let ((w, h), middle) = (site.name_size(), site.bounds.center());
-    let (below, above) = (room.bottom() + h / 2.0 + 0.5, room.y - h / 2.0 - 0.5);
-    let (flush, aside) = ((w - room.w) / 2.0, w.midpoint(room.w) + 0.5);
+    let (w, h) = site.name_size();
+    let middle = site.bounds.center();
+    let below = room.bottom() + h / 2.0 + 0.5;
+    let above = room.y - h / 2.0 - 0.5;
+    let flush = (w - room.w) / 2.0;
+    let aside = w.midpoint(room.w) + 0.5;
     let places = [
         (0.0, below),
         (-flush, below),

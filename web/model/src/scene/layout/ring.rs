@@ -43,7 +43,8 @@ pub(super) fn candidates(
     let (others, ring) = requests.split_at(requests.len() - count);
     for side in 0..=count / 2 {
         let rest = count - 2 * side;
-        let (top, bottom) = (rest / 2, rest - rest / 2);
+        let top = rest / 2;
+        let bottom = rest - rest / 2;
         // A ring needs a top row, except that two nodes go side by side.
         if top == 0 && count > 2 || top == 1 && count == 2 {
             continue;
@@ -90,7 +91,8 @@ fn place_others(
     let max_of = |of: &dyn Fn(&SizeRequest) -> f32| requests.iter().map(of).fold(0.0, f32::max);
     let width = max_of(&|request| request.width * x_scale.min(1.0)).max(MIN_CARD_WIDTH);
     let height = max_of(&|request| request.height_within(request.full_height() * y_scale));
-    let (across, down) = ((area.w + GAP) / count, (area.h + GAP) / count);
+    let across = (area.w + GAP) / count;
+    let down = (area.h + GAP) / count;
     for (index, request) in requests.iter().enumerate() {
         let index = index as f32;
         let (middle, room) = if aside == Aside::Above {
@@ -148,11 +150,12 @@ fn place_ring(
     // Rows are inset from the sides, so that the ring looks round.
     let row = |index: usize, of: usize| {
         let steps = of as f32 - 1.0;
-        let span = match side == 0 && of == bottom {
-            true => across,
-            false => (across * steps / (steps + 0.8))
+        let span = if side == 0 && of == bottom {
+            across
+        } else {
+            (across * steps / (steps + 0.8))
                 .max(steps * (w + MIN_ROW_GAP))
-                .min(across),
+                .min(across)
         };
         (index as f32 - steps / 2.0) * span / steps.max(1.0)
     };

@@ -44,7 +44,8 @@ struct Band {
 pub(super) fn frame(cards: &[Rect]) -> Rect {
     let min = |of: &dyn Fn(&Rect) -> f32| cards.iter().map(of).fold(f32::MAX, f32::min);
     let (x, y) = (min(&|card| card.x), min(&|card| card.y) - TITLE);
-    let (right, bottom) = (-min(&|card| -card.right()), -min(&|card| -card.bottom()));
+    let right = -min(&|card| -card.right());
+    let bottom = -min(&|card| -card.bottom());
     rect(x, y, right - x, bottom - y).inflate(FRAME)
 }
 
@@ -73,7 +74,7 @@ pub(super) fn candidates(
                     bonus: if flow == preferred { 0.12 } else { 0.0 },
                     cards: Vec::new(),
                 };
-                if place(&mut candidate, tiers, (&axes, area), (per_line, scale)).is_some() {
+                if place(&mut candidate, tiers, &axes, area, (per_line, scale)).is_some() {
                     consider(candidate);
                 }
             }
@@ -91,12 +92,16 @@ fn band(tier: &Tier<'_>, axes: &Axes, (per_line, scale): (usize, f32), tallest: 
     let deepest = tier.groups.iter().map(|group| group.slots.len()).max();
     let deepest = deepest.unwrap_or(1);
     let lines = (1..deepest).find(|lines| columns(tier, *lines) <= per_line);
-    let depths = tier.requests.iter().map(|request| match axes.vertical {
-        true => request.height_within(tallest * scale),
-        false => (request.width * scale).max(MIN_WIDTH),
+    let depths = tier.requests.iter().map(|request| {
+        if axes.vertical {
+            request.height_within(tallest * scale)
+        } else {
+            (request.width * scale).max(MIN_WIDTH)
+        }
     });
     let framed = tier.groups.iter().any(|group| !group.title.is_empty());
-    let (pad_x, pad_y) = (2.0 * FRAME, 2.0 * FRAME + TITLE);
+    let pad_x = 2.0 * FRAME;
+    let pad_y = 2.0 * FRAME + TITLE;
     Band {
         lines: lines.unwrap_or(deepest),
         depth: depths.fold(0.0, f32::max),
@@ -111,7 +116,8 @@ fn band(tier: &Tier<'_>, axes: &Axes, (per_line, scale): (usize, f32), tallest: 
 fn place(
     candidate: &mut Candidate,
     tiers: &[Tier<'_>],
-    (axes, area): (&Axes, Rect),
+    axes: &Axes,
+    area: Rect,
     variant: (usize, f32),
 ) -> Option<()> {
     let requests = tiers.iter().flat_map(|tier| tier.requests);
@@ -130,7 +136,7 @@ fn place(
     }
     let mut start = (main - taken - gap * gaps) / 2.0 + if tiers.len() == 1 { gap } else { 0.0 };
     for (tier, band) in tiers.iter().zip(&bands) {
-        place_tier(candidate, (tier, band), (axes, area), start)?;
+        place_tier(candidate, tier, band, axes, area, start)?;
         start += length(band) + gap;
         candidate.bonus -= 0.42 * ((band.lines - 1) as f32).sqrt();
     }
@@ -141,12 +147,15 @@ fn place(
 /// Places the cards of a tier that begins at `start` on the main axis.
 fn place_tier(
     candidate: &mut Candidate,
-    (tier, band): (&Tier<'_>, &Band),
-    (axes, area): (&Axes, Rect),
+    tier: &Tier<'_>,
+    band: &Band,
+    axes: &Axes,
+    area: Rect,
     start: f32,
 ) -> Option<()> {
     let cross = if axes.vertical { area.w } else { area.h };
-    let (count, frames) = (columns(tier, band.lines) as f32, tier.groups.len() as f32);
+    let count = columns(tier, band.lines) as f32;
+    let frames = tier.groups.len() as f32;
     let pitch = ((cross + GAP - frames * band.padding.1) / count).min(axes.pitch);
     let mut edge = (cross - count * pitch - frames * band.padding.1) / 2.0;
     // Leave room for group titles above the cards.
@@ -157,16 +166,19 @@ fn place_tier(
     };
     let mut requests = tier.requests.iter();
     for group in tier.groups {
-        let (cards, per_line) = (group.slots.len(), group.slots.len().div_ceil(band.lines));
+        let cards = group.slots.len();
+        let per_line = group.slots.len().div_ceil(band.lines);
         for index in 0..cards {
-            let (line, column) = (index / per_line, index % per_line);
+            let line = index / per_line;
+            let column = index % per_line;
             let missing = per_line.saturating_sub(cards - line * per_line) as f32;
             let along = edge + band.padding.1 / 2.0 + (column as f32 + 0.5 + missing / 2.0) * pitch;
             let main = start + band.padding.0 / 2.0 + line as f32 * (band.depth + GAP);
             let main = main + band.depth / 2.0;
-            let (middle, room) = match axes.vertical {
-                true => (at(along, main), (pitch - GAP, band.depth)),
-                false => (at(main, along), (band.depth, pitch - GAP)),
+            let (middle, room) = if axes.vertical {
+                (at(along, main), (pitch - GAP, band.depth))
+            } else {
+                (at(main, along), (band.depth, pitch - GAP))
             };
             candidate.push(
                 requests.next()?,

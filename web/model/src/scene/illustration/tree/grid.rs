@@ -88,7 +88,9 @@ pub(super) fn rows(blocks: &[TreeBlock], heights: &[u32], max_rows: i16) -> Vec<
 
 /// Gives each chain the free row nearest to the main chain, trying the upper side first.
 fn pack(chains: &[Chain], max_rows: i16) -> Vec<Option<i16>> {
-    let (mut rows, mut top, mut bottom) = (Vec::new(), 0, 0);
+    let mut rows = Vec::new();
+    let mut top = 0;
+    let mut bottom = 0;
     for chain in chains {
         // A free column keeps two chains in one row from looking like one.
         let is_near = |it: &Chain| it.span.0 <= chain.span.1 + 1 && chain.span.0 <= it.span.1 + 1;
