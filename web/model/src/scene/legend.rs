@@ -150,7 +150,8 @@ type NodeSetup = fn(&mut SmallNode<'_>);
 /// How a small node looks in each of its states.
 #[must_use]
 pub fn nodes(present: &Present) -> Vec<Entry> {
-    let (spec, one) = (present.spec, present.membership.serving().0);
+    let spec = present.spec;
+    let one = present.membership.serving().0;
     let has_rings = present.board.has_rings();
     let values = VALUE_STATES.iter().filter(|_| !has_rings);
     let states = values.chain(&COMMON_STATES);
@@ -179,7 +180,8 @@ pub fn nodes(present: &Present) -> Vec<Entry> {
         ..SmallNode::default()
     };
     let draw = |(description, setup): (String, NodeSetup)| {
-        let (mut scene, mut node) = (Scene::default(), sample.clone());
+        let mut scene = Scene::default();
+        let mut node = sample.clone();
         setup(&mut node);
         node.draw(&mut scene);
         entry(scene, description)
@@ -384,7 +386,7 @@ fn message_sample(present: &Present, setup: MessageSetup) -> Scene {
     // The sample is of no particular type, so it has no name.
     messages.marks.retain(|mark| mark.text_bounds().is_none());
     scene.append(&mut messages);
-    traffic::flashes(&mut scene, &present, (&layout, &view), &mut Vec::new());
+    traffic::flashes(&mut scene, &present, &layout, &view, &mut Vec::new());
     scene
 }
 
@@ -411,7 +413,8 @@ pub fn markers(spec: &Spec) -> Vec<Entry> {
     let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
     let draw = |(kind, description): (Kind, String)| {
         let mut scene = Scene::default();
-        let (left, right) = (at(8.0, middle.y), at(SIZE.0 - 8.0, middle.y));
+        let left = at(8.0, middle.y);
+        let right = at(SIZE.0 - 8.0, middle.y);
         scene.line(left, right, Ink::Edge, 1.0);
         let (corners, radius, ink) = marker_style(kind);
         scene.polygon(middle, radius, &corners, Some(ink), Some((Ink::Paper, 1.0)));

@@ -99,7 +99,8 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
         (None, Flow::Ring) => tiers.last().map(firsts).unwrap_or_default(),
         (None, _) => {
             for neighbours in tiers.windows(2) {
-                let (earlier, later) = (firsts(&neighbours[0]), firsts(&neighbours[1]));
+                let earlier = firsts(&neighbours[0]);
+                let later = firsts(&neighbours[1]);
                 if earlier.len() * later.len() <= MAX_BETWEEN_TIERS {
                     for from in earlier {
                         pairs.extend(later.iter().map(|to| (from, *to)));
@@ -121,10 +122,8 @@ fn pairs(present: &Present, layout: &Layout) -> Vec<(NodeId, NodeId)> {
 
 /// The undirected line between two nodes.
 pub(super) fn line(layout: &Layout, (from, to): (NodeId, NodeId)) -> Option<Lane> {
-    let (a, b) = (
-        layout.nodes.get(from.index())?,
-        layout.nodes.get(to.index())?,
-    );
+    let a = layout.nodes.get(from.index())?;
+    let b = layout.nodes.get(to.index())?;
     Some(match a.card.zip(b.card) {
         Some((a, b)) if a.slot == b.slot => return None,
         Some((a, b)) => Lane::between_cards(layout, a, b, 0.0),
@@ -181,7 +180,7 @@ fn draw_lines(scene: &mut Scene, present: &Present, layout: &Layout, view: &Stag
 /// Draws link labels, such as latencies, where they overlap nothing.
 pub(super) fn labels(scene: &mut Scene, present: &Present, layout: &Layout, taken: &mut Vec<Rect>) {
     for (anchor, label) in declared_labels(present, layout) {
-        let place = bounds(anchor, label, (SMALL, false), Align::Middle);
+        let place = bounds(anchor, label, SMALL, false, Align::Middle);
         if is_free(place.inflate(1.0), layout, taken) {
             taken.push(place);
             scene.text(anchor, label, SMALL, Ink::Muted, Align::Middle);
@@ -207,7 +206,7 @@ pub(super) fn label_areas(present: &Present, layout: &Layout) -> Vec<Rect> {
             labels.extend(FAULT_LABEL_AT.map(|along| (lane.at(along), fault_look(fault).1)));
         }
     }
-    let area = |(anchor, label)| bounds(anchor, label, (SMALL, false), Align::Middle);
+    let area = |(anchor, label)| bounds(anchor, label, SMALL, false, Align::Middle);
     labels.into_iter().map(area).collect()
 }
 
@@ -331,7 +330,7 @@ pub(super) fn draw_fault(
         path.dashed().faded(0.75);
         scene.path(lane.head(), None, Some((ink, 1.5))).faded(0.75);
     }
-    let place = |anchor| bounds(anchor, label, (SMALL, false), Align::Middle).inflate(3.0);
+    let place = |anchor| bounds(anchor, label, SMALL, false, Align::Middle).inflate(3.0);
     let anchors = FAULT_LABEL_AT.map(|fraction| lane.at(fraction));
     let free = (anchors.into_iter()).find(|anchor| is_free(place(*anchor), layout, taken));
     let anchor = free.unwrap_or(anchors[0]);
@@ -426,7 +425,8 @@ mod tests {
 
     #[test]
     fn a_link_is_down_only_if_no_kind_of_message_crosses_it() {
-        let (from, to) = (NodeId(0), NodeId(1));
+        let from = NodeId(0);
+        let to = NodeId(1);
         let mut checked = 0;
         for spec in systems::known() {
             let [kind, _, ..] = spec.kinds else { continue };

@@ -131,7 +131,7 @@ pub fn short_name(name: &str) -> String {
 
 /// The bounding box of a text anchored at a point.
 #[must_use]
-pub fn bounds(at: Point, text: &str, (size, bold): (f32, bool), align: Align) -> Rect {
+pub fn bounds(at: Point, text: &str, size: f32, bold: bool, align: Align) -> Rect {
     let width = width(text, size, bold);
     let shift = match align {
         Align::Start => width / 2.0,
@@ -153,7 +153,7 @@ impl Mark {
                 bold,
                 align,
                 ..
-            } => Some(bounds(*at, text, (*size, *bold), *align)),
+            } => Some(bounds(*at, text, *size, *bold, *align)),
             _ => None,
         }
     }

@@ -114,7 +114,8 @@ pub(super) fn draw_all(
 
 impl<'a> SmallNode<'a> {
     fn of(present: &'a Present, actor: &Actor, place: NodePlace, view: &StageView<'_>) -> Self {
-        let (board, node) = (&present.board, actor.id);
+        let board = &present.board;
+        let node = actor.id;
         let mut status = Status::of(present, &[node], view);
         // Rivals for leadership, such as Paxos proposers, have no crown.
         status.leads &=
@@ -228,7 +229,7 @@ impl<'a> SmallNode<'a> {
             // The number stands opposite the hand.
             if let Some((name, _)) = fit_name(&self.name, radius * 0.6) {
                 let anchor = middle.offset(0.0, -y.signum() * radius * 0.45);
-                scene.plain_text(anchor, name, (SMALL, false), Ink::Muted);
+                scene.plain_text(anchor, name, SMALL, false, Ink::Muted);
             }
         } else {
             // The note beside the node has the whole of a long name.
@@ -240,7 +241,7 @@ impl<'a> SmallNode<'a> {
                 &initial
             };
             if let Some((name, size)) = fit_name(name, radius) {
-                scene.plain_text(middle, name, (size, !self.status.down), ink);
+                scene.plain_text(middle, name, size, !self.status.down, ink);
             }
         }
     }
@@ -366,7 +367,8 @@ impl<'a> SmallNode<'a> {
 
 /// The outline of a rounded box up to a fraction of its height.
 fn lower_part(bounds: Rect, corner: f32, level: f32) -> Vec<Seg> {
-    let (inner, height) = (bounds.inflate(-corner), bounds.h * level);
+    let inner = bounds.inflate(-corner);
+    let height = bounds.h * level;
     let mut side = Vec::new();
     for step in 0..=12_u8 {
         let (x, y) = on_circle(0.5 - f32::from(step.min(6)) / 24.0, corner);

@@ -26,19 +26,20 @@ pub fn open_card(node: NodeId, present: &Present, layout: &Layout) -> Option<Rec
 /// Where a button of this size touches a node's card or dot, and covers the least of other nodes.
 #[must_use]
 pub fn place(node: NodeId, (w, h): (f32, f32), present: &Present, layout: &Layout) -> Option<Rect> {
-    let (own, open) = (
-        layout.nodes.get(node.index())?,
-        open_card(node, present, layout),
-    );
+    let own = layout.nodes.get(node.index())?;
+    let open = open_card(node, present, layout);
     let anchor = match (own.card, open) {
         (Some(card), Some(open)) => union(card.rect, open).inflate(2.0),
         (Some(card), None) => card.rect.inflate(2.0),
         // A tap near a small dot selects it too.
         _ => own.bounds().inflate((16.0 - own.radius).max(4.0)),
     };
-    let (start, end) = (anchor.x, anchor.right() - w);
-    let (above, below) = (anchor.y - h, anchor.bottom());
-    let (left, right) = (anchor.x - w, anchor.right());
+    let start = anchor.x;
+    let end = anchor.right() - w;
+    let above = anchor.y - h;
+    let below = anchor.bottom();
+    let left = anchor.x - w;
+    let right = anchor.right();
     let corners = [
         (end, above),
         (start, above),
@@ -70,7 +71,8 @@ pub fn on_links(
     layout: &Layout,
 ) -> Option<Vec<Rect>> {
     let stage = rect(0.0, 0.0, layout.size.0, layout.size.1).inflate(-2.0);
-    let (start, mut places) = (layout.nodes.get(from.index())?.at, Vec::<Rect>::new());
+    let start = layout.nodes.get(from.index())?.at;
+    let mut places = Vec::<Rect>::new();
     for node in to {
         let end = layout.nodes.get(node.index())?.at;
         let along = (8u8..=20)
@@ -103,7 +105,8 @@ pub fn free_place(
 ) -> Option<Rect> {
     /// The steps upwards. They end below the headline.
     const STEPS: u8 = 8;
-    let (right, bottom) = (layout.size.0 - w - 4.0, layout.size.1 - h - 2.0);
+    let right = layout.size.0 - w - 4.0;
+    let bottom = layout.size.1 - h - 2.0;
     let rows = (0..STEPS).map(|step| bottom * (1.0 - f32::from(step) / 10.0));
     let places = rows.flat_map(|y| [4.0, right, right / 2.0].map(|x| rect(x, y, w, h)));
     // A dot has its label beside it.
@@ -181,7 +184,8 @@ mod tests {
 
     #[test]
     fn the_hint_keeps_clear_of_the_label_of_a_link() {
-        let (mut touched, mut shown) = (Vec::new(), 0);
+        let mut touched = Vec::new();
+        let mut shown = 0;
         for spec in systems::known() {
             let slow = r#"[{ "do": "slow", "from": 0, "extra_ms": 100 }]"#;
             let document = format!(r#"{{ "protocol": "{}", "script": {slow} }}"#, spec.name);
@@ -246,7 +250,8 @@ mod tests {
             for layout in STAGES.map(|size| Layout::of(size, &present)) {
                 for (node, own) in (0..).map(NodeId).zip(&layout.nodes) {
                     let button = place(node, (72.0, 32.0), &present, &layout).unwrap();
-                    let (which, size) = ((spec.name, node, layout.size), layout.size);
+                    let which = (spec.name, node, layout.size);
+                    let size = layout.size;
                     assert_eq!(button.clamp_to(rect(0.0, 0.0, size.0, size.1)), button);
                     assert!(!button.contains(own.at), "{which:?}");
                     let open = open_card(node, &present, &layout).filter(|_| own.card.is_some());

@@ -64,7 +64,8 @@ impl Border {
             {
                 return known.border.clone();
             }
-            let (border, layout) = (Self::new(&sites, layout).map(Rc::new), layout.clone());
+            let border = Self::new(&sites, layout).map(Rc::new);
+            let layout = layout.clone();
             cache.truncate(1);
             cache.insert(
                 0,
@@ -126,7 +127,9 @@ impl Border {
 pub(super) fn wall(lane: &Lane, border: &Border) -> Option<f32> {
     /// The distance from the middle of a message to that of the line.
     const REACH: f32 = 10.0;
-    let (start, middle, end) = (lane.at(0.0), lane.at(0.5), lane.at(1.0));
+    let start = lane.at(0.0);
+    let middle = lane.at(0.5);
+    let end = lane.at(1.0);
     let radius = start.distance(middle).max(middle.distance(end));
     let near = border.pieces.iter().map(|piece| piece[0]);
     let near = Vec::from_iter(near.filter(|it| it.distance(middle) < radius + REACH));
@@ -194,23 +197,23 @@ fn pieces_around(sites: &[Site], layout: &Layout, stage: Rect) -> Vec<Piece> {
 /// The straight line with the widest margin between two sides, if there is one.
 fn straight(sites: &[Site], stage: Rect) -> Option<Vec<Piece>> {
     const DIRECTIONS: u8 = 72;
-    let (first, second) = (
-        sites[0].1,
-        sites.iter().find(|site| site.1 != sites[0].1)?.1,
-    );
+    let first = sites[0].1;
+    let second = sites.iter().find(|site| site.1 != sites[0].1)?.1;
     if sites.iter().any(|site| site.1 != first && site.1 != second) {
         return None;
     }
     let lines = (0..DIRECTIONS).filter_map(|step| {
         let (x, y) = on_circle(f32::from(step) / f32::from(DIRECTIONS), 1.0);
         // How far the first side reaches in this direction, and where the second begins.
-        let (mut end, mut start) = (f32::MIN, f32::MAX);
+        let mut end = f32::MIN;
+        let mut start = f32::MAX;
         for (area, side) in sites {
             let middle = area.center().x * x + area.center().y * y;
             let half = (area.w * x.abs()).midpoint(area.h * y.abs());
-            match *side == first {
-                true => end = end.max(middle + half),
-                false => start = start.min(middle - half),
+            if *side == first {
+                end = end.max(middle + half);
+            } else {
+                start = start.min(middle - half);
             }
         }
         // A level or upright line is calmer than one that is nearly so.
@@ -244,9 +247,11 @@ fn distance(point: Point, area: Rect) -> f32 {
 
 /// The border between the points that are nearest to each side, by marching squares.
 fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
-    let (columns, rows) = ((stage.w / STEP) as usize + 2, (stage.h / STEP) as usize + 2);
+    let columns = (stage.w / STEP) as usize + 2;
+    let rows = (stage.h / STEP) as usize + 2;
     let point = |index: usize| {
-        let (column, row) = (index % columns, index / columns);
+        let column = index % columns;
+        let row = index / columns;
         at(stage.x + column as f32 * STEP, stage.y + row as f32 * STEP)
     };
     let nearest = Vec::from_iter((0..columns * rows).map(|index| {
@@ -258,7 +263,8 @@ fn traced(sites: &[Site], stage: Rect) -> Vec<Piece> {
     }));
     // Where the nearest sites of two neighbouring points are equally far, if their sides differ.
     let crossing = |from: usize, to: usize| {
-        let (here, there) = (nearest[from], nearest[to]);
+        let here = nearest[from];
+        let there = nearest[to];
         (here.1 != there.1).then(|| {
             let lead =
                 |index| (distance(point(index), there.0) - distance(point(index), here.0)).abs();
@@ -337,8 +343,9 @@ pub(super) fn draw(
         .drain(..)
         .partition(|mark| mark.text_bounds().is_none());
     below.marks = [shapes, line.marks, texts].concat();
-    let (name, centre) = (t!("partition"), border.label.center());
-    let area = bounds(centre, name, (SMALL, true), Align::Middle).inflate(4.0);
+    let name = t!("partition");
+    let centre = border.label.center();
+    let area = bounds(centre, name, SMALL, true, Align::Middle).inflate(4.0);
     let fits = area.w <= border.label.w && is_clear(area, layout, taken);
     taken.push(border.label);
     fits.then_some(area)

@@ -110,9 +110,10 @@ impl FittedText {
             Align::End => point.x - self.width,
         };
         // Left-align, so that the text stays next to its icon in a narrower font.
-        let (anchor, align) = match self.observer_only {
-            true => (at(left + ICON_WIDTH, point.y), Align::Start),
-            false => (point, align),
+        let (anchor, align) = if self.observer_only {
+            (at(left + ICON_WIDTH, point.y), Align::Start)
+        } else {
+            (point, align)
         };
         if self.observer_only {
             observer_icon(scene, at(left + 6.0, point.y));
@@ -132,7 +133,8 @@ impl FittedText {
 /// Draws the eye icon that marks state which no node can observe.
 pub(super) fn observer_icon(scene: &mut Scene, middle: Point) {
     scene.sign(middle, super::signs::Symbol::Eye);
-    let (left, right) = (middle.offset(-5.5, 0.0), middle.offset(5.5, 0.0));
+    let left = middle.offset(-5.5, 0.0);
+    let right = middle.offset(5.5, 0.0);
     let lids = vec![
         Seg::Move(left),
         Seg::Quad(middle.offset(0.0, -7.0), right),

@@ -49,7 +49,8 @@ impl PhaseBar {
     /// Draws it from its top left corner.
     pub fn draw(&self, scene: &mut Scene, corner: Point, full_width: f32) {
         let has_two_rows = full_width < ONE_ROW_WIDTH;
-        let (start, mut room) = (corner.offset(PADDING, GAP), full_width - 2.0 * PADDING);
+        let start = corner.offset(PADDING, GAP);
+        let mut room = full_width - 2.0 * PADDING;
         if let Some((text, ink)) = &self.verdict {
             let text = abridged(text, (SMALL, true), room - 2.0 * PADDING).unwrap_or_default();
             let w = (width(&text, SMALL, true) * VERDICT_ROOM + 2.0 * PADDING).min(room);
@@ -83,7 +84,9 @@ impl PhaseBar {
         const MARGIN: f32 = 8.0;
         const TIP: f32 = 8.0;
         const TEXT: f32 = 12.0;
-        let (top, middle, bottom) = (6.0, 18.0, 30.0);
+        let top = 6.0;
+        let middle = 18.0;
+        let bottom = 30.0;
         let length = |state: &PhaseState, symbol: f32| {
             let symbols = state.kinds(self.present.kinds).count() as f32;
             TIP + GAP + symbols * symbol + width(t(state.phase.title), TEXT, false)
@@ -94,7 +97,8 @@ impl PhaseBar {
         };
         let symbol = if fits(SYMBOL) { SYMBOL } else { 0.0 };
         let is_shown = |state: &&PhaseState| fits(0.0) || state.progress == Progress::Current;
-        let (mut scene, mut left) = (Scene::default(), MARGIN);
+        let mut scene = Scene::default();
+        let mut left = MARGIN;
         for (index, state) in self.phases.iter().filter(is_shown).enumerate() {
             let (fill, _, ink) = inks(state.progress);
             let right = left + length(state, symbol) - GAP;
@@ -116,7 +120,7 @@ impl PhaseBar {
             }
             let title = t(state.phase.title);
             let centre = at(x + width(title, TEXT, false) / 2.0, middle);
-            scene.plain_text(centre, title, (TEXT, false), ink);
+            scene.plain_text(centre, title, TEXT, false, ink);
             left = right + GAP;
         }
         scene
@@ -195,7 +199,8 @@ impl PhaseBar {
             scene.plain_text(
                 middle,
                 title,
-                (SMALL, state.progress == Progress::Current),
+                SMALL,
+                state.progress == Progress::Current,
                 ink,
             );
         }

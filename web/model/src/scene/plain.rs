@@ -27,7 +27,8 @@ impl Curve {
             let end = at(to.center().x, to.y);
             return Self([start, at(end.x, start.y + (end.y - start.y) * 0.25), end]);
         }
-        let (end, room) = (foot(to), 2.0 * (height - start.y - 8.0));
+        let end = foot(to);
+        let room = 2.0 * (height - start.y - 8.0);
         let depth = (20.0 + (end.x - start.x).abs() * 0.25).min(room);
         Self([start, start.lerp(end, 0.5).offset(0.0, depth), end])
     }
@@ -48,7 +49,8 @@ impl Curve {
 /// joined too if they `confer`.
 #[must_use]
 pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: bool) -> Scene {
-    let (mut scene, mut messages) = (Scene::default(), Scene::default());
+    let mut scene = Scene::default();
+    let mut messages = Scene::default();
     let is_lower = |card: &Rect| cards.iter().any(|it| card.y >= it.1.bottom());
     for (node, one) in cards {
         for (peer, other) in cards.iter().filter(|card| is_lower(&card.1)) {
@@ -64,15 +66,17 @@ pub fn draw(cards: &[(NodeId, Rect)], flights: &[Flight], height: f32, confer: b
     let visible: Vec<_> = visible.collect();
     for (flight, from, to) in &visible {
         let curve = Curve::between(*from, *to, height);
-        let (middle, request) = (curve.at(flight.progress), flight.request.as_ref());
+        let middle = curve.at(flight.progress);
+        let request = flight.request.as_ref();
         let hue = request.map_or(Hue::SLATE, |request| request.hue).0;
         let name = request.filter(|_| visible.len() <= MAX_NAMED && to.y >= from.bottom());
         let size = name.map_or((13.0, 13.0), |name| {
             (width(&name.name, TEXT_SIZE, true) + 18.0, 26.0)
         });
-        let corner = match request.is_none_or(Request::is_round) {
-            true => size.1,
-            false => 3.0,
+        let corner = if request.is_none_or(Request::is_round) {
+            size.1
+        } else {
+            3.0
         };
         let bounds = Rect::from_center(middle, size);
         messages.rounded_rect(

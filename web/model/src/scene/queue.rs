@@ -33,7 +33,8 @@ impl Queue {
         entry: &dyn Fn(usize) -> Option<Ink>,
         is_full: bool,
     ) {
-        let (bounds, mouth) = (self.bounds, if is_full { Seg::Line } else { Seg::Move });
+        let bounds = self.bounds;
+        let mouth = if is_full { Seg::Line } else { Seg::Move };
         let rails = vec![
             Seg::Move(at(bounds.right(), bounds.y)),
             Seg::Line(at(bounds.x, bounds.y)),
@@ -47,7 +48,8 @@ impl Queue {
         };
         scene.path(rails, is_full.then_some(Ink::BadWash), Some(edge));
         for index in 0..self.places {
-            let (middle, radius) = (self.place(index), self.radius());
+            let middle = self.place(index);
+            let radius = self.radius();
             match entry(index) {
                 None => scene.disc(middle, radius, None, Some((Ink::Faint, 0.75))),
                 ink => scene.disc(middle, radius, ink, None),

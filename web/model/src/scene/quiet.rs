@@ -51,7 +51,7 @@ pub(crate) fn unnamed_nodes(
     let Some(named) = view.spotlight.filter(|named| !named.nodes.is_empty()) else {
         return;
     };
-    let places = places(named, present, (layout, view));
+    let places = places(named, present, layout, view);
     let mut grounds: Vec<(Rect, Ground)> = Vec::new();
     for mut mark in layer.marks.split_off(first) {
         let area = bounds(&mark);
@@ -89,7 +89,8 @@ pub(crate) fn unnamed_nodes(
 fn places(
     named: &Spotlight,
     present: &Present,
-    (layout, view): (&Layout, &StageView<'_>),
+    layout: &Layout,
+    view: &StageView<'_>,
 ) -> Vec<Place> {
     let facts = present.board.conflict.iter().flat_map(|own| &own.facts);
     let mut lit: Vec<NodeId> = facts.map(|fact| fact.node).collect();
@@ -205,7 +206,8 @@ fn bounds(mark: &Mark) -> Rect {
     let Mark::Path { segs, .. } = mark else {
         return mark.text_bounds().unwrap_or_default();
     };
-    let (mut low, mut high) = ([f32::MAX; 2], [f32::MIN; 2]);
+    let mut low = [f32::MAX; 2];
+    let mut high = [f32::MIN; 2];
     let mut include = |point: Point, radius: f32| {
         low = [low[0].min(point.x - radius), low[1].min(point.y - radius)];
         high = [high[0].max(point.x + radius), high[1].max(point.y + radius)];

@@ -92,7 +92,7 @@ fn draw_break(scene: &mut Scene, ring: &Ring, track: Track) -> u32 {
         let radius = track.radius + 2.0;
         let place = Track { radius, ..track }.point(middle);
         scene.disc(place, 9.0, Some(Ink::Paper), None);
-        scene.plain_text(place, t!("No"), (SMALL, true), Ink::Bad);
+        scene.plain_text(place, t!("No"), SMALL, true, Ink::Bad);
     }
     end
 }

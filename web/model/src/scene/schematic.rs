@@ -144,7 +144,7 @@ fn column(area: Rect, index: usize, count: usize) -> Rect {
 }
 
 /// The middle of an area, of at most this size.
-fn at_most(area: Rect, (w, h): (f32, f32)) -> Rect {
+fn at_most(area: Rect, w: f32, h: f32) -> Rect {
     Rect::from_center(area.center(), (area.w.min(w), area.h.min(h)))
 }
 

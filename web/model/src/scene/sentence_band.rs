@@ -50,7 +50,8 @@ fn fitted(sentence: &str, room: f32) -> (f32, Vec<String>) {
         .iter()
         .find(|(size, most)| count(*size, room) <= *most);
     let size = fitting.map_or(SIZES[0].0, |(size, _)| *size);
-    let (lines, mut least) = (count(size, room), room);
+    let lines = count(size, room);
+    let mut least = room;
     while least > room / 2.0 && count(size, least - MARGIN) == lines {
         least -= MARGIN;
     }

@@ -66,14 +66,16 @@ const SAMPLES: [(&str, CardSetup); 10] = [
 #[must_use]
 pub fn cards() -> Vec<Entry> {
     let sample = |(description, setup): (&str, CardSetup)| {
-        let (mut card, mut status) = (Card::titled("N0"), Status::default());
+        let mut card = Card::titled("N0");
+        let mut status = Status::default();
         setup(&mut card, &mut status);
         let style = CardStyle {
             status,
             full_width: true,
             changed: &|_, _| 1.0,
         };
-        let (mut scene, place) = (Scene::default(), rect(0.0, 0.0, SIZE.0, SIZE.1));
+        let mut scene = Scene::default();
+        let place = rect(0.0, 0.0, SIZE.0, SIZE.1);
         draw(&mut scene, &card, place.inflate(-6.0), &style);
         entry(scene, t(description))
     };

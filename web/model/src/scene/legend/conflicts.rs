@@ -40,7 +40,8 @@ fn chip(scene: &mut Scene, index: usize, (x, y): (f32, f32)) {
 /// How conflicting values, lies and the facts of a violation look.
 #[must_use]
 pub fn conflicts(present: &Present) -> Vec<Entry> {
-    let (mut all, middle) = (Vec::new(), at(SIZE.0 / 2.0, SIZE.1 / 2.0));
+    let mut all = Vec::new();
+    let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
     if present.spec.values.is_some() {
         for (index, (look, _, description)) in LOOKS.into_iter().enumerate() {
             let mut scene = Scene::default();
@@ -109,7 +110,8 @@ fn traitor(present: &Present) -> Scene {
         full_width: true,
         changed: &|_, _| 0.0,
     };
-    let (mut scene, place) = (Scene::default(), rect(1.0, 0.5, SIZE.0 - 2.0, SIZE.1 - 1.0));
+    let mut scene = Scene::default();
+    let place = rect(1.0, 0.5, SIZE.0 - 2.0, SIZE.1 - 1.0);
     let card = Card::titled(present.membership.short(NodeId(0)));
     draw(&mut scene, &card, place, &style);
     scene

@@ -47,7 +47,8 @@ fn glyph(mark: &Mark) -> Option<(Glyph, Point)> {
     let [Seg::Move(first), others @ .., Seg::Close] = &segs[..] else {
         return None;
     };
-    let (mut sum, count) = (*first, others.len() + 1);
+    let mut sum = *first;
+    let count = others.len() + 1;
     for seg in others {
         let Seg::Line(corner) = seg else { return None };
         sum = sum.offset(corner.x, corner.y);

@@ -51,7 +51,8 @@ pub(super) fn draw(
         }
     };
     for group in groups.iter().flat_map(|group| group.chunks(sharing(group))) {
-        let (first, count) = (group[0], group.len());
+        let first = group[0];
+        let count = group.len();
         let mut texts = Vec::from_iter(first.label().into_iter().flatten().cloned());
         // Beside a node with rings, a label stands in for the note, which begins with a capital.
         let has_fault = first.voter.is_some() && !first.status.tags.is_empty();
@@ -81,7 +82,7 @@ pub(super) fn draw(
                         outward: (side * x, side * y),
                         ..node.place
                     };
-                    write(scene, place, (&texts, *width), layout, taken).is_some()
+                    write(scene, place, &texts, *width, layout, taken).is_some()
                 })
             })
         });
@@ -91,18 +92,14 @@ pub(super) fn draw(
 fn write(
     scene: &mut Scene,
     place: NodePlace,
-    (texts, room): (&[Text], f32),
+    texts: &[Text],
+    room: f32,
     layout: &Layout,
     taken: &mut Vec<Rect>,
 ) -> Option<()> {
     let lines = Vec::from_iter(texts.iter().filter_map(|text| Pen::LINE.fit(text, room)));
     let width = lines.iter().map(|line| line.width).reduce(f32::max)?;
-    let area = beside(
-        place,
-        (width + 2.0, LINE * lines.len() as f32),
-        layout,
-        taken,
-    )?;
+    let area = beside(place, width + 2.0, LINE * lines.len() as f32, layout, taken)?;
     for (index, line) in lines.into_iter().enumerate() {
         let down = LINE * (index as f32 + 0.5) - area.h / 2.0;
         line.draw(scene, area.center().offset(0.0, down), Align::Middle);
@@ -112,12 +109,11 @@ fn write(
 }
 
 /// A free area of this size on the outward side of a node.
-fn beside(place: NodePlace, (w, h): (f32, f32), layout: &Layout, taken: &[Rect]) -> Option<Rect> {
-    let ((x, y), reach) = (place.outward, place.radius + 3.0);
-    let (longer, stage) = (
-        x.abs().max(y.abs()).max(0.1),
-        rect(0.0, 0.0, layout.size.0, layout.size.1),
-    );
+fn beside(place: NodePlace, w: f32, h: f32, layout: &Layout, taken: &[Rect]) -> Option<Rect> {
+    let (x, y) = place.outward;
+    let reach = place.radius + 3.0;
+    let longer = x.abs().max(y.abs()).max(0.1);
+    let stage = rect(0.0, 0.0, layout.size.0, layout.size.1);
     let (x, y) = (x / longer, y / longer);
     let sides = [(x, y), (0.0, y.signum()), (x.signum(), 0.0)];
     let middles = sides.into_iter().map(|(x, y)| {

@@ -89,8 +89,10 @@ struct Drawing<'a> {
 impl Drawing<'_> {
     /// Writes the title, and the note in the room that its short form leaves.
     fn header(&mut self, observes: bool) {
-        let (Chain { title, note, .. }, area) = (self.chain, self.area);
-        let (y, mut room) = (area.y + TITLE_Y, area.w);
+        let Chain { title, note, .. } = self.chain;
+        let area = self.area;
+        let y = area.y + TITLE_Y;
+        let mut room = area.w;
         if observes || !note.observed {
             let rest = room - TITLE.measure(title, &title.short).width - PAD;
             room -= write(
@@ -112,18 +114,18 @@ impl Drawing<'_> {
 
     /// Labels a column, and places its blocks or marks it as empty.
     fn column(&mut self, column: &Column) {
-        let (chain, [first, last]) = (self.chain, column.views);
+        let chain = self.chain;
+        let [first, last] = column.views;
         let upper = rect(
             column.x,
             self.area.y + ROWS_Y[0],
             self.sizes.block,
             block::HEIGHT,
         );
-        let label = match first == last {
-            true => Text::from(t!("view {view}", view = first)).or(first.to_string()),
-            false => {
-                Text::from(t!("views {first}–{last}", first, last)).or(format!("{first}–{last}"))
-            }
+        let label = if first == last {
+            Text::from(t!("view {view}", view = first)).or(first.to_string())
+        } else {
+            Text::from(t!("views {first}–{last}", first, last)).or(format!("{first}–{last}"))
         };
         let band = rect(
             column.x - 2.0,
@@ -137,14 +139,16 @@ impl Drawing<'_> {
             Ink::Paper
         };
         self.scene.rounded_rect(band, 5.0, Some(fill), None);
-        let pen = match last == chain.view {
-            true => Pen {
+        let pen = if last == chain.view {
+            Pen {
                 ink: Ink::Accent,
                 ..STRONG
-            },
-            false => Pen::NOTE,
+            }
+        } else {
+            Pen::NOTE
         };
-        let (x, room) = (upper.center().x, upper.w + self.sizes.link - 2.0);
+        let x = upper.center().x;
+        let room = upper.w + self.sizes.link - 2.0;
         centred(self.scene, pen, &label, at(x, self.area.y + VIEWS_Y), room);
         let lower = Rect {
             y: self.area.y + ROWS_Y[1],
@@ -216,35 +220,34 @@ impl Drawing<'_> {
             Annotation::Arrow(ends, text) => (*ends, text, true),
             _ => return None,
         };
-        let (older, newer, y) = (
-            self.boxes[older],
-            self.boxes[newer]?,
-            self.area.y + ANNOTATION_Y,
-        );
+        let older = self.boxes[older];
+        let newer = self.boxes[newer]?;
+        let y = self.area.y + ANNOTATION_Y;
         let stroke = (ink_of(text.tone).unwrap_or(Ink::Muted), 1.5);
         // An arrow ends at the padlock, which hangs on the corner of its block.
-        let (left, right) = match is_arrow {
-            true => (
+        let (left, right) = if is_arrow {
+            (
                 older.map(|it| at(it.x + 11.0, it.y - 2.0)),
                 at(newer.center().x, newer.y),
-            ),
-            false => (
+            )
+        } else {
+            (
                 older.map(|it| at(it.x + 10.0, y + 6.0)),
                 at(newer.right() - 4.0, y + 6.0),
-            ),
+            )
         };
         let slant = f32::from(is_arrow) * 12.0;
         let start = at(left.map_or(self.area.x, |it| it.x + slant), y);
-        let (mut points, inside) = (vec![right, at(right.x, y), start], right.x - start.x - 20.0);
+        let mut points = vec![right, at(right.x, y), start];
+        let inside = right.x - start.x - 20.0;
         points.extend(left);
-        match is_arrow {
-            true => arrow(self.scene, &points, stroke),
-            false => polyline(self.scene, &points, stroke),
+        if is_arrow {
+            arrow(self.scene, &points, stroke)
+        } else {
+            polyline(self.scene, &points, stroke)
         }
-        let (before, after) = (
-            start.x - self.area.x - 6.0,
-            self.area.right() - right.x - 6.0,
-        );
+        let before = start.x - self.area.x - 6.0;
+        let after = self.area.right() - right.x - 6.0;
         let words = STRONG.fit(text, inside.max(before).max(after))?;
         if words.width <= inside {
             let middle = at(start.x.midpoint(right.x), y);

@@ -46,7 +46,8 @@ impl<'a> Palette<'a> {
     pub(super) fn chip(self, scene: &mut Scene, value: &NamedValue, area: Rect) {
         let hue = self.hue(value);
         scene.rounded_rect(area, self.corner(value, area.h), Some(Ink::Kind(hue)), None);
-        let (pen, name) = (Pen::new(SMALL, true, Ink::OnKind(hue)), &value.name);
+        let pen = Pen::new(SMALL, true, Ink::OnKind(hue));
+        let name = &value.name;
         if area.h >= SMALL {
             centred(scene, pen, &name.as_str().into(), area.center(), area.w);
         }
@@ -81,7 +82,8 @@ pub(super) fn centred(scene: &mut Scene, pen: Pen, text: &Text, middle: Point, r
 /// Draws a padlock, 11 px wide and 14 high, in the colour of the locked value.
 pub(super) fn padlock(scene: &mut Scene, middle: Point, hue: u8) {
     scene.sign(middle, crate::scene::signs::Symbol::Padlock);
-    let (bend, body) = (middle.offset(0.0, -3.0), middle.offset(0.0, 3.0));
+    let bend = middle.offset(0.0, -3.0);
+    let body = middle.offset(0.0, 3.0);
     let shackle = vec![
         Seg::Move(middle.offset(-3.2, 0.0)),
         Seg::Arc(bend, 3.2, PI, TAU),

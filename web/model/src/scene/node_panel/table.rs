@@ -163,9 +163,11 @@ impl TablePainter for Table {
         for (line, (index, row)) in (1..).zip(&rows) {
             draw_row(
                 &mut scene,
-                (row, hue_of(row, *index, tally, present)),
+                row,
+                hue_of(row, *index, tally, present),
                 tally,
-                (&grid, line),
+                &grid,
+                line,
             );
         }
         for column in (0..tally.voters.len()).filter(|_| rows.is_empty()) {
@@ -185,22 +187,24 @@ fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &Grid) 
     let forms = [names, numbers];
     let names = forms.iter().find(|names| names.iter().all(fits));
     let standing = |node: &NodeId| Standing::of(present, *node);
-    let (mut first, mut written_to) = (0, f32::MIN);
+    let mut first = 0;
+    let mut written_to = f32::MIN;
     for alike in tally
         .voters
         .chunk_by(|one, next| standing(one) == standing(next))
     {
-        let (own, whole) = (standing(&alike[0]), grid.cell(0, first, alike.len()));
+        let own = standing(&alike[0]);
+        let whole = grid.cell(0, first, alike.len());
         for (column, node) in (first..).zip(alike) {
             let area = grid.cell(0, column, 1);
             scene.hit_rect(area, Target::Node(*node));
             if let Some(names) = names {
-                draw_head(scene, &names[column], own, (area, grid.text_size));
+                draw_head(scene, &names[column], own, area, grid.text_size);
             }
         }
         if names.is_none() {
             let name = ranges(alike, &present.membership);
-            draw_head(scene, &name, own, (whole, SMALL));
+            draw_head(scene, &name, own, whole, SMALL);
         }
         first += alike.len();
         let note = match (own, alike.len()) {
@@ -214,13 +218,13 @@ fn draw_names(scene: &mut Scene, present: &Present, tally: &Tally, grid: &Grid) 
         let x = (whole.center().x.max(grid.head.x + inset)).min(grid.head.right() - inset);
         let middle = at(x, grid.head.y - NOTES / 2.0 + 2.0);
         if middle.x - half > written_to {
-            scene.plain_text(middle, note, (SMALL, false), Ink::Ink);
+            scene.plain_text(middle, note, SMALL, false, Ink::Ink);
             written_to = middle.x + half + 4.0;
         }
     }
 }
 
-fn draw_head(scene: &mut Scene, name: &str, standing: Standing, (area, size): (Rect, f32)) {
+fn draw_head(scene: &mut Scene, name: &str, standing: Standing, area: Rect, size: f32) {
     let (fill, edge, ink) = match standing {
         Standing::Correct => (Ink::Node, Ink::Edge, Ink::Ink),
         Standing::Traitor => (Ink::Traitor, Ink::Traitor, Ink::OnTraitor),
@@ -249,12 +253,7 @@ fn hue_of(row: &Row, index: usize, tally: &Tally, present: &Present) -> Hue {
 }
 
 /// Draws a value, its votes, and their count, which stands out once it is a quorum.
-fn draw_row(
-    scene: &mut Scene,
-    (row, hue): (&Row, Hue),
-    tally: &Tally,
-    (grid, line): (&Grid, usize),
-) {
+fn draw_row(scene: &mut Scene, row: &Row, hue: Hue, tally: &Tally, grid: &Grid, line: usize) {
     let look = match hue {
         Hue::BLUE => Look::First,
         Hue::ORANGE => Look::Second,
@@ -293,9 +292,10 @@ fn draw_row(
     }) {
         name.draw(scene, at(grid.head.x - 5.0, y), Align::End);
     }
-    let pen = match row.votes >= tally.quorum {
-        true => strong,
-        false => Pen::new(grid.text_size, false, Ink::Muted),
+    let pen = if row.votes >= tally.quorum {
+        strong
+    } else {
+        Pen::new(grid.text_size, false, Ink::Muted)
     };
     let count = Text::from(row.against(tally.quorum)).or(format!("{}/{}", row.votes, tally.quorum));
     let start = (at(grid.head.right() + 5.0, y), Align::Start);

@@ -92,7 +92,8 @@ fn every_step_of_every_preset_is_legible() {
     let mut all = presets::known();
     all.retain(|preset| has_panel_of_one_node(preset.scenario().spec));
     for preset in all {
-        let (mut session, mut shown) = (Session::open(&preset.scenario()), None);
+        let mut session = Session::open(&preset.scenario());
+        let mut shown = None;
         for ms in (5..250).step_by(10).chain((255..4_000).step_by(70)) {
             let present = seek(&mut session, Time(ms * 1_000));
             if shown == present.board.node_panel {
@@ -197,7 +198,8 @@ fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
         scene.marks.iter().any(is_eye)
     };
     for spec in systems() {
-        let (mut session, node) = (open(spec, r#""nodes": 4"#), NodeId(1));
+        let mut session = open(spec, r#""nodes": 4"#);
+        let node = NodeId(1);
         let global = seek(&mut session, Time(130_000));
         let view = StageView {
             viewpoint: Some((node, &[])),
@@ -210,10 +212,8 @@ fn a_local_view_has_only_its_own_panel_and_nothing_observed() {
         );
         let active = ActiveNodes::of(Some(Target::Node(NodeId(2))), None);
         let local = session.present_after(&global, Span::ZERO, active.seen_through(Some(node)));
-        let (scene, name) = (
-            draw_stage(&local, &layout, &view),
-            local.membership.name(node),
-        );
+        let scene = draw_stage(&local, &layout, &view);
+        let name = local.membership.name(node);
         assert!(words(&layout, &scene).iter().any(|it| it.contains(&name)));
         assert!(!has_eye(&scene));
         let spoken = [&global, &local].map(|it| describe(it, Some(node)));
@@ -258,7 +258,8 @@ fn conflicting_values_have_their_colours_in_the_panel() {
             let present = session.present_after(&end, Span::ZERO, active);
             let panel = super::own(&present, None).unwrap();
             let mut scene = Scene::default();
-            let (layout, view) = (Layout::of(STAGES[0], &present), StageView::still(end.now));
+            let layout = Layout::of(STAGES[0], &present);
+            let view = StageView::still(end.now);
             panel.draw(&mut scene, &present, (&layout, &view));
             let own = Ink::OnKind(fact.look.hue().0);
             let is_own = |mark: &Mark| matches!(mark, Mark::Text { text, ink, .. } if fact.text.short.contains(text) && *ink == own);
@@ -271,7 +272,8 @@ fn conflicting_values_have_their_colours_in_the_panel() {
 fn a_message_has_the_colour_of_a_block_only_if_it_names_that_block() {
     for spec in systems() {
         let mut session = open(spec, r#""nodes": 4"#);
-        let (mut labels, mut blocks) = (Vec::new(), BTreeMap::new());
+        let mut labels = Vec::new();
+        let mut blocks = BTreeMap::new();
         for ms in (5..2_500).step_by(20) {
             let present = seek(&mut session, Time(ms * 1_000));
             for (label, flight) in present.board.labels.iter().zip(&present.flights) {

@@ -48,7 +48,8 @@ impl Content for VoteTable {
         }
         let spare = (w - RING_WIDTH).max(WIDTHS.0);
         let width = spare.min(WIDTHS.1).floor();
-        let (left, room) = (w - width - MARGIN, h - top - 2.0 * MARGIN);
+        let left = w - width - MARGIN;
+        let room = h - top - 2.0 * MARGIN;
         let height = room.min(HEAD + MAX_ROW * servers as f32 + FOOT);
         Some(Place {
             nodes: (left, h),
@@ -72,9 +73,10 @@ impl Content for VoteTable {
         if let Some(area) = layout.node_panel {
             background(drawing.scene, area);
             let inner = rect(area.x + PAD, area.y, area.w - 2.0 * PAD, area.h);
-            match area.h > STRIP {
-                true => drawing.table(inner),
-                false => drawing.strip(inner),
+            if area.h > STRIP {
+                drawing.table(inner)
+            } else {
+                drawing.strip(inner)
             }
         }
     }
@@ -128,7 +130,8 @@ impl Drawing<'_> {
         for (index, round) in rounds.into_iter().enumerate() {
             let x = rows.right() + each * index as f32;
             if index > 0 {
-                let (top, bottom) = (at(x, area.y + 29.0), at(x, rows.bottom() + 32.0));
+                let top = at(x, area.y + 29.0);
+                let bottom = at(x, rows.bottom() + 32.0);
                 self.scene.line(top, bottom, Ink::Line, 1.0);
             }
             self.round(round, rect(x + 2.0, rows.y, each - 4.0, rows.h));
@@ -149,7 +152,8 @@ impl Drawing<'_> {
         let each = rows.w / round.tallies.len().max(1) as f32;
         for (index, tally) in round.tallies.iter().enumerate() {
             let column = rect(rows.x + each * index as f32, rows.y, each, rows.h);
-            let (x, cells) = (column.center().x, column.x + 4.0);
+            let x = column.center().x;
+            let cells = column.x + 4.0;
             centred(
                 self.scene,
                 Pen::NOTE,
@@ -197,7 +201,8 @@ impl Drawing<'_> {
             let bar = rect(right, y - 3.5, 48.0, 7.0);
             let frame = rect(cells.x - 2.0, top - 2.5, cells.w + 62.0, ROW - 1.0);
             self.tally(tally, self.line(cells, false), [bar, frame]);
-            let (note, room) = (at(frame.right() + 4.0, y), area.right() - frame.right());
+            let note = at(frame.right() + 4.0, y);
+            let room = area.right() - frame.right();
             write(
                 self.scene,
                 note_pen(tally),
@@ -237,9 +242,11 @@ impl Drawing<'_> {
 
     /// Names each voter, or the first and the last of many. A click on a name selects its node.
     fn voters(&mut self, line: Line) {
-        let (has_all, last) = (line.has_cells(), line.voters - 1);
+        let has_all = line.has_cells();
+        let last = line.voters - 1;
         for index in (0..=last).filter(|it| has_all || *it == 0 || *it == last) {
-            let (node, mut area) = (NodeId(index as u16), line.span(index, 1));
+            let node = NodeId(index as u16);
+            let mut area = line.span(index, 1);
             if !has_all {
                 area = Rect::from_center(area.center(), (NAMES, 13.0)).clamp_to(line.area);
             }

@@ -64,9 +64,10 @@ fn check(present: &Present, name: &str) {
                     b.0.center().offset(0.31, -0.17),
                 ];
                 let count = crossings(&pieces, way);
-                let is_right = match a.1 == b.1 {
-                    true => !has_two || layout.nodes.len() > 20 || count.is_multiple_of(2),
-                    false => count > 0,
+                let is_right = if a.1 == b.1 {
+                    !has_two || layout.nodes.len() > 20 || count.is_multiple_of(2)
+                } else {
+                    count > 0
                 };
                 assert!(is_right, "{name} on {size:?}: {a:?} and {b:?}");
             }
@@ -125,10 +126,8 @@ fn any_grouping_has_its_line_in_every_system_until_it_heals() {
             json!({ "do": "partition", "groups": Vec::from_iter((0..count.min(total)).map(group)) })
         };
         for action in [json!({ "do": "isolate", "node": last }), mixed(2), mixed(3)] {
-            let (name, heal) = (
-                format!("{}, {action}", spec.name),
-                json!({ "do": "heal", "at_ms": 2 }),
-            );
+            let name = format!("{}, {action}", spec.name);
+            let heal = json!({ "do": "heal", "at_ms": 2 });
             let mut session = scripted(json!({ "protocol": spec.name }), json!([action, heal]));
             check(&seek(&mut session, Time(1_000)), &name);
             let healed = seek(&mut session, Time(3_000));

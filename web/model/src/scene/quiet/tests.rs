@@ -52,9 +52,12 @@ fn channels(ink: Ink, theme: Theme) -> [f32; 3] {
 }
 
 fn luminance(colour: [f32; 3]) -> f32 {
-    let [red, green, blue] = colour.map(|value| match value <= 0.04045 {
-        true => value / 12.92,
-        false => ((value + 0.055) / 1.055).powf(2.4),
+    let [red, green, blue] = colour.map(|value| {
+        if value <= 0.04045 {
+            value / 12.92
+        } else {
+            ((value + 0.055) / 1.055).powf(2.4)
+        }
     });
     0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
@@ -154,7 +157,8 @@ fn only_the_named_node_keeps_its_bold_name_and_its_solid_colours() {
             let is_inside = |mark: &Mark| room.inflate(-1.0).contains(bounds(mark).center());
             marks.filter(is_strong).filter(is_inside).count()
         };
-        let (all, named) = (Spotlight::default(), only(NodeId(0)));
+        let all = Spotlight::default();
+        let named = only(NodeId(0));
         assert_eq!(
             strong(&named, first.bounds()),
             strong(&all, first.bounds()),
@@ -202,7 +206,7 @@ fn a_message_that_was_just_sent_rests_in_mid_flight() {
                     reduced_motion,
                     ..StageView::still(now)
                 };
-                let along = progress(flight, (&lane, (&present, &layout)), &view);
+                let along = progress(flight, &lane, (&present, &layout), &view);
                 assert!((0.3..0.85).contains(&along), "{name}: {along}");
                 seen += 1;
             }

@@ -83,7 +83,7 @@ pub(in crate::scene) fn write_letters(scene: &mut Scene, ring: &Ring, track: Tra
         };
         let length = (to - from) * TAU * track.radius;
         if track.width >= MIN_LETTERED_WIDTH && length >= MIN_LETTERED_LENGTH {
-            scene.plain_text(middle, input.letter, (SMALL, true), ink);
+            scene.plain_text(middle, input.letter, SMALL, true, ink);
         } else if input.hue == Hue::ORANGE && track.width >= MIN_DETAILED_WIDTH {
             let dot = vec![Seg::Move(middle), Seg::Line(middle.offset(0.01, 0.0))];
             scene.path(dot, None, Some((ink, (track.width * 0.55).min(4.0))));

@@ -58,9 +58,10 @@ impl Picture for Caches {
 
     fn draw(&self, canvas: &mut Canvas<'_>) {
         for node in canvas.nodes() {
-            match canvas.present.membership.is_client(node.ids[0]) {
-                true => draw_reader(canvas, &node, self),
-                false => draw_server(canvas, &node, self.has_many_keys),
+            if canvas.present.membership.is_client(node.ids[0]) {
+                draw_reader(canvas, &node, self)
+            } else {
+                draw_server(canvas, &node, self.has_many_keys)
             }
         }
         canvas.versioned_messages();
@@ -125,7 +126,7 @@ impl Picture for Caches {
                     let mut cells = [Fill::Solid, Fill::Tentative]
                         .map(|fill| Cell::new("x", Hue::BLUE, fill, String::new()));
                     cells[0].level = Some(0.6);
-                    chip::entries(scene, (&cells, 0), Rect::from_center(middle, (76.0, 26.0)));
+                    chip::entries(scene, &cells, 0, Rect::from_center(middle, (76.0, 26.0)));
                 },
             ),
         ]
@@ -174,7 +175,7 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     let has_history = has_room && source.is_none() && !reads.iter().all(is_usual);
     let footer = HISTORY * f32::from(has_history || source.is_some());
     let height = 2.0 * LINE + 10.0 + footer;
-    let bounds = at_most(node.bounds, (node.bounds.w, height));
+    let bounds = at_most(node.bounds, node.bounds.w, height);
     canvas.frame(node, bounds);
     let mut header = bounds.inflate(-3.0);
     header.h -= footer;
@@ -195,7 +196,7 @@ fn draw_reader(canvas: &mut Canvas<'_>, node: &Node<'_>, caches: &Caches) {
     if let Some(source) = source {
         source.draw(canvas.above, line.center().offset(0.0, -2.0), Align::Middle);
     }
-    let line = at_most(line, (READ * reads.len() as f32, HISTORY));
+    let line = at_most(line, READ * reads.len() as f32, HISTORY);
     for (index, read) in reads.iter().enumerate().filter(|_| has_history) {
         draw_read(canvas.above, read, column(line, index, reads.len()));
     }
@@ -217,7 +218,8 @@ fn draw_read(scene: &mut Scene, read: &Read, room: Rect) {
 
 fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     let id = node.ids[0];
-    let (mut cells, mut note) = (&[][..], Text::default());
+    let mut cells = &[][..];
+    let mut note = Text::default();
     let mut more = 0;
     for row in &node.card.rows {
         match row {
@@ -254,7 +256,8 @@ fn draw_server(canvas: &mut Canvas<'_>, node: &Node<'_>, has_many_keys: bool) {
     canvas.name(node, &node.card.title, &note, header);
     chip::entries(
         canvas.above,
-        (cells, more),
+        cells,
+        more,
         rect(inner.x, header.bottom(), inner.w, inner.h - header.h + 1.0),
     );
 }

@@ -84,7 +84,8 @@ pub(super) fn ink(hue: Hue) -> Ink {
 impl<'a> Canvas<'a> {
     /// The nodes, by slot.
     pub(super) fn nodes(&self) -> Vec<Node<'a>> {
-        let (present, view) = (self.present, self.view);
+        let present = self.present;
+        let view = self.view;
         let slots = present.board.arrangement.slots().zip(&present.board.cards);
         Vec::from_iter(
             slots
@@ -130,7 +131,7 @@ impl<'a> Canvas<'a> {
         let halves = breaks.find(|(first, second)| fits(first) && fits(second));
         // Two lines of words read better than an abbreviation.
         if let Some(halves) = halves.filter(|_| is_long && is_tall && note.is_empty()) {
-            let lines = super::at_most(room, (room.w, 2.0 * LINE));
+            let lines = super::at_most(room, room.w, 2.0 * LINE);
             for (index, word) in <[&str; 2]>::from(halves).into_iter().enumerate() {
                 let middle = row(lines, index, 2).center();
                 pen.measure(title, word)
@@ -138,20 +139,22 @@ impl<'a> Canvas<'a> {
             }
             return;
         }
-        let name = match is_long && !title.short.is_empty() {
-            true => fitted(
+        let name = if is_long && !title.short.is_empty() {
+            fitted(
                 pen,
                 &Text::from(title.short.as_str()).or(&title.short),
                 room.w,
-            ),
-            false => fitted(pen, title, room.w),
+            )
+        } else {
+            fitted(pen, title, room.w)
         };
         let left = if is_tall {
             room.w
         } else {
             room.w - name.as_ref().map_or(0.0, |name| name.width + 5.0)
         };
-        let (middle, lines) = (room.center(), super::at_most(room, (room.w, 2.0 * LINE)));
+        let middle = room.center();
+        let lines = super::at_most(room, room.w, 2.0 * LINE);
         match (name, Pen::TAG.fit(note, left)) {
             (None, _) => {}
             (Some(name), None) => name.draw(self.above, middle, Align::Middle),
@@ -168,9 +171,8 @@ impl<'a> Canvas<'a> {
 
     /// Whether some full name in a node's role does not fit. All of them are then short.
     fn has_longer_peer(&self, node: &Node<'_>, pen: Pen, room: f32) -> bool {
-        let (board, role) = (&self.present.board, |id| {
-            self.present.membership.role_index(id)
-        });
+        let board = &self.present.board;
+        let role = |id| self.present.membership.role_index(id);
         let mut all = board.arrangement.slots().zip(&board.cards);
         all.any(|(slot, card)| {
             role(slot.nodes[0]) == role(node.ids[0])
@@ -183,10 +185,8 @@ impl<'a> Canvas<'a> {
         const PLACE: f32 = 20.0;
         let bounds = node.bounds;
         for (line, (name, held)) in (0_u8..).zip(&node.status.buffers) {
-            let (label, places) = (
-                width(name, SMALL, true) + 8.0,
-                PLACE * held.1.clamp(1, 6) as f32,
-            );
+            let label = width(name, SMALL, true) + 8.0;
+            let places = PLACE * held.1.clamp(1, 6) as f32;
             let beside = [bounds.y - PLACE, bounds.bottom() + PLACE].map(|y| {
                 Rect::from_center(at(bounds.center().x, y), (label + places, PLACE))
                     .clamp_to(self.layout.area())
@@ -222,7 +222,9 @@ impl<'a> Canvas<'a> {
     /// Reserves the nodes and the texts so far, draws the network's queues, and
     /// returns the messages, unless they are a crowd.
     pub(super) fn begin_messages(&mut self) -> Vec<Message<'a>> {
-        let (present, layout, view) = (self.present, self.layout, self.view);
+        let present = self.present;
+        let layout = self.layout;
+        let view = self.view;
         self.taken.extend(&layout.cards);
         self.taken
             .extend(self.above.marks.iter().filter_map(Mark::text_bounds));
@@ -242,7 +244,7 @@ impl<'a> Canvas<'a> {
             .enumerate();
         Vec::from_iter(all.filter_map(|(index, (flight, label))| {
             let lane = Lane::between(layout, flight.transit.from, flight.transit.to)?;
-            let fraction = progress(flight, (&lane, (present, layout)), view);
+            let fraction = progress(flight, &lane, (present, layout), view);
             let shape = style(present.spec, flight.transit.kind).1;
             let of_kind = || Ink::Kind(flight_hue(present, index));
             Some(Message {
@@ -321,7 +323,8 @@ impl<'a> Canvas<'a> {
             self.below
                 .path(trail, None, Some((colour, 1.5)))
                 .faded(if message.is_faint { 0.2 } else { 0.5 });
-            let (middle, text) = (message.lane.at(fraction), &message.label.text);
+            let middle = message.lane.at(fraction);
+            let text = &message.label.text;
             match message.label.hue {
                 Some(hue) => chips.push((
                     message,

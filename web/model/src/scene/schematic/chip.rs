@@ -62,7 +62,8 @@ impl Chip {
             Fill::Tentative => (Some(ink(self.hue)), None, 0.22, Ink::Ink),
             Fill::Empty => (None, Some((Ink::Edge, 1.0)), 0.6, Ink::Muted),
         };
-        let (w, h) = (bounds.w / 2.0, bounds.h / 2.0);
+        let w = bounds.w / 2.0;
+        let h = bounds.h / 2.0;
         let outline = match self.hue {
             Hue::BLUE | Hue::PURPLE if self.is_shaped => {
                 scene.rounded_rect(bounds, 1.0, fill, edge)
@@ -89,7 +90,8 @@ impl Chip {
             scene.plain_text(
                 bounds.center().offset(0.0, 0.5),
                 *text,
-                (SMALL, is_bold),
+                SMALL,
+                is_bold,
                 text_ink,
             );
         }
@@ -98,7 +100,7 @@ impl Chip {
 
 /// Draws the versions that a node stores, and counts those that do not fit with `more` others. A bar
 /// is the time that one has left.
-pub(super) fn entries(scene: &mut Scene, (cells, more): (&[Cell], usize), room: Rect) {
+pub(super) fn entries(scene: &mut Scene, cells: &[Cell], more: usize, room: Rect) {
     const MIN_WIDTH: f32 = 15.0;
     let all = cells.len() + more;
     let shortest = cells.iter().map(|Cell { text, .. }| {
@@ -125,7 +127,8 @@ pub(super) fn entries(scene: &mut Scene, (cells, more): (&[Cell], usize), room: 
         scene.plain_text(
             middle.offset(0.0, -2.0),
             format!("+{}", all - shown),
-            (SMALL, false),
+            SMALL,
+            false,
             Ink::Muted,
         );
     }
@@ -139,7 +142,8 @@ pub(super) fn entries(scene: &mut Scene, (cells, more): (&[Cell], usize), room: 
                 h: place.h - 5.0,
                 ..place
             },
-            (w, HEIGHT),
+            w,
+            HEIGHT,
         );
         let chip = Chip {
             fill: cell.fill,

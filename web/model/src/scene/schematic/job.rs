@@ -77,12 +77,13 @@ impl Picture for Job {
         let places = plan.tasks(self);
         for node in canvas.nodes() {
             canvas.frame(&node, node.bounds);
-            let (index, inner) = (node.ids[0].index(), node.bounds.inflate(-1.5));
+            let index = node.ids[0].index();
+            let inner = node.bounds.inflate(-1.5);
             if let Some(note) = self.masters.get(index) {
                 canvas.name(&node, &node.card.title, note, inner);
             } else if let Some(worker) = self.workers.get(index - self.masters.len()) {
                 canvas.name(&node, &node.card.title, &worker.note, inner);
-                draw_lane(canvas, &node, (self, &plan), &places);
+                draw_lane(canvas, &node, self, &plan, &places);
             } else {
                 draw_client(canvas, &node, self);
             }
@@ -114,7 +115,8 @@ impl Picture for Job {
                 TaskState::Running(_) => t!("in progress").into(),
                 _ => t!("lost").into(),
             };
-            let (task, node) = (&own.name, present.membership.short(own.node));
+            let task = &own.name;
+            let node = present.membership.short(own.node);
             format!("{}: {state}.", t!("{task} on {node}", task, node))
         }))
     }
@@ -168,13 +170,9 @@ fn predecessor(job: &Job, index: usize) -> Option<usize> {
 }
 
 /// Draws a DataNode's lane and its blocks. A block that was read elsewhere is a spare copy.
-fn draw_lane(
-    canvas: &mut Canvas<'_>,
-    node: &Node<'_>,
-    (job, plan): (&Job, &Plan),
-    places: &[Place],
-) {
-    let (id, is_down) = (node.ids[0], node.status.down);
+fn draw_lane(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job, plan: &Plan, places: &[Place]) {
+    let id = node.ids[0];
+    let is_down = node.status.down;
     let fill = if is_down { Ink::BadWash } else { Ink::Node };
     canvas
         .below
@@ -209,7 +207,8 @@ fn draw_lane(
             .zip(places)
             .filter(|(task, _)| !task.is_reduce && task.number == replica.block)
             .filter(|(task, _)| task.state != TaskState::Lost);
-        let (is_mapped, bounds) = (maps.clone().next().is_some(), grid.chip(index));
+        let is_mapped = maps.clone().next().is_some();
+        let bounds = grid.chip(index);
         let readers = maps.filter(|(task, _)| task.source == Some(id));
         let is_read = readers.clone().next().is_some();
         words::draw_block(
@@ -248,10 +247,8 @@ fn idle_columns(job: &Job, plan: &Plan, node: NodeId) -> impl Iterator<Item = Re
 /// Draws the line from a block to its map task. A remote read begins with a dot, at the corner that
 /// faces the task.
 fn draw_read(scene: &mut Scene, block: Rect, map: Rect, is_remote: bool) {
-    let (mut from, to) = (
-        at(block.right(), block.center().y),
-        at(map.x, map.center().y),
-    );
+    let mut from = at(block.right(), block.center().y);
+    let to = at(map.x, map.center().y);
     if is_remote {
         let y = if to.y < from.y {
             block.y
@@ -288,20 +285,20 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, job: &Job) {
     );
     if job.is_storing {
         let count = job.blocks.len();
-        let grid = Grid::of(at_most(area, (area.w, 26.0 * count as f32)), count, area.w);
+        let grid = Grid::of(at_most(area, area.w, 26.0 * count as f32), count, area.w);
         (0..count)
             .for_each(|block| words::draw_block(canvas.above, job, block, grid.chip(block), true));
     }
     let grid = words::grid(area, job.words.len());
     for &(word, count) in &job.result {
-        words::draw_count(canvas.above, job, (word, Some(count)), grid.chip(word));
+        words::draw_count(canvas.above, job, word, Some(count), grid.chip(word));
     }
 }
 
 fn draw_task(scene: &mut Scene, job: &Job, task: &Task, place: Place) {
     let bounds = place.bounds;
     if task.state == TaskState::Lost {
-        return draw_lost(scene, &task.name, at_most(bounds, (bounds.w, 24.0)));
+        return draw_lost(scene, &task.name, at_most(bounds, bounds.w, 24.0));
     }
     words::draw_task(scene, job, task, place);
     if let TaskState::Running(done) = task.state {

@@ -115,14 +115,12 @@ impl Picture for Queues {
         }
         let clients =
             Vec::from_iter((present.servers() as u16..present.membership.total()).map(NodeId));
-        let latest = results::latest(self, &clients, (1, 12));
-        let (all, failed) = (
-            latest.len(),
-            latest
-                .iter()
-                .filter(|ending| **ending == Ending::Failed)
-                .count(),
-        );
+        let latest = results::latest(self, &clients, 1, 12);
+        let all = latest.len();
+        let failed = latest
+            .iter()
+            .filter(|ending| **ending == Ending::Failed)
+            .count();
         Vec::from_iter(
             (all > 1).then(|| t!("Of the last {all} requests, {failed} failed.", all, failed)),
         )
@@ -213,7 +211,8 @@ fn is_full(machine: &Machine) -> bool {
 }
 
 fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &Machine, part: &Part) {
-    let (body, cores) = (part.body(), part.cores());
+    let body = part.body();
+    let cores = part.cores();
     canvas.frame(node, body);
     let name = rect(
         cores.right(),
@@ -257,7 +256,8 @@ fn draw_machine(canvas: &mut Canvas<'_>, node: &Node<'_>, machine: &Machine, par
 }
 
 fn draw_queue(canvas: &mut Canvas<'_>, machine: &Machine, part: &Part) {
-    let (queue, is_full) = (part.queue(), is_full(machine));
+    let queue = part.queue();
+    let is_full = is_full(machine);
     // A longer queue gives its last places to the number of the entries that are not drawn.
     let room = ((machine.length.max(1).ilog10() as f32 * 7.5 + 19.0) / part.pitch).ceil() as usize;
     let shown = if machine.length > queue.places {
@@ -291,11 +291,9 @@ fn draw_queue(canvas: &mut Canvas<'_>, machine: &Machine, part: &Part) {
     } else {
         part.bounds.y
     };
-    let (word, anchor) = (
-        t(text!("card" | "full")),
-        at(queue.bounds.center().x, top - LINE / 2.0),
-    );
-    let place = bounds(anchor, word, (SMALL, true), Align::Middle);
+    let word = t(text!("card" | "full"));
+    let anchor = at(queue.bounds.center().x, top - LINE / 2.0);
+    let place = bounds(anchor, word, SMALL, true, Align::Middle);
     let is_clear = canvas
         .layout
         .cards
@@ -342,12 +340,13 @@ type End<'a> = Option<(&'a Machine, &'a Part)>;
 /// Where a message is. A request goes on to the first free place, a response leaves along the queue,
 /// and a rejection bounces off its mouth.
 fn position(message: &Message<'_>, from: End<'_>, to: End<'_>) -> Point {
-    let (lane, flight, fraction) = (message.lane, message.flight, message.fraction);
-    let (start, end) = (lane.at(0.0), lane.at(1.0));
-    let (length, is_hindered) = (
-        start.distance(end).max(1.0),
-        flight.lost.is_some() || flight.waits || flight.arrives_at == Time::NEVER,
-    );
+    let lane = message.lane;
+    let flight = message.flight;
+    let fraction = message.fraction;
+    let start = lane.at(0.0);
+    let end = lane.at(1.0);
+    let length = start.distance(end).max(1.0);
+    let is_hindered = flight.lost.is_some() || flight.waits || flight.arrives_at == Time::NEVER;
     match (message.shape, from, to) {
         (DOT, _, Some((machine, part))) if !is_hindered && !is_full(machine) => {
             let inside = part.pitch * (part.places as f32 - machine.length as f32 - 0.5).max(0.0);

@@ -40,10 +40,11 @@ impl Picture for Quorums {
     }
 
     fn place(&self, present: &Present, layout: &mut Layout) -> Option<()> {
-        let (area, replicas) = (layout.area(), self.replicas.len());
+        let area = layout.area();
+        let replicas = self.replicas.len();
         let clients = present.board.cards.len() - replicas;
         let (area, h) = (
-            at_most(area, (area.w, 340.0)),
+            at_most(area, area.w, 340.0),
             (area.h * 0.21).clamp(38.0, 62.0),
         );
         let top = at_most(
@@ -52,7 +53,8 @@ impl Picture for Quorums {
                 h,
                 ..area
             },
-            (replica_room(self) * replicas as f32, h),
+            replica_room(self) * replicas as f32,
+            h,
         );
         let bottom = Rect {
             y: area.bottom() - h,
@@ -66,12 +68,13 @@ impl Picture for Quorums {
             &mut |index, slot| match slot.nodes[0].index() {
                 replica if replica < replicas => {
                     let room = column(top, replica, replicas);
-                    (at_most(room, (room.w * 0.74, h)), 1)
+                    (at_most(room, room.w * 0.74, h), 1)
                 }
                 _ => (
                     at_most(
                         column(bottom, index, clients),
-                        ((bottom.w / clients as f32 - 10.0).min(MAX_CLIENT), h),
+                        (bottom.w / clients as f32 - 10.0).min(MAX_CLIENT),
+                        h,
                     ),
                     2,
                 ),
@@ -93,7 +96,8 @@ impl Picture for Quorums {
                     h: (inner.h - 26.0).max(LINE),
                     ..inner
                 },
-                (inner.w * 0.94, inner.h),
+                inner.w * 0.94,
+                inner.h,
             );
             let body = rect(inner.x, header.bottom(), inner.w, inner.h - header.h + 2.0);
             let Some(cells) = self.replicas.get(node.ids[0].index()) else {
@@ -110,7 +114,7 @@ impl Picture for Quorums {
                 &Text::from(flag).toned(Tone::Bad),
                 header,
             );
-            chip::entries(canvas.above, (cells, 0), body);
+            chip::entries(canvas.above, cells, 0, body);
         }
         draw_quorums(canvas, self);
         draw_messages(canvas);
@@ -210,10 +214,8 @@ fn are_disjoint(quorums: &Quorums) -> bool {
 
 /// Draws a client's operation in the colour of its version, and the responses that it still lacks.
 fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rect) {
-    let (own, none) = (
-        &canvas.present.board.principals[node.ids[0].index()],
-        Text::default(),
-    );
+    let own = &canvas.present.board.principals[node.ids[0].index()];
+    let none = Text::default();
     let note = node.card.rows.iter().find_map(|row| match row {
         Row::Value(_, warning) if !warning.is_empty() => Some(warning),
         Row::Cells(responses) if own.level < 1.0 => Some(&responses.note),
@@ -236,7 +238,8 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rec
                 h: body.h - 5.0,
                 ..body
             },
-            ((body.w - 4.0).min(110.0), chip::HEIGHT),
+            (body.w - 4.0).min(110.0),
+            chip::HEIGHT,
         );
         let chip = Chip::version(own.hue.unwrap_or(Hue::SLATE)).solid_if(own.level >= 1.0);
         chip.draw(canvas.above, bounds, &[&own.text.full, &own.text.short]);
@@ -245,7 +248,8 @@ fn draw_client(canvas: &mut Canvas<'_>, node: &Node<'_>, header: Rect, body: Rec
 
 /// Keeps the replies to the last read, because the replicas may have changed since.
 fn draw_replies(canvas: &mut Canvas<'_>, quorums: &Quorums) {
-    let (layout, reader) = (canvas.layout, quorums.reader);
+    let layout = canvas.layout;
+    let reader = quorums.reader;
     for (from, reply) in quorums
         .replies
         .iter()
@@ -290,19 +294,19 @@ fn write_name(quorums: &Quorums) -> &'static str {
             .iter()
             .any(|cell| cell.hue == quorums.version)
     };
-    match quorums.written.iter().all(has_version) {
-        true => t!("write quorum"),
-        false => t!("earlier write quorum"),
+    if quorums.written.iter().all(has_version) {
+        t!("write quorum")
+    } else {
+        t!("earlier write quorum")
     }
 }
 
 fn draw_quorums(canvas: &mut Canvas<'_>, quorums: &Quorums) {
     let layout = canvas.layout;
-    let (line, side) = (
-        layout.nodes[0].bounds(),
-        layout.nodes[0].bounds().w * 0.06 + 1.0,
-    );
-    let (above, below) = (line.y - FAR - 9.0, line.bottom() + FAR + 10.0);
+    let line = layout.nodes[0].bounds();
+    let side = layout.nodes[0].bounds().w * 0.06 + 1.0;
+    let above = line.y - FAR - 9.0;
+    let below = line.bottom() + FAR + 10.0;
     let mut names = Vec::new();
     for run in runs(&quorums.written, layout) {
         outline(

@@ -63,7 +63,7 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Sty
             let start = area.right() + before.map_or(0.0, |it| it + CERTIFICATE / 2.0);
             scene.line(at(start, middle.y), middle, Ink::Faint, 1.0);
         }
-        certificate(scene, it, (middle, hue), style.viewer);
+        certificate(scene, it, middle, hue, style.viewer);
         if area.h >= HEIGHT {
             let below = middle.offset(0.0, 18.0);
             centred(scene, Pen::NOTE, &it.title, below, style.sizes.certificate);
@@ -75,13 +75,11 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Sty
     }
     let has_caption = area.h >= HEIGHT && Pen::NOTE.fit(&block.caption, area.w - 3.0).is_some();
     let middle = area.center().offset(0.0, f32::from(has_caption) * -6.0);
-    let (pen, value) = (
-        Pen {
-            ink: name,
-            ..STRONG
-        },
-        block.value.name.as_str(),
-    );
+    let pen = Pen {
+        ink: name,
+        ..STRONG
+    };
+    let value = block.value.name.as_str();
     centred(scene, pen, &value.into(), middle, area.w - 6.0);
     if has_caption {
         let pen = Pen {
@@ -96,7 +94,8 @@ pub(super) fn draw(scene: &mut Scene, block: &ChainBlock, area: Rect, style: Sty
 fn certificate(
     scene: &mut Scene,
     it: &Certificate,
-    (middle, hue): (Point, u8),
+    middle: Point,
+    hue: u8,
     viewer: Option<NodeId>,
 ) {
     let radius = CERTIFICATE / 2.0;
@@ -112,7 +111,8 @@ fn certificate(
         };
         centred(scene, pen, &"QC".into(), middle, CERTIFICATE);
     } else if let Some((_, held, needed)) = progress {
-        let (ring, start) = (radius - 1.5, -TAU / 4.0);
+        let ring = radius - 1.5;
+        let start = -TAU / 4.0;
         scene.disc(middle, ring, Some(Ink::Raised), Some((Ink::Line, 3.0)));
         let end = start + TAU * (held as f32 / needed.max(1) as f32).min(1.0);
         scene.path(
@@ -176,7 +176,8 @@ pub(super) fn legend() -> Vec<Entry> {
         viewer: None,
     };
     let sample = |(description, setup): (&str, Setup)| {
-        let (mut scene, mut block) = (Scene::default(), ChainBlock::default());
+        let mut scene = Scene::default();
+        let mut block = ChainBlock::default();
         block.value = NamedValue::new("m1".into(), Hue::BLUE);
         block.certificates = vec![Certificate::default()];
         block.parent_view = Some(0);

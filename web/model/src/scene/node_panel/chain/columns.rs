@@ -35,9 +35,10 @@ impl Sizes {
 
     /// The distance from a block's box to the middle of one of its certificates.
     pub(super) fn offset(self, block: &ChainBlock, index: usize) -> f32 {
-        match block.certificates[index].title.is_empty() {
-            true => CERTIFICATE / 2.0 - 2.0,
-            false => self.certificate * (index as f32 + 0.5),
+        if block.certificates[index].title.is_empty() {
+            CERTIFICATE / 2.0 - 2.0
+        } else {
+            self.certificate * (index as f32 + 0.5)
         }
     }
 
@@ -111,7 +112,8 @@ pub(super) fn fit(chain: &Chain, area: Rect) -> (Sizes, Vec<Column>) {
             .iter()
             .position(|column| column.blocks.contains(&block))
     };
-    let (oldest, newest) = (find(oldest).unwrap_or(0), find(newest).unwrap_or(0));
+    let oldest = find(oldest).unwrap_or(0);
+    let newest = find(newest).unwrap_or(0);
     let width = |sizes: Sizes, column: &Column| {
         let widths = chain.blocks[column.blocks.clone()]
             .iter()

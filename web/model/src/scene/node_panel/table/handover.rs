@@ -32,11 +32,13 @@ const MAX_HEIGHT: f32 = 44.0;
 /// The places of the boxes, if the tally is of a change of view and the area has room for that.
 pub(super) fn grid(tally: &Tally, area: Rect) -> Option<Grid> {
     tally.handover.as_ref()?;
-    let (is_roomy, least) = (area.w >= ROOMY_WIDTH, NOTES + LINES * ROW_HEIGHTS.0);
+    let is_roomy = area.w >= ROOMY_WIDTH;
+    let least = NOTES + LINES * ROW_HEIGHTS.0;
     let is_stacked = !is_roomy && area.h >= least + TITLE + (LINES - 1.0) * CAPTION;
-    let (caption, (left, right)) = match is_stacked {
-        true => (CAPTION, (0.0, 0.0)),
-        false => (0.0, SIDES[usize::from(is_roomy)]),
+    let (caption, (left, right)) = if is_stacked {
+        (CAPTION, (0.0, 0.0))
+    } else {
+        (0.0, SIDES[usize::from(is_roomy)])
     };
     let above = NOTES + if area.h < least + TITLE { 0.0 } else { TITLE };
     let room = area.h - above - (LINES - 1.0) * caption;
@@ -66,7 +68,8 @@ pub(in crate::scene::node_panel) fn draw(
     area: Rect,
     present: &Present,
 ) -> Option<()> {
-    let (rows, grid) = (tally.handover.as_ref()?, grid(tally, area)?);
+    let rows = tally.handover.as_ref()?;
+    let grid = grid(tally, area)?;
     if grid.head.y - NOTES - TITLE >= area.y {
         let needed = t!("{count} needed", count = tally.quorum);
         let title = Text::from(format!("{} · {needed}", rows.title)).or(t!("View change"));
@@ -81,22 +84,23 @@ pub(in crate::scene::node_panel) fn draw(
     }
     draw_names(scene, present, tally, &grid);
     for (row, line) in (1..).zip([&rows.prepared, &rows.reports]) {
-        draw_entries(scene, line, (&grid, row));
-        let taken = draw_count(scene, (line, tally.quorum), (&grid, row), area);
-        draw_name(scene, &line.name, (&grid, row), taken);
+        draw_entries(scene, line, &grid, row);
+        let taken = draw_count(scene, line, tally.quorum, &grid, row, area);
+        draw_name(scene, &line.name, &grid, row, taken);
     }
     for neighbours in rows.witnesses.chunk_by(|one, next| one.0 + 1 == next.0) {
         let cells = [1, 2].map(|row| grid.cell(row, neighbours[0].index(), neighbours.len()));
         draw_frame(scene, cells, &grid);
     }
-    let ((kind, entry), bar) = (&rows.opening, grid.cell(3, 0, tally.voters.len()));
+    let (kind, entry) = &rows.opening;
+    let bar = grid.cell(3, 0, tally.voters.len());
     draw_entry(scene, entry, bar, grid.text_size);
-    draw_name(scene, &(*kind).into(), (&grid, 3), 0.0);
+    draw_name(scene, &(*kind).into(), &grid, 3, 0.0);
     Some(())
 }
 
 /// Where an entry has no room in its own column, neighbours that are alike share a box.
-fn draw_entries(scene: &mut Scene, line: &Line, (grid, row): (&Grid, usize)) {
+fn draw_entries(scene: &mut Scene, line: &Line, grid: &Grid, row: usize) {
     let room = grid.cell(row, 0, 1).w - 2.0;
     let is_tight = |entry: &Entry| {
         let pen = Pen::new(SMALL, matches!(entry.fill, Fill::Value(_)), Ink::Ink);
@@ -134,9 +138,10 @@ fn draw_entry(scene: &mut Scene, entry: &Entry, area: Rect, size: f32) {
 /// Frames the columns in which the quorums of both rows overlap. The frame crosses no row's name.
 fn draw_frame(scene: &mut Scene, [upper, lower]: [Rect; 2], grid: &Grid) {
     let both = rect(upper.x, upper.y, upper.w, lower.bottom() - upper.y);
-    let frames: &[Rect] = match grid.caption > 0.0 {
-        true => &[upper, lower],
-        false => &[both],
+    let frames: &[Rect] = if grid.caption > 0.0 {
+        &[upper, lower]
+    } else {
+        &[both]
     };
     let distance = ((grid.pitch - grid.cell(1, 0, 1).w) / 2.0).min(3.0);
     for frame in frames {
@@ -152,15 +157,19 @@ fn caption_y(grid: &Grid, row: usize) -> f32 {
 /// Writes a row's count, which stands out once it is a quorum, and returns its width.
 fn draw_count(
     scene: &mut Scene,
-    (line, quorum): (&Line, usize),
-    (grid, row): (&Grid, usize),
+    line: &Line,
+    quorum: usize,
+    grid: &Grid,
+    row: usize,
     area: Rect,
 ) -> f32 {
-    let pen = match line.count >= quorum {
-        true => Pen::new(grid.text_size, true, Ink::Ink),
-        false => Pen::new(grid.text_size, false, Ink::Muted),
+    let pen = if line.count >= quorum {
+        Pen::new(grid.text_size, true, Ink::Ink)
+    } else {
+        Pen::new(grid.text_size, false, Ink::Muted)
     };
-    let (count, right) = (line.against(quorum), grid.head.right());
+    let count = line.against(quorum);
+    let right = grid.head.right();
     if grid.caption > 0.0 {
         let end = (at(right - 2.0, caption_y(grid, row)), Align::End);
         return write(scene, pen, &count, end, grid.head.w / 3.0);
@@ -173,22 +182,21 @@ fn draw_count(
 }
 
 /// Writes a row's name. Above the row, its count has `taken` some of the width.
-fn draw_name(scene: &mut Scene, name: &Text, (grid, row): (&Grid, usize), taken: f32) {
-    let (first, pen) = (
-        grid.cell(row, 0, 1),
-        Pen::new(grid.text_size, true, Ink::Ink),
-    );
-    let (anchor, align, room) = match grid.caption > 0.0 {
-        true => (
+fn draw_name(scene: &mut Scene, name: &Text, grid: &Grid, row: usize, taken: f32) {
+    let first = grid.cell(row, 0, 1);
+    let pen = Pen::new(grid.text_size, true, Ink::Ink);
+    let (anchor, align, room) = if grid.caption > 0.0 {
+        (
             at(first.x, caption_y(grid, row)),
             Align::Start,
             grid.head.w - taken - 12.0,
-        ),
-        false => (
+        )
+    } else {
+        (
             at(grid.head.x - 4.0, first.center().y),
             Align::End,
             grid.side - 2.0,
-        ),
+        )
     };
     if let Some(name) = pen.shrink(name, room).or_else(|| pen.elide(name, room)) {
         name.draw(scene, anchor, align);

@@ -34,7 +34,9 @@ fn open(spec: &'static Spec, voters: u16) -> Session {
 #[test]
 fn it_follows_the_phase_bar_in_both_directions_and_reaches_the_quorum() {
     for spec in voting_systems() {
-        let (mut session, mut marks, mut told) = (open(spec, 7), Marks::default(), Vec::new());
+        let mut session = open(spec, 7);
+        let mut marks = Marks::default();
+        let mut told = Vec::new();
         let mut has_quorum = false;
         for ms in (0..2_500).step_by(13) {
             let present = seek(&mut session, Time(ms * 1_000));

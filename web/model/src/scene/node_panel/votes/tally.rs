@@ -26,9 +26,10 @@ impl Line {
     pub(super) fn span(self, index: usize, count: usize) -> Rect {
         let Rect { x, y, w, h } = self.area;
         let [start, length] = [index, count].map(|it| it as f32 / self.voters as f32);
-        match self.is_vertical {
-            true => rect(x, y + h * start, w, h * length),
-            false => rect(x + w * start, y, w * length, h),
+        if self.is_vertical {
+            rect(x, y + h * start, w, h * length)
+        } else {
+            rect(x + w * start, y, w * length, h)
         }
     }
 
@@ -41,9 +42,10 @@ impl Line {
     /// The cell of a voter, with a gap to its neighbours.
     fn cell(self, index: usize) -> Rect {
         let one = self.span(index, 1);
-        let size = match self.is_vertical {
-            true => (one.w, one.h - (one.h * 0.14).floor().max(1.0)),
-            false => (one.w - 3.0, one.h),
+        let size = if self.is_vertical {
+            (one.w, one.h - (one.h * 0.14).floor().max(1.0))
+        } else {
+            (one.w - 3.0, one.h)
         };
         Rect::from_center(one.center(), size)
     }
@@ -66,7 +68,8 @@ pub(super) fn votes(
         return stripes(scene, palette, tally, line);
     }
     for index in 0..line.voters {
-        let (voter, area) = (NodeId(index as u16), line.cell(index));
+        let voter = NodeId(index as u16);
+        let area = line.cell(index);
         let membership = tally
             .votes
             .iter()
@@ -176,11 +179,13 @@ pub(super) fn bar(
     (quorum, voters): (u32, usize),
 ) {
     scene.rounded_rect(area, 1.0, Some(Ink::Line), None);
-    let (each, mut x) = (area.w / voters as f32, area.x);
+    let each = area.w / voters as f32;
+    let mut x = area.x;
     for (value, membership) in &tally.votes {
         let w = (each * membership.len() as f32).min(area.right() - x);
         if w > 0.0 {
-            let (fill, gap) = (ink(palette, value.as_ref()), (Ink::Raised, 0.75));
+            let fill = ink(palette, value.as_ref());
+            let gap = (Ink::Raised, 0.75);
             scene.rounded_rect(Rect { x, w, ..area }, 1.0, Some(fill), Some(gap));
         }
         x += w;
@@ -193,8 +198,10 @@ pub(super) fn bar(
 /// What the marks of a vote table mean.
 pub(super) fn legend() -> Vec<Entry> {
     let value = |name: &str, hue| NamedValue::new(name.into(), hue);
-    let (first, second) = (value("m1", Hue::BLUE), value("m2", Hue::ORANGE));
-    let (middle, palette) = (at(SIZE.0 / 2.0, SIZE.1 / 2.0), Palette::default());
+    let first = value("m1", Hue::BLUE);
+    let second = value("m2", Hue::ORANGE);
+    let middle = at(SIZE.0 / 2.0, SIZE.1 / 2.0);
+    let palette = Palette::default();
     let sample = |values: &[Option<&NamedValue>]| {
         let mut scene = Scene::default();
         cell(
@@ -205,7 +212,9 @@ pub(super) fn legend() -> Vec<Entry> {
         );
         scene
     };
-    let (mut quorum, mut lock, mut tally) = (Scene::default(), Scene::default(), Tally::default());
+    let mut quorum = Scene::default();
+    let mut lock = Scene::default();
+    let mut tally = Tally::default();
     tally.votes = vec![(Some(first.clone()), (0..3).map(NodeId).collect())];
     frame(&mut quorum, Rect::from_center(middle, (64.0, 26.0)));
     bar(

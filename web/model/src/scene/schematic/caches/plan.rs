@@ -51,7 +51,7 @@ impl Plan {
         let step = pitch(firsts.len(), wanted.1);
         let rows = Vec::from_iter((0..firsts.len()).map(|row| height_of(row, firsts.len(), step)));
         let port = at(origin.x, origin.center().y);
-        let scale = scale(present, &firsts, &rows, (port, longest));
+        let scale = scale(present, &firsts, &rows, port, longest);
         let least = server + 2.0 * MIN_LINK;
         let readers = Vec::from_iter(firsts.iter().zip(&rows).map(|(first, y)| {
             let way = scale * latency(present, *first, ORIGIN);
@@ -92,7 +92,7 @@ impl Plan {
 }
 
 /// The pixels for a microsecond with which the furthest reader reaches the edge of the stage.
-fn scale(present: &Present, readers: &[NodeId], rows: &[f32], (port, room): (Point, f32)) -> f32 {
+fn scale(present: &Present, readers: &[NodeId], rows: &[f32], port: Point, room: f32) -> f32 {
     let each = readers.iter().zip(rows).map(|(reader, y)| {
         at(port.x - room, *y).distance(port) / latency(present, *reader, ORIGIN).max(1.0)
     });
@@ -120,7 +120,8 @@ pub(super) fn readers(present: &Present) -> Vec<NodeId> {
 
 /// For each cache, the row of the readers in its region, if each has its own.
 pub(super) fn home_rows(present: &Present, readers: &[NodeId]) -> Option<Vec<usize>> {
-    let (regions, mut rows) = (present.board.regions.as_ref()?, Vec::new());
+    let regions = present.board.regions.as_ref()?;
+    let mut rows = Vec::new();
     for cache in (1..present.membership.servers()).map(NodeId) {
         let is_home = |row: &usize| {
             regions.region_of(readers[*row]) == regions.region_of(cache) && !rows.contains(row)

@@ -39,7 +39,7 @@ pub(super) fn lane_rows(job: &Job) -> usize {
 
 /// The widths of the columns in a lane of this size. Those with room to spare give it to the others,
 /// if that lets all words be whole; `whole` has the [widths for that](words::whole_widths).
-fn widths(job: &Job, whole: Option<(f32, f32)>, (w, h): (f32, f32)) -> [f32; 4] {
+fn widths(job: &Job, whole: Option<(f32, f32)>, w: f32, h: f32) -> [f32; 4] {
     let usual = COLUMNS.map(|(_, share)| share * w);
     let Some((block, count)) = whole else {
         return usual;
@@ -118,19 +118,21 @@ impl Plan {
         };
         let top = job.masters.len() as f32 * if area.h >= 240.0 { 35.0 } else { 23.0 };
         let lane = ROW * lane_rows(job) as f32 + LANE_MARGIN;
-        let used = at_most(area, (area.w, top + lane * job.workers.len() as f32));
+        let used = at_most(area, area.w, top + lane * job.workers.len() as f32);
         // On a phone, the words of the blocks need all the room there is.
         let share = if area.w < 360.0 { 0.98 } else { 0.97 };
         let lanes = rect(used.x, used.y + top, used.w * share - client, used.h - top);
         // Messages between servers pass beside their names.
         let left = name + (area.w - 340.0).clamp(0.0, 400.0) * 0.07;
         let count = job.workers.len();
-        let (inner, each) = (lanes.w - left, lanes.h / count as f32);
+        let inner = lanes.w - left;
+        let each = lanes.h / count as f32;
         let gap = lane_gap(job, each);
-        let widths = widths(job, whole, (inner, each - gap - GAP));
+        let widths = widths(job, whole, inner, each - gap - GAP);
         let mut right = lanes.x + left;
         let columns = std::array::from_fn(|index| {
-            let (x, w) = (right + inner * COLUMNS[index].0, widths[index]);
+            let x = right + inner * COLUMNS[index].0;
+            let w = widths[index];
             right = x + w;
             Rect { x, w, ..lanes }
         });
@@ -167,7 +169,7 @@ impl Plan {
                 usual_gap(room.h / masters as f32),
             ),
         };
-        at_most(own, (own.w, own.h - gap))
+        at_most(own, own.w, own.h - gap)
     }
 
     /// The box with a server's name.
@@ -176,7 +178,7 @@ impl Plan {
             w: self.masters.0.w,
             ..self.lane(node)
         };
-        at_most(start, (start.w, NAME_HEIGHT))
+        at_most(start, start.w, NAME_HEIGHT)
     }
 
     /// Where a DataNode's lane crosses a column.
@@ -213,9 +215,9 @@ impl Plan {
             let spare = room.h - (MIN_HEIGHT + GAP) * rows as f32 - 0.01;
             let usual = (room.h * 0.14).min(8.0);
             let gap = if spare < 0.0 { usual } else { usual.min(spare) };
-            let room = at_most(room, (room.w - GAP, room.h - gap));
+            let room = at_most(room, room.w - GAP, room.h - gap);
             let height = (HEIGHT + GAP) * words::rows(job, task, room) as f32;
-            let bounds = at_most(room, (room.w, height));
+            let bounds = at_most(room, room.w, height);
             Place {
                 bounds,
                 words: words::listed(job, task, bounds),
@@ -275,6 +277,6 @@ impl Grid {
 
     pub(super) fn chip(self, index: usize) -> Rect {
         let cell = self.cell(index);
-        at_most(cell, ((cell.w - GAP).max(1.0), HEIGHT.min(cell.h - GAP)))
+        at_most(cell, (cell.w - GAP).max(1.0), HEIGHT.min(cell.h - GAP))
     }
 }

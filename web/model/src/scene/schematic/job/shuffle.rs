@@ -91,10 +91,8 @@ fn draw_word(scene: &mut Scene, job: &Job, word: usize, path: Vec<Seg>) {
 
 /// Draws the way of every count that has arrived, as one path for each word.
 pub(super) fn draw_paths(scene: &mut Scene, job: &Job, places: &[Place], result: Rect) {
-    let (mut paths, results) = (
-        vec![Vec::new(); job.words.len()],
-        words::grid(result, job.words.len()),
-    );
+    let mut paths = vec![Vec::new(); job.words.len()];
+    let results = words::grid(result, job.words.len());
     for (reduce, task) in job
         .tasks
         .iter()
@@ -157,7 +155,8 @@ pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Place]
         }
         for &(word, count) in &cargo.counts {
             let curve = path(job, places, ends, word);
-            let (head, chip) = (curve.at(message.fraction), Chip::word(word));
+            let head = curve.at(message.fraction);
+            let chip = Chip::word(word);
             let behind = led_from(exit(job, places, ends.0, word), curve, message.fraction);
             draw_word(canvas.below, job, word, behind);
             if is_crowded(job) {
@@ -166,7 +165,7 @@ pub(super) fn draw_messages(canvas: &mut Canvas<'_>, job: &Job, places: &[Place]
             } else {
                 // Near a task, the word would cover the task's own.
                 let room = 2.0 * (head.x - curve.0.x).min(curve.1.x - head.x);
-                let text = words::label(job, (word, Some(count)), room.min(words::WIDTH));
+                let text = words::label(job, word, Some(count), room.min(words::WIDTH));
                 canvas.flying_chip(&message, head, chip, &text.unwrap_or_default());
             }
         }

@@ -29,7 +29,7 @@ pub(super) fn grid(area: Rect, count: usize) -> Grid {
 pub(super) fn listed(job: &Job, task: &Task, place: Rect) -> Option<Grid> {
     let grid = grid(place, task.counts.len());
     let has_room =
-        |&(word, count): &(usize, u32)| label(job, (word, Some(count)), grid.chip(0).w).is_some();
+        |&(word, count): &(usize, u32)| label(job, word, Some(count), grid.chip(0).w).is_some();
     (!task.counts.is_empty() && task.counts.iter().all(has_room)).then_some(grid)
 }
 
@@ -40,7 +40,7 @@ pub(super) fn rows(job: &Job, task: &Task, room: Rect) -> usize {
 
 /// The text of a chip of this width: a word, with its count once it has one. Only a word that is
 /// too long for a chip of about the usual width is abridged.
-pub(super) fn label(job: &Job, (word, count): (usize, Option<u32>), w: f32) -> Option<String> {
+pub(super) fn label(job: &Job, word: usize, count: Option<u32>, w: f32) -> Option<String> {
     let suffix = count.map_or(String::new(), |count| format!(" {count}"));
     let room = w - width(&suffix, SMALL, true) - PADDING;
     let whole = job.words[word];
@@ -85,9 +85,10 @@ fn spelled(job: &Job, text: &[usize], room: f32) -> Option<Vec<(String, f32)>> {
     /// The least that an abridged word may take.
     const ABRIDGED: f32 = 40.0;
     let words = text.iter().map(|word| job.words[*word]);
-    let longest = match words.clone().map(needed).sum::<f32>() <= room {
-        true => room,
-        false => (room / text.len() as f32).max(ABRIDGED),
+    let longest = if words.clone().map(needed).sum::<f32>() <= room {
+        room
+    } else {
+        (room / text.len() as f32).max(ABRIDGED)
     };
     let mut spare = room;
     let mut all = Vec::new();
@@ -148,7 +149,8 @@ fn draw_summary(
         scene.plain_text(
             Rect { w, ..bounds }.center(),
             name,
-            (SMALL, is_final),
+            SMALL,
+            is_final,
             Ink::Ink,
         );
     }
@@ -173,9 +175,11 @@ pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, 
             .iter()
             .filter(|(_, count)| *count as f32 * bounds.w >= 2.0 * all.max(1) as f32)
     };
-    let (mut x, shown) = (bounds.x, visible().map(|(_, count)| count).sum::<u32>());
+    let mut x = bounds.x;
+    let shown = visible().map(|(_, count)| count).sum::<u32>();
     for (word, count) in visible() {
-        let (w, h) = (bounds.w * *count as f32 / shown as f32, bounds.h);
+        let w = bounds.w * *count as f32 / shown as f32;
+        let h = bounds.h;
         let corners = [(0.0, 0.0), (w, 0.0), (w, h), (0.0, h)];
         scene
             .polygon(
@@ -194,7 +198,8 @@ pub(super) fn stripes(scene: &mut Scene, counts: &[(usize, u32)], bounds: Rect, 
 pub(super) fn draw_count(
     scene: &mut Scene,
     job: &Job,
-    (word, count): (usize, Option<u32>),
+    word: usize,
+    count: Option<u32>,
     bounds: Rect,
 ) {
     // A count alone would say nothing. Without room, the colour identifies the word.
@@ -202,7 +207,7 @@ pub(super) fn draw_count(
         let letter = job.words[word].chars().next()?;
         (bounds.w >= MIN_ABRIDGED).then_some(format!("{letter}… {}", count?))
     };
-    let text = label(job, (word, count), bounds.w).or_else(initial);
+    let text = label(job, word, count, bounds.w).or_else(initial);
     Chip::word(word)
         .solid_if(count.is_some())
         .draw(scene, bounds, &[&text.unwrap_or_default()]);
@@ -244,6 +249,6 @@ pub(super) fn draw_task(scene: &mut Scene, job: &Job, task: &Task, place: Place)
                 .draw(scene, terms, &[&sum.replace('+', " + "), &sum]);
             bounds = column(bounds, 1, 2);
         }
-        draw_count(scene, job, (word, is_done.then_some(count)), bounds);
+        draw_count(scene, job, word, is_done.then_some(count), bounds);
     }
 }

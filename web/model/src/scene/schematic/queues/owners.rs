@@ -21,7 +21,7 @@ pub(super) fn inner(service: &Queues, area: Rect) -> Option<Rect> {
     let room = rect(area.x, area.y + TITLE, size.0, size.1);
     // Rows stay close, so that a frame holds little else.
     let height = MAX_ROW * service.machines.len().max(3) as f32;
-    has_provider.then(|| at_most(room, (room.w, height)))
+    has_provider.then(|| at_most(room, room.w, height))
 }
 
 /// The frames with their titles.
@@ -38,7 +38,8 @@ pub(super) fn frames(
         });
         owned.map(|(_, part)| part.bounds).reduce(union)
     };
-    let (ours, theirs) = (around(false)?, around(true)?);
+    let ours = around(false)?;
+    let theirs = around(true)?;
     let room = (theirs.x - ours.right()) / 2.0 - 2.0;
     let frame = |machines: Rect| {
         let padding = PADDING.max((MIN_WIDTH - machines.w) / 2.0).min(room);

@@ -82,17 +82,19 @@ impl Plan {
         arrangement: &Arrangement,
         area: Rect,
     ) -> Option<Self> {
-        let (mut parts, mut x) = (Vec::new(), 0.0);
+        let mut parts = Vec::new();
+        let mut x = 0.0;
         let share = area.w / arrangement.tiers.len() as f32;
         for (tier, groups) in arrangement.tiers.iter().enumerate() {
             let slots = || groups.iter().flat_map(|group| &group.slots);
-            let (count, mut widest) = (slots().count(), 0.0_f32);
+            let count = slots().count();
+            let mut widest = 0.0_f32;
             for (index, slot) in slots().enumerate() {
                 let room = row(area, index, count);
                 let height = room.h - (room.h * 0.12).min(12.0);
                 let mut part = match service.machines.get(slot.nodes[0].index()) {
-                    Some(machine) => Part::machine(machine, pitch, (naming, height)),
-                    None => Part::clients(service, slot, (share, height)),
+                    Some(machine) => Part::machine(machine, pitch, naming, height),
+                    None => Part::clients(service, slot, share, height),
                 };
                 if part.bounds.h > height {
                     return None;
@@ -119,8 +121,10 @@ impl Plan {
 
 impl Part {
     /// A machine in a row of this height, on a stage that has this width for each tier.
-    fn machine(machine: &Machine, pitch: f32, (share, height): (f32, f32)) -> Self {
-        let (count, core, places) = (machine.cores.len(), pitch * 1.1, places(machine));
+    fn machine(machine: &Machine, pitch: f32, share: f32, height: f32) -> Self {
+        let count = machine.cores.len();
+        let core = pitch * 1.1;
+        let places = places(machine);
         let name = match (share, count) {
             (180.0.., 0) => 92.0,
             (220.0.., _) => 96.0,
@@ -148,7 +152,7 @@ impl Part {
         }
     }
 
-    fn clients(service: &Queues, slot: &Slot, (share, height): (f32, f32)) -> Self {
+    fn clients(service: &Queues, slot: &Slot, share: f32, height: f32) -> Self {
         let pitch = (share / 11.0).clamp(9.5, 20.0);
         let results = (service.kept * slot.nodes.len()).clamp(2 * COLUMNS, MAX_RESULTS);
         let rows = results
@@ -172,7 +176,7 @@ impl Part {
             ..self.bounds
         };
         Queue {
-            bounds: at_most(room, (room.w, (self.pitch * 1.18).max(13.0))),
+            bounds: at_most(room, room.w, (self.pitch * 1.18).max(13.0)),
             places: self.places,
         }
     }
@@ -188,12 +192,10 @@ impl Part {
     }
 
     pub(super) fn cores(&self) -> Rect {
-        let (body, size) = (
-            self.body(),
-            (
-                self.core * self.grid.0 as f32,
-                self.core * self.grid.1 as f32,
-            ),
+        let body = self.body();
+        let size = (
+            self.core * self.grid.0 as f32,
+            self.core * self.grid.1 as f32,
         );
         Rect::from_center(at(body.x + PADDING + size.0 / 2.0, body.center().y), size)
     }

@@ -16,7 +16,8 @@ pub(super) const ENDINGS: [Ending; 3] = [Ending::Served, Ending::Fallback, Endin
 pub(super) fn latest(
     service: &Queues,
     clients: &[NodeId],
-    (columns, rows): (usize, usize),
+    columns: usize,
+    rows: usize,
 ) -> Vec<Ending> {
     let own = || {
         clients
@@ -45,7 +46,7 @@ pub(super) fn draw(
     service: &Queues,
     (columns, rows): (usize, usize),
 ) {
-    let endings = latest(service, node.ids, (columns, rows));
+    let endings = latest(service, node.ids, columns, rows);
     let pitch = (node.bounds.h - HEADER - 4.0) / rows.max(1) as f32;
     // The box grows with its results. It keeps a row for the first.
     let rows = rows.min(endings.len().div_ceil(columns).max(1));
@@ -53,7 +54,8 @@ pub(super) fn draw(
         0 => node.bounds,
         _ => at_most(
             node.bounds,
-            (node.bounds.w, HEADER + 4.0 + pitch * rows as f32),
+            node.bounds.w,
+            HEADER + 4.0 + pitch * rows as f32,
         ),
     };
     canvas.frame(node, bounds);

@@ -46,15 +46,17 @@ pub(super) struct Plan {
 impl Plan {
     pub(super) fn of(uptime: &Uptime, area: Rect) -> Option<Self> {
         let count = uptime.servers.len();
-        let (rows, highest) = match uptime.are_separate {
-            true => (count as f32, MAX_NOTED_ROW),
-            false => ((count + 1) as f32, MAX_ROW),
+        let (rows, highest) = if uptime.are_separate {
+            (count as f32, MAX_NOTED_ROW)
+        } else {
+            ((count + 1) as f32, MAX_ROW)
         };
         let pitch = ((area.h - 2.0 * MARGIN - GAP) / rows).min(highest);
         let is_wide = area.w >= 560.0;
-        let (front, link, name, share) = match is_wide {
-            true => (96.0, 40.0, 72.0, 112.0),
-            false => (58.0, 14.0, 58.0, 50.0),
+        let (front, link, name, share) = if is_wide {
+            (96.0, 40.0, 72.0, 112.0)
+        } else {
+            (58.0, 14.0, 58.0, 50.0)
         };
         let top = area.center().y - (pitch * rows + GAP) / 2.0;
         let servers = rect(area.x, top, area.w, pitch * count as f32);
@@ -75,7 +77,7 @@ impl Plan {
         let node = slot.nodes[0];
         let servers = present.membership.servers();
         let height = (self.service.h - 1.0).min(34.0);
-        let boxed = |(x, w), room: Rect| at_most(Rect { x, w, ..room }, (w, height));
+        let boxed = |(x, w), room: Rect| at_most(Rect { x, w, ..room }, w, height);
         let own = |index| row(self.servers, index, self.count);
         let has_balancer = usize::from(servers) > self.count;
         match uptime.servers.iter().position(|(id, _)| *id == node) {
@@ -92,7 +94,7 @@ impl Plan {
 
     fn strip(&self, room: Rect) -> Rect {
         let (x, w) = self.strips;
-        at_most(Rect { x, w, ..room }, (w, (room.h * 0.7).min(22.0)))
+        at_most(Rect { x, w, ..room }, w, (room.h * 0.7).min(22.0))
     }
 }
 
@@ -134,15 +136,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
 fn title(canvas: &Canvas<'_>, uptime: &Uptime, nodes: &[NodeId]) -> Text {
     let membership = &canvas.present.membership;
     let is_plain_client = matches!(*nodes, [node] if membership.is_client(node) && membership.given_name(node).is_none());
-    match canvas.view.is_figure && uptime.are_separate && is_plain_client {
-        true => t!("Client").into(),
-        false => canvas.present.names().title(nodes),
+    if canvas.view.is_figure && uptime.are_separate && is_plain_client {
+        t!("Client").into()
+    } else {
+        canvas.present.names().title(nodes)
     }
 }
 
 fn draw_service(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan) {
     let bounds = plan.strip(plan.service);
-    let (observed, failures) = (uptime.observed, &uptime.failures);
+    let observed = uptime.observed;
+    let failures = &uptime.failures;
     strip(canvas.below, bounds, uptime.until, observed, failures);
     let bold = Pen::new(12.0, true, Ink::Ink);
     if let Some(name) = bold.shrink(&t!("Service").into(), plan.names.1) {
@@ -190,7 +194,7 @@ fn strip(scene: &mut Scene, bounds: Rect, until: Time, known: Period, outages: &
 
 /// Up is pale and thinner than down, so that the two differ without colour.
 fn up(scene: &mut Scene, bounds: Rect) {
-    let thin = at_most(bounds, (bounds.w, bounds.h * 0.6));
+    let thin = at_most(bounds, bounds.w, bounds.h * 0.6);
     (scene.rounded_rect(thin, 0.0, Some(Ink::Good), None)).faded(0.4);
 }
 
@@ -230,7 +234,8 @@ fn mark_longest_run(canvas: &mut Canvas<'_>, uptime: &Uptime, plan: &Plan, index
     };
     let strip = plan.strip(row(plan.servers, index, plan.count));
     let bounds = part(strip, uptime.until, period);
-    let (y, right) = (bounds.y - 3.0, bounds.right());
+    let y = bounds.y - 3.0;
+    let right = bounds.right();
     let bracket = vec![
         Seg::Move(at(bounds.x, y + 4.0)),
         Seg::Line(at(bounds.x, y)),
@@ -296,12 +301,14 @@ pub(super) fn all_down(uptime: &Uptime) -> Vec<Period> {
     for (_, outages) in &uptime.servers {
         let mut shared = Vec::new();
         // Both lists ascend, so each step can drop the period that ends first.
-        let (mut one, mut other) = (&common[..], &outages[..]);
+        let mut one = &common[..];
+        let mut other = &outages[..];
         while let ([a, later_a @ ..], [b, later_b @ ..]) = (one, other) {
             shared.extend(Some((a.0.max(b.0), a.1.min(b.1))).filter(|(from, to)| from < to));
-            match a.1 < b.1 {
-                true => one = later_a,
-                false => other = later_b,
+            if a.1 < b.1 {
+                one = later_a;
+            } else {
+                other = later_b;
             }
         }
         common = shared;

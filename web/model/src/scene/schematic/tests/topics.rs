@@ -110,7 +110,8 @@ fn a_client_stands_at_its_distance_and_stays_there_when_caches_are_added() {
             let nodes = render(present, size).0.nodes;
             Vec::from_iter(nodes.iter().map(|place| place.bounds()))
         };
-        let (plain, cached) = (boxes(&plain), boxes(&cached));
+        let plain = boxes(&plain);
+        let cached = boxes(&cached);
         assert_eq!(plain[1..], cached[4..]);
         let way = |from: Rect, to: Rect| {
             at(from.right(), from.center().y).distance(at(to.x, to.center().y))

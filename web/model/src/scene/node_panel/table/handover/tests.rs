@@ -141,7 +141,9 @@ fn neither_an_exercise_nor_a_viewpoint_gives_the_traitor_away() {
 
 /// The instants at which a run's rows change.
 fn changes(scenario: &Scenario) -> Vec<Time> {
-    let (mut session, mut last, mut all) = (Session::open(scenario), String::new(), Vec::new());
+    let mut session = Session::open(scenario);
+    let mut last = String::new();
+    let mut all = Vec::new();
     while let Some(at) = session.due() {
         let present = seek(&mut session, at);
         if has_rows(&present) && description(&present) != last {
@@ -158,7 +160,8 @@ fn it_is_legible_in_figures_beside_small_nodes_and_in_the_inspector() {
     let presets = ["hidden-certificate", "without-commit", "lying-new-view"].map(preset);
     let larger = [7, 16, 31].map(|n| with_servers(&presets[0], n));
     for scenario in presets.iter().chain(&larger) {
-        let (mut figure, mut page) = (table(scenario), Session::open(scenario));
+        let mut figure = table(scenario);
+        let mut page = Session::open(scenario);
         for at in changes(scenario) {
             let present = seek(&mut figure, at);
             for size in SIZES {
@@ -166,7 +169,8 @@ fn it_is_legible_in_figures_beside_small_nodes_and_in_the_inspector() {
                 assert_eq!(text_problems(&scene, size), [""; 0], "{at}, {size:?}");
                 assert!(has_text(&scene, "NEW-VIEW"), "{at}, {size:?}");
             }
-            let (present, size) = (seek(&mut page, at), (240.0, 200.0));
+            let present = seek(&mut page, at);
+            let size = (240.0, 200.0);
             let (scene, words) = view_change_picture(&present, size).unwrap();
             assert_eq!(words, description(&present));
             assert_eq!(text_problems(&scene, size), [""; 0], "{at}");
